@@ -317,8 +317,8 @@ final class App implements AutoCloseable {
         boolean same = Objects.equals(said.namespace(), in == null ? null : in.value());
         return Optional.ofNullable(said.address())
                 .filter(a -> ServerAddress.problemWith(a).isEmpty())
-                .map(NodeAddress::new)
-                .filter(a -> own == null || !same || !a.equals(new NodeAddress(own.value())));
+                .map(NodeAddress::typed)
+                .filter(a -> own == null || !same || !a.equals(NodeAddress.typed(own.value())));
     }
 
     /// Shows the window that is connected to a server, or offers its address where no connection is disturbed.

@@ -53,7 +53,7 @@ final class JsonConnections implements ConnectionFiles {
         String trouble = String.join("\n", unread);
         StringProperty shown = new SimpleStringProperty(trouble);
         return new SavedConnections(
-                stored.stream().map(JsonConnections::connection).toList(),
+                stored.stream().map(JsonConnections::texts).map(SavedConnection::of).toList(),
                 threads.background(),
                 all -> {
                     String unsaved = write(file, all, stored);
@@ -107,7 +107,7 @@ final class JsonConnections implements ConnectionFiles {
         return bare(name).contains("readonly");
     }
 
-    private static SavedConnection connection(JsonFields fields) {
+    private static Map<String, String> texts(JsonFields fields) {
         Map<String, String> texts = new HashMap<>(fields.texts());
         stated(fields)
                 .forEach((name, value) -> {
@@ -115,7 +115,7 @@ final class JsonConnections implements ConnectionFiles {
                         texts.put(READ_ONLY, "true");
                     }
                 });
-        return SavedConnection.of(texts);
+        return texts;
     }
 
     /// Returns the values of all fields that have one, by name.
@@ -164,7 +164,8 @@ final class JsonConnections implements ConnectionFiles {
         }
         List<SavedConnection> found =
                 read.stream()
-                        .map(JsonConnections::connection)
+                        .map(JsonConnections::texts)
+                        .map(SavedConnection::typed)
                         .filter(c -> !c.address().isEmpty())
                         .toList();
         if (found.isEmpty()) {

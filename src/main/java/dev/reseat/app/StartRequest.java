@@ -31,7 +31,7 @@ record StartRequest(
                 options.link,
                 options.practice,
                 options.badDay,
-                address == null ? null : new NodeAddress(address.value()).value(),
+                address == null ? null : NodeAddress.typed(address.value()).value(),
                 namespace == null ? null : namespace.value());
     }
 

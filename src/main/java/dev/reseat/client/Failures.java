@@ -68,7 +68,9 @@ final class Failures {
         }
         // A proxy that leaves out the path means the same one.
         HttpUrl same = whole ? to : to.newBuilder().encodedPath(asked.encodedPath()).build();
-        NodeAddress there = new NodeAddress(same.toString());
+        String place = same.newBuilder().query(null).fragment(null).toString();
+        int api = place.lastIndexOf(tried.path());
+        NodeAddress there = new NodeAddress(api < 0 ? pointedTo(place) : place.substring(0, api));
         return new VaultFailure.Elsewhere(tried, "this address leads to " + there, there);
     }
 

@@ -1,5 +1,7 @@
 package dev.reseat.vault;
 
+import java.util.List;
+import java.util.stream.Stream;
 import java.net.IDN;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -7,14 +9,20 @@ import java.text.Normalizer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Finds a server's address in text that was copied from a script, a message or the browser's address bar. Leaves an address
-/// as it is if requests to it already work.
+/// Finds a server's address in text that was copied from a script, a message or the browser's address bar. Leaves a
+/// well-formed address as it is, because a gateway may serve the server below any path.
 final class CopiedAddress {
+    /// Matches an address and nothing else. Mail programs wrap links between two underscores.
+    private static final Pattern WELL_FORMED =
+            Pattern.compile(
+                    "(?i)(?!.*/__http)https?://(?![\\d.]+\\.$)([\\w.-]+|\\[[\\da-f:.]+])(:\\d+)?"
+                            + "(?!/\\p{Punct}+$)(/[^\\p{Z}\\p{C}\"<>\\\\^`{|}?#\\[\\]]*)?");
+
     /// Matches the beginning of a URL. People who paste into a field that has `https://` in it have that twice.
     private static final Pattern BEGINNING =
             Pattern.compile("(?i)(?<![\\w.+-])(https?)(?::[/\\\\]{1,2}+|//)(?!https?:)");
 
-    private static final Pattern BEGINNINGS = Pattern.compile("(?i)(https?:/*|\\P{L})*");
+    private static final Pattern BEGINNINGS = Pattern.compile("(?i)(?:https?:/*|\\P{L})*+");
 
     /// Punctuation around an address in a sentence, in Markdown or in code.
     private static final String AROUND = "\\s\"'`“”„‘’‚«»<>(){}*,;!|";
@@ -28,7 +36,13 @@ final class CopiedAddress {
     private static final Pattern QUERY = Pattern.compile("[?#].*$");
 
     /// Matches the paths of the API and of the web pages, which follow the server's own address.
-    private static final Pattern PAGE = Pattern.compile("(?<=[^/:])/+(v1|ui)(/.*)?$");
+    private static final Pattern PAGE = Pattern.compile("(?<=[^/:])/++(v1|ui)(?=/|$)");
+
+    /// Matches the address of a web page up to its last `/ui`, if a query proves that it comes from a browser.
+    private static final Pattern BROWSER = Pattern.compile("^([^?#]*[^/:?#])/+ui(/[^?#]*)?[?#].*");
+
+    /// Limits the addresses to try. A path seldom has more than a gateway's `/v1` and the server's.
+    private static final int MOST_SHORTER = 4;
 
     /// Matches an address without its scheme. It must have a port or look like no word, because passwords and tokens are pasted
     /// into the wrong field too, and their text must not reach a name server.
@@ -39,7 +53,7 @@ final class CopiedAddress {
 
     /// Matches the name of a variable or setting before an address without its scheme. Others may be passwords.
     private static final Pattern SETTING =
-            Pattern.compile("(?i)^[^/?#]*?\\w*(addr|url|host|server)\\w*[\"']?\\s*(=|:\\s)");
+            Pattern.compile("(?i)^[^/?#]*?(addr|url|host|server)\\w*+[\"']?\\s*+(=|:\\s)");
 
     /// What follows the address in links of chats (`<address|name>`) and Markdown (`[address](address)`).
     private static final Pattern NAME = Pattern.compile("(\\||]\\().*");
@@ -56,12 +70,41 @@ final class CopiedAddress {
 
     private CopiedAddress() {}
 
-    /// Returns the address without trailing slashes. Returns text without an address as it is.
+    /// Returns the address with its whole path. Returns text without an address as it is.
     static String in(String copied) {
+        if (isFinal(copied)) {
+            return copied;
+        }
         String url = ServerAddress.withoutUser(withPage(copied));
-        String place = QUERY.matcher(url).replaceFirst("");
-        String server = PAGE.matcher(AFTER.matcher(place).replaceFirst("")).replaceFirst("");
-        return ascii(server.replaceAll("/+$", ""));
+        String place = QUERY.matcher(BROWSER.matcher(url).replaceFirst("$1")).replaceFirst("");
+        return AFTER.matcher(place).replaceFirst("");
+    }
+
+    /// Returns true if the text needs no search, or is too long for one.
+    private static boolean isFinal(String text) {
+        return text.length() > NodeAddress.LONGEST || WELL_FORMED.matcher(text.strip()).matches();
+    }
+
+    /// Returns the address without punctuation at the end of its path, and cut before each page. The longest comes first.
+    static List<String> shorter(String address) {
+        if (address.length() > NodeAddress.LONGEST || !address.matches(".*?://[^/]+/.*")) {
+            return List.of();
+        }
+        String bare = AFTER.matcher(address).replaceFirst("");
+        List<String> cut =
+                PAGE.matcher(bare)
+                        .results()
+                        .limit(MOST_SHORTER)
+                        .map(page -> bare.substring(0, page.start()))
+                        .toList();
+        return Stream.concat(Stream.of(bare), cut.reversed().stream())
+                .filter(other -> !other.equals(address))
+                .toList();
+    }
+
+    private static String shortest(String address) {
+        List<String> shorter = shorter(address);
+        return new NodeAddress(shorter.isEmpty() ? address : shorter.getLast()).value();
     }
 
     /// Returns the namespace that was open in the browser. Empty if the text names none.
@@ -87,15 +130,21 @@ final class CopiedAddress {
 
     /// Returns a second address in the text. Empty if there is none, or if it belongs to a page of the server.
     static String furtherIn(String copied) {
+        if (isFinal(copied)) {
+            return "";
+        }
         String url = withPage(copied);
         Matcher further = FURTHER.matcher(url);
         return further.find() && !PAGE.matcher(url.substring(0, further.start())).find()
-                ? in(decoded(further.group()))
+                ? shortest(in(decoded(further.group())))
                 : "";
     }
 
     /// Returns the URL with its user name, page and query, but without the text before it.
     static String withPage(String copied) {
+        if (isFinal(copied)) {
+            return copied.strip();
+        }
         String text = plain(copied);
         Matcher beginning = BEGINNING.matcher(text);
         if (beginning.find()) {
@@ -125,7 +174,7 @@ final class CopiedAddress {
     }
 
     /// Encodes a host name with umlauts as DNS does.
-    private static String ascii(String address) {
+    static String ascii(String address) {
         Matcher parts = PARTS.matcher(address);
         if (!parts.matches() || AMBIGUOUS.matcher(parts.group(2)).find()) {
             return address;

@@ -1,14 +1,29 @@
 package dev.reseat.vault;
 
+import java.util.List;
 import java.net.IDN;
 import java.net.URI;
 import java.util.Locale;
 
-/// A node's API address, such as `https://bao-0.example.com:8200`. What doesn't belong to it is left out ([CopiedAddress]). So
-/// are user name and password, so that no message, log or journal contains them.
+/// A node's API address without a trailing slash, such as `https://bao-0.example.com:8200`. User name and password are
+/// removed, so that no message, log or journal contains them.
 public record NodeAddress(String value) {
+    /// Longest text of an address that a user can enter or import, in characters.
+    public static final int LONGEST = 2_000;
+
     public NodeAddress {
-        value = CopiedAddress.in(value);
+        String bare = ServerAddress.withoutUser(value.strip()).replaceFirst("(?<!/)/++$", "");
+        value = CopiedAddress.ascii(bare);
+    }
+
+    /// Finds the address in a text that a user has typed, pasted or set in a variable. Not for stored addresses.
+    public static NodeAddress typed(String text) {
+        return new NodeAddress(CopiedAddress.in(text));
+    }
+
+    /// Returns the addresses that a user may have meant if this one is a page of the server. They differ only in their path.
+    public List<NodeAddress> shorter() {
+        return CopiedAddress.shorter(value).stream().map(NodeAddress::new).toList();
     }
 
     /// The host in lower case without its port; empty if there is none. Unlike `URI.getHost()` it allows underscores, which

@@ -1,5 +1,6 @@
 package dev.reseat.vault;
 
+import java.util.Locale;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
@@ -42,6 +43,13 @@ public record ServerAddress(
             return Optional.of(
                     "Type the server’s address, for example https://vault.example.com:8200.");
         }
+        if (text.length() > NodeAddress.LONGEST) {
+            return Optional.of(
+                    String.format(
+                            Locale.US,
+                            "Enter only the server’s address. This text has more than %,d characters.",
+                            NodeAddress.LONGEST));
+        }
         if (hasUser(text) || hasUser(CopiedAddress.withPage(text))) {
             return Optional.of(
                     "Leave out user name and password before the @: Reseat signs in with a token.");
@@ -51,7 +59,7 @@ public record ServerAddress(
             return Optional.of(
                     "Enter only the server’s own address. This text also has " + further + ".");
         }
-        String address = new NodeAddress(text).value();
+        String address = NodeAddress.typed(text).value();
         try {
             URI uri = new URI(address);
             if (uri.getScheme() == null || !uri.getScheme().matches("(?i)https?")) {

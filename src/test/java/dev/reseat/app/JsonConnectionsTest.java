@@ -269,4 +269,14 @@ class JsonConnectionsTest {
             assertEquals(2, json.split(Pattern.quote(kept), -1).length, json);
         }
     }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"https://gateway.example.com/api/v1/vault", "https://eu/ui", "eu:8200,"})
+    void aStoredAddressSurvivesAChangeOfAnotherConnection(String address) throws IOException {
+        Path file = Files.createDirectory(folder.resolve("deep")).resolve("connections.json");
+        Files.writeString(file, "[{\"address\": \"%s\"}]".formatted(address));
+        open().add(SavedConnection.of(Map.of("address", "https://us")));
+        assertEquals(address, open().all().getFirst().address());
+    }
 }

@@ -1,5 +1,6 @@
 package dev.reseat.vault;
 
+import java.util.List;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -126,7 +127,9 @@ class ServerAddressTest {
             })
     void onlyTheServersOwnAddressIsTakenFromWhatWasCopied(String copied, String address) {
         assertEquals(Optional.empty(), ServerAddress.problemWith(copied));
-        assertEquals(address, new NodeAddress(copied).value());
+        NodeAddress whole = NodeAddress.typed(copied);
+        assertEquals(
+                address, (whole.shorter().isEmpty() ? whole : whole.shorter().getLast()).value());
     }
 
     /// Passwords in the keychain and accepted addresses are found by it.
@@ -138,10 +141,43 @@ class ServerAddressTest {
                 "https://example.com/v1beta/vault",
                 "https://example.com/guide/uid",
                 "https://xn--mller-kva.example",
+                "https://gateway.example.com/api/v1/vault",
+                "https://gateway.example.com/ui/vault",
+                "https://gateway.example.com/v1",
+                "https://gateway.example.com/vault(eu)",
+                "https://gateway.example.com/to/https://vault:8200",
+                "https://vault.example.com.",
+                "http://127.0.0.1:8001/api/v1/namespaces/vault/services/https:vault:8200/proxy",
                 "https://vault.example.com.:8200/a(b)c"
             })
     void anAddressThatWorksStaysAsItIs(String address) {
+        assertEquals(Optional.empty(), ServerAddress.problemWith(address));
+        assertEquals(address, NodeAddress.typed(address).value());
         assertEquals(address, new NodeAddress(address).value());
+    }
+
+    @Test
+    void aGatewaysPathSurvivesTheTextAroundIt() {
+        String gateway = "https://gateway.example.com/api/v1/vault";
+        assertEquals(gateway, NodeAddress.typed("export VAULT_ADDR='" + gateway + "'").value());
+        assertEquals(gateway, NodeAddress.typed(gateway + "/ui/vault/secrets?namespace=a").value());
+        assertEquals(
+                List.of(
+                        new NodeAddress(gateway),
+                        new NodeAddress("https://gateway.example.com/api")),
+                NodeAddress.typed(gateway + "/v1/sys/health").shorter());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a", "addr", "/", ".", "1", "https://"})
+    void aLongTextIsRefused(String part) {
+        String longest = part.repeat(NodeAddress.LONGEST / part.length());
+        assertTrue(ServerAddress.problemWith(longest).isPresent());
+        assertEquals(
+                Optional.of(
+                        "Enter only the server’s address. This text has more than 2,000 characters."),
+                ServerAddress.problemWith(longest.repeat(500)));
+        assertEquals(List.of(), NodeAddress.typed(longest.repeat(500)).shorter());
     }
 
     @Test

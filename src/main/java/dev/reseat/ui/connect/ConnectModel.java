@@ -1,5 +1,6 @@
 package dev.reseat.ui.connect;
 
+import java.util.ArrayList;
 import dev.reseat.ui.state.Connection;
 import dev.reseat.ui.state.Practice;
 import dev.reseat.ui.state.PracticeStart;
@@ -103,7 +104,7 @@ public final class ConnectModel {
         } else if (mistake.isPresent()) {
             preview.show(ServerDescription.hint(mistake.get()));
         } else if (form.typed().extras().headers().isEmpty()) {
-            preview.look(form.server());
+            preview.look(form.server(), shortener());
         } else {
             // Secrets must not reach an address that isn't typed completely.
             preview.show(ServerDescription.hint(Messages.text("connect.headers.unasked")));
@@ -126,7 +127,20 @@ public final class ConnectModel {
         SavedConnection typed = form.typed();
         Optional<SavedConnection> before = saved.selectedProperty().get();
         practising.set(false);
-        attempt.begin(() -> signIn(server, login, typed, used -> saved.remember(before, used)));
+        AddressShortener shortener = shortener();
+        attempt.begin(() ->
+                signIn(server, login, typed, shortener, used -> saved.remember(before, used)));
+    }
+
+    private AddressShortener shortener() {
+        List<NodeAddress> stored = new ArrayList<>();
+        saved.selectedProperty()
+                .get()
+                .ifPresent(s -> {
+                    stored.add(new NodeAddress(s.address()));
+                    stored.addAll(s.extras().others());
+                });
+        return new AddressShortener(signIn, stored);
     }
 
     /// Gives up a sign-in that takes too long, or whose window has been closed.
@@ -175,6 +189,7 @@ public final class ConnectModel {
                                     at.server(),
                                     new Login(AuthMethod.TOKEN, "", "", at.token().reveal()),
                                     unsaved,
+                                    new AddressShortener(signIn, List.of()),
                                     used -> {
                                         started.run();
                                         return used.name();
@@ -192,7 +207,7 @@ public final class ConnectModel {
         String address = form.address().get();
         attempt.begin(() -> {
             try {
-                Token token = helper.get(new NodeAddress(address));
+                Token token = helper.get(NodeAddress.typed(address));
                 if (token.isEmpty()) {
                     return attempt.failed(Problem.typed(Messages.text("connect.helper.empty")));
                 }
@@ -214,13 +229,16 @@ public final class ConnectModel {
     private Attempt.Result signIn(
             ServerAddress entered,
             Login typed,
-            SavedConnection used,
+            SavedConnection shown,
+            AddressShortener shortener,
             Function<SavedConnection, String> remember) {
         Login login;
         ServerAddress server;
+        SavedConnection used;
         try {
+            server = shortener.shorten(saved.secrets().complete(entered, shown));
+            used = server.entered().equals(entered.entered()) ? shown : shown.at(server);
             login = saved.secrets().complete(typed, used);
-            server = saved.secrets().complete(entered, used);
         } catch (IOException e) {
             return attempt.failed(Problem.typed(String.valueOf(e.getMessage())));
         }
@@ -228,6 +246,7 @@ public final class ConnectModel {
             case SignIn.Outcome.SignedIn in ->
                     new Attempt.Result(
                             () -> {
+                                form.shorten(shown, used);
                                 form.secret().set("");
                                 form.tls().passphrase().set("");
                                 String name = remember.apply(used);
@@ -242,7 +261,7 @@ public final class ConnectModel {
                             in.cluster()::close);
             case SignIn.Outcome.Failed failed ->
                     attempt.failed(
-                            Problem.of(failed.why(), List.of())
+                            Problem.of(shortener.explain(server, failed.why()), List.of())
                                     .orElsewhere(failed.why(), server.namespace(), login));
             case SignIn.Outcome.Cancelled _ -> new Attempt.Result(() -> {});
         };

@@ -36,7 +36,7 @@ record ExtrasForm(
 
     /// A secret meant for an encrypted connection must not reach the next address in the clear.
     private static Optional<String> mistake(NodeAddress first, String typed) {
-        NodeAddress other = new NodeAddress(typed);
+        NodeAddress other = NodeAddress.typed(typed);
         return ServerAddress.problemWith(typed)
                 .map(why -> Messages.text("connect.others.mistake", other, why))
                 .or(() ->

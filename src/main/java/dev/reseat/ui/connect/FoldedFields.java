@@ -69,7 +69,7 @@ final class FoldedFields extends VBox {
 
     private Region naming() {
         TextField name = FieldRow.input(model, "connect-name", form.name());
-        form.address().subscribe(typed -> name.setPromptText(new NodeAddress(typed).shownHost()));
+        form.address().subscribe(typed -> name.setPromptText(NodeAddress.typed(typed).shownHost()));
         // only the practice cluster uses the environment for practice
         List<Environment> environments =
                 Arrays.stream(Environment.values()).filter(e -> e != Environment.PRACTICE).toList();

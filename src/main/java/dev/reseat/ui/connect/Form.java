@@ -1,5 +1,6 @@
 package dev.reseat.ui.connect;
 
+import java.util.List;
 import dev.reseat.ui.state.SavedConnection;
 import dev.reseat.ui.state.SavedConnections;
 import dev.reseat.ui.text.Messages;
@@ -75,9 +76,9 @@ public final class Form {
     Form(EnvironmentDefaults offer, SavedConnections saved) {
         this.saved = saved;
         this.offer = new SimpleObjectProperty<>(offer);
-        address.addListener(
-                (_, before, typed) -> guessAnew(new NodeAddress(before), new NodeAddress(typed)));
-        address.addListener((_, _, typed) -> protect(new NodeAddress(typed)));
+        address.addListener((_, before, typed) ->
+                guessAnew(NodeAddress.typed(before), NodeAddress.typed(typed)));
+        address.addListener((_, _, typed) -> protect(NodeAddress.typed(typed)));
         address.addListener((_, before, typed) ->
                 takeNamespace(ServerAddress.namespaceIn(before), ServerAddress.namespaceIn(typed)));
         method.addListener((_, before, now) -> change(before, now));
@@ -120,8 +121,12 @@ public final class Form {
 
     /// Protects an address as well as the user has protected it before.
     private void protect(NodeAddress typed) {
+        List<String> meant =
+                Stream.concat(Stream.of(typed), typed.shorter().stream())
+                        .map(NodeAddress::value)
+                        .toList();
         saved.all().stream()
-                .filter(s -> s.address().equals(typed.value()))
+                .filter(s -> meant.contains(s.address()))
                 .map(SavedConnection::environment)
                 .filter(e -> e.compareTo(environment.get()) < 0)
                 .min(Comparator.naturalOrder())
@@ -159,10 +164,23 @@ public final class Form {
     /// Replaces the address by another one of the same server. Secrets from the environment may go there too if it is on the same
     /// host, unless they would lose their encryption.
     void moveTo(NodeAddress other) {
-        NodeAddress now = new NodeAddress(address.get());
-        boolean same = other.host().equals(now.host()) && !other.unencrypted();
+        NodeAddress now = NodeAddress.typed(address.get());
+        boolean same =
+                now.shorter().contains(other)
+                        || (other.host().equals(now.host()) && !other.unencrypted());
         moved = same && isOffered(now) ? other : null;
+        // The old text may have named the namespace.
+        String within = namespace.get();
         address.set(other.value());
+        namespace.set(within);
+    }
+
+    /// Shows the addresses at which the server has answered, unless the user has typed others meanwhile.
+    void shorten(SavedConnection before, SavedConnection now) {
+        if (!now.equals(before) && typed().equals(before)) {
+            moveTo(new NodeAddress(now.address()));
+            extras.addresses().set(now.extras().addresses());
+        }
     }
 
     /// Runs an action each time that the form shows another connection.
@@ -179,7 +197,7 @@ public final class Form {
         typed.put("readOnly", String.valueOf(readOnly.get()));
         typed.put("keepSecret", String.valueOf(keepSecret.get() && canKeep()));
         typed.put("headers", extras.headers().namesProperty().get());
-        return SavedConnection.of(typed);
+        return SavedConnection.typed(typed);
     }
 
     /// Returns true if the same secrets can be used again.
@@ -289,7 +307,7 @@ public final class Form {
 
     /// Returns a secret from the environment only for the environment's address.
     private <T> Optional<Sourced<T>> offeredHere(@Nullable Sourced<T> secret) {
-        return isOffered(new NodeAddress(address.get()))
+        return isOffered(NodeAddress.typed(address.get()))
                 ? Optional.ofNullable(secret)
                 : Optional.empty();
     }
@@ -297,7 +315,7 @@ public final class Form {
     private boolean isOffered(NodeAddress typed) {
         Sourced<String> offered = offer().address();
         return offered != null
-                && (typed.equals(new NodeAddress(offered.value())) || typed.equals(moved));
+                && (typed.equals(NodeAddress.typed(offered.value())) || typed.equals(moved));
     }
 
     /// Returns the typed values. An empty token stands for the one from the environment, unless the keychain is asked for one.

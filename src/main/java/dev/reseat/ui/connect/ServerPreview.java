@@ -42,10 +42,11 @@ final class ServerPreview {
     }
 
     /// Asks the server in the background.
-    void look(ServerAddress server) {
+    void look(ServerAddress typed, AddressShortener shortener) {
         show(LOOKING);
         int mine = looks.get();
         background.execute(() -> {
+            ServerAddress server = shortener.shorten(typed);
             ServerDescription seen = greet(server, mine);
             // Ignore the answer if the address has changed meanwhile.
             if (looks.get() == mine) {

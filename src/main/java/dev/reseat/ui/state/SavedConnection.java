@@ -1,5 +1,8 @@
 package dev.reseat.ui.state;
 
+import java.util.HashMap;
+import java.util.stream.Stream;
+import java.util.stream.Collectors;
 import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.ServerAddress;
 import dev.reseat.vault.TextFile;
@@ -73,6 +76,22 @@ public record SavedConnection(
                         text.apply("headers")));
     }
 
+    /// Parses texts that a user has typed or imported. Leaves out what was copied along with the addresses.
+    public static SavedConnection typed(Map<String, String> texts) {
+        SavedConnection raw = of(texts);
+        Map<String, String> clean = new HashMap<>(texts);
+        clean.put("namespace", raw.namespace());
+        clean.put("address", NodeAddress.typed(texts.getOrDefault("address", "")).value());
+        clean.put(
+                "otherAddresses",
+                joined(raw.extras().others().stream().map(a -> NodeAddress.typed(a.value()))));
+        return of(clean);
+    }
+
+    private static String joined(Stream<NodeAddress> addresses) {
+        return addresses.map(NodeAddress::value).collect(Collectors.joining(" "));
+    }
+
     /// Returns false for anything unclear, so that such a connection can't change a server.
     public static boolean isNo(String text) {
         return NO.contains(text.strip().toLowerCase(Locale.ROOT));
@@ -138,6 +157,12 @@ public record SavedConnection(
 
     public SavedConnection pinned(String fingerprint) {
         return with("pinned", fingerprint);
+    }
+
+    /// Returns this connection with the addresses of a server.
+    public SavedConnection at(ServerAddress server) {
+        return with("address", server.address().value())
+                .with("otherAddresses", joined(server.route().others().stream()));
     }
 
     public SavedConnection named(String other) {

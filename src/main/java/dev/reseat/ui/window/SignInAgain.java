@@ -78,7 +78,7 @@ final class SignInAgain {
             interrupted = now;
             // After practising, the form still has another server.
             String entered = model.connect().form().address().get();
-            if (now.get().address().equals(new NodeAddress(entered))) {
+            if (now.get().address().equals(NodeAddress.typed(entered))) {
                 model.connect().signInAgain();
             }
         }
