@@ -1,12 +1,21 @@
 package dev.reseat.app;
 
+import static java.util.Map.entry;
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toSet;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.FakeServices;
 import dev.reseat.fakes.MemoryThrowAwayMounts;
+import dev.reseat.fakes.SampleCluster;
+import dev.reseat.history.RunReports;
 import dev.reseat.history.SqliteJournal;
+import dev.reseat.reload.Journal;
 import dev.reseat.reload.ReloadRun;
+import dev.reseat.reload.ReportFormat;
 import dev.reseat.reload.StepState;
 import dev.reseat.reload.Verdict;
 import dev.reseat.reload.rehearsal.ThrowAwayMount;
@@ -18,6 +27,10 @@ import dev.reseat.ui.state.Threads;
 import dev.reseat.ui.state.UiServices;
 import dev.reseat.ui.table.View;
 import dev.reseat.ui.table.Views;
+import dev.reseat.vault.Assessment;
+import dev.reseat.vault.ClusterSnapshot;
+import dev.reseat.vault.MountPath;
+import dev.reseat.vault.Namespace;
 import dev.reseat.vault.signin.AuthMethod;
 import dev.reseat.vault.signin.Environment;
 import java.io.IOException;
@@ -25,11 +38,13 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assertions;
@@ -37,9 +52,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.json.JsonMapper;
 
 /// Opens files that earlier versions have written, each in a folder named after its commit. Every later version must do so.
-/// The runs in the journals were in flight when their process was killed.
+/// The last runs in the journals were in flight when their process was killed.
 class StoredByReleasesTest {
     private final Threads threads = new Threads(Runnable::run, Runnable::run);
     private final List<String> troubles = new ArrayList<>();
@@ -48,9 +64,9 @@ class StoredByReleasesTest {
 
     private Directories written(String commit) {
         Path from = Path.of("src/test/resources/stored", commit);
-        try (Stream<Path> files = Files.list(from)) {
-            for (Path file : files.toList()) {
-                Files.copy(file, folder.resolve(file.getFileName()));
+        try (Stream<Path> files = Files.walk(from)) {
+            for (Path file : files.skip(1).toList()) {
+                Files.copy(file, folder.resolve(from.relativize(file)));
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -85,7 +101,7 @@ class StoredByReleasesTest {
 
     /// The first release said *in order*, the second *as configured*.
     @ParameterizedTest
-    @ValueSource(strings = {"e5cf25c", "5b9cc176"})
+    @ValueSource(strings = {"e5cf25c", "5b9cc176", "72581530"})
     void savedViewsFilterByTheWordsOfToday(String commit) {
         var _ = written(commit);
         List<View> views = views(looks()).savedProperty().get();
@@ -110,9 +126,10 @@ class StoredByReleasesTest {
         assertEquals(views.savedProperty().get(), views(looks()).savedProperty().get());
     }
 
-    @Test
-    void acceptedAddressesAndTestReadsStay() {
-        var _ = written("5b9cc176");
+    @ParameterizedTest
+    @ValueSource(strings = {"5b9cc176", "72581530"})
+    void acceptedAddressesAndTestReadsStay(String commit) {
+        var _ = written(commit);
         PreferencesFile looks = looks();
         assertEquals(
                 Optional.of("https://bao-1.example.com:8200\nhttps://bao-2.example.com:8200"),
@@ -122,12 +139,10 @@ class StoredByReleasesTest {
                 looks.read("test read http://127.0.0.1:43105  auth/corp/"));
     }
 
-    @Test
-    void connectionsAreAsTheyWere() {
-        Directories folders = written("5b9cc176");
-        List<SavedConnection> all =
-                JsonConnections.open(new JsonFile(folders.connectionsFile()), threads, List.of())
-                        .all();
+    @ParameterizedTest
+    @ValueSource(strings = {"5b9cc176", "72581530"})
+    void connectionsAreAsTheyWere(String commit) {
+        List<SavedConnection> all = connections(commit);
         SavedConnection production = all.getFirst();
         assertEquals("EU production", production.name());
         assertTrue(production.readOnly());
@@ -135,8 +150,118 @@ class StoredByReleasesTest {
         assertEquals("/etc/ssl/eu.pem", production.tls().ca());
         assertEquals(AuthMethod.USERPASS, production.method());
         assertEquals("https://vault-2.example.com:8200", production.extras().addresses());
-        assertEquals("Prüfstand", all.getLast().name());
-        assertEquals(Environment.DEVELOPMENT, all.getLast().environment());
+        assertEquals("Prüfstand", all.get(1).name());
+        assertEquals(Environment.DEVELOPMENT, all.get(1).environment());
+    }
+
+    private List<SavedConnection> connections(String commit) {
+        JsonFile file = new JsonFile(written(commit).connectionsFile());
+        return JsonConnections.open(file, threads, List.of()).all();
+    }
+
+    @Test
+    void everyFieldOfAConnectionStays() {
+        assertEquals(
+                Map.ofEntries(
+                        entry("name", "Gateway"),
+                        entry("address", "https://gateway.example.com/vault"),
+                        entry("namespace", "team-b"),
+                        entry("ca", "C:\\ProgramData\\vault\\ca.pem"),
+                        entry("clientCertificate", "/etc/ssl/ada.pem"),
+                        entry("clientKey", "/etc/ssl/ada.key"),
+                        entry("serverName", "vault.internal"),
+                        entry("pinned", "ab".repeat(32)),
+                        entry("environment", "staging"),
+                        entry("method", "ldap"),
+                        entry("mount", "corp-ldap"),
+                        entry("user", "ada"),
+                        entry("readOnly", "false"),
+                        entry("keepSecret", "true"),
+                        entry("otherAddresses", "https://vault-2.example.com:8200"),
+                        entry("proxy", "http://proxy.example.com:3128"),
+                        entry("note", "Ask first."),
+                        entry("signInNamespace", "admin"),
+                        entry("headers", "X-Team: ops")),
+                connections("72581530").getLast().texts());
+    }
+
+    @Test
+    void aClusterIsRememberedWithMountsAndCatalog() {
+        ClusterSnapshot now =
+                ClusterSnapshot.awaited(
+                        SampleCluster.TRAITS, "practice", Namespace.ROOT, SampleCluster.READ);
+        ClusterSnapshot then =
+                new SeenClusters(written("72581530").seenClusters(), Runnable::run)
+                        .before(now)
+                        .orElseThrow();
+        assertEquals(Instant.parse("2026-12-25T20:35:45.244380601Z"), then.begunAt());
+        assertEquals(34, then.mounts().size());
+        assertEquals(29, then.catalog().known().orElseThrow().plugins().size());
+        assertEquals(
+                "v0.9.1",
+                Assessment.of(then)
+                        .mount(MountPath.auth("corp-partners"))
+                        .map(a -> a.mount().running())
+                        .orElseThrow()
+                        .version());
+    }
+
+    @Test
+    void aCopyOfAClusterLosesNothing() throws IOException {
+        Path file = written("72581530").state().resolve("copy.json");
+        JsonMapper json = new JsonMapper();
+        assertEquals(json.readTree(file), json.readTree(CopyFile.read(file).file(true)));
+    }
+
+    /// `verdicts.txt` has what the release itself read: a registration, a move, and reloads on good and bad days.
+    @Test
+    void verdictsAndResultsReadAsTheyDid() throws Exception {
+        Path file = written("72581530").journalFile();
+        List<String> read = new ArrayList<>();
+        try (Journal journal = SqliteJournal.open(file, Clock.systemUTC())) {
+            for (Journal.Summary row : journal.recent(100).reversed()) {
+                Journal.Stored stored = journal.read(row.run()).orElseThrow();
+                for (ReportFormat format : ReportFormat.values()) {
+                    assertFalse(new RunReports().render(stored, format).isBlank());
+                }
+                ReloadRun run = stored.run();
+                if (run.verdict().isPresent()) {
+                    Verdict verdict = run.verdict().get();
+                    assertEquals(row.verdict(), verdict.word().label());
+                    assertEquals(row.sentence(), verdict.sentence());
+                    read.add(
+                            String.join(
+                                    " | ",
+                                    row.what(),
+                                    row.verdict(),
+                                    row.sentence(),
+                                    results(run)));
+                }
+            }
+        }
+        assertEquals(Files.readAllLines(folder.resolve("verdicts.txt")), read);
+    }
+
+    private static String results(ReloadRun run) {
+        return run.placedCells()
+                .collect(groupingBy(c -> c.cell().state().word(), TreeMap::new, counting()))
+                .toString();
+    }
+
+    /// One was following a reload on Vault Enterprise, the other waited for its first answer.
+    @Test
+    void severalKilledRunsAreFoundOnce() {
+        Path journal = written("72581530").journalFile();
+        try (JournaledRuns next = runs(journal)) {
+            assertEquals(
+                    Set.of(Verdict.Word.DISPATCHED, Verdict.Word.UNKNOWN),
+                    next.leftBehind(Assertions::fail).stream()
+                            .map(run -> run.verdict().orElseThrow().word())
+                            .collect(toSet()));
+        }
+        try (JournaledRuns later = runs(journal)) {
+            assertEquals(List.of(), later.leftBehind(Assertions::fail));
+        }
     }
 
     @ParameterizedTest
