@@ -70,6 +70,11 @@ public final class Steering {
         return with("RequestFail", words);
     }
 
+    /// Starts normally, then answers no request, not even for help. Waiting requests go on when the steering ends.
+    public Steering hangs() {
+        return with("Hangs", true);
+    }
+
     /// The content of the plugin's control file.
     Map<String, Object> json() {
         return facts;
