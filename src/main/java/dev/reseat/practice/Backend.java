@@ -31,7 +31,7 @@ final class Backend {
     /// Creates a mount that runs a build, also if the catalog has another one.
     static Backend started(Running build) {
         return new Backend(
-                build, build.version().contains("+builtin") ? null : new PluginProcess());
+                build, build.version().contains("+builtin") ? null : new PluginProcess(false));
     }
 
     /// Creates a mount whose plugin didn't start when its node was unsealed.

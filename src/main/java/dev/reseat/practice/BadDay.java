@@ -22,6 +22,11 @@ public enum BadDay implements Option {
             "On one standby the new version runs, but can’t read its configuration. A test read of"
                     + " auth/corp/config finds it."),
 
+    NEW_VERSION_HANGS(
+            "new-version-hangs",
+            "New version hangs",
+            "The reload succeeds, but the new version then answers no request on any node."),
+
     STANDBY_SEALED(
             "standby-sealed", "Standby sealed", "One standby restarted and hasn’t been unsealed."),
 
@@ -82,15 +87,11 @@ public enum BadDay implements Option {
             case ONE_NODE_SLOW -> Fault.SLOW.befall(cluster.nodes().get(2));
             case ONE_NODE_FAILING -> Fault.LACKS_NEW_FILES.befall(cluster.nodes().get(3));
             case ONE_NODE_UNABLE ->
-                    cluster.nodes()
-                            .get(3)
-                            .files()
-                            .computeIfPresent(
-                                    EverydayInventory.NEWEST_SSO,
-                                    (_, file) ->
-                                            file.in(
-                                                    new PluginFile.Trouble.ReadingFails(
-                                                            "unknown storage format")));
+                    spoilNewest(
+                            cluster.nodes().get(3),
+                            new PluginFile.Trouble.ReadingFails("unknown storage format"));
+            case NEW_VERSION_HANGS ->
+                    cluster.nodes().forEach(n -> spoilNewest(n, new PluginFile.Trouble.Hangs()));
             case STANDBY_SEALED -> Fault.SEALED.befall(cluster.nodes().getLast());
             case ANSWER_LOST -> Fault.LOSES_ANSWERS.befall(cluster.active());
             case TOKEN_DENIED -> cluster.admit(cluster.token().limited());
@@ -106,6 +107,10 @@ public enum BadDay implements Option {
             }
             case STORAGE_STUCK -> unsealWithoutNewest(cluster.active());
         }
+    }
+
+    private static void spoilNewest(Node node, PluginFile.Trouble trouble) {
+        node.files().computeIfPresent(EverydayInventory.NEWEST_SSO, (_, file) -> file.in(trouble));
     }
 
     /// Puts the newest binary back afterwards, so that a reload revives the mounts.

@@ -28,6 +28,9 @@ record PluginFile(String sha256, Duration start, Trouble trouble, boolean shared
 
         /// It serves mounts, but can't read their `config`.
         record ReadingFails(String text) implements Trouble {}
+
+        /// It starts and sets up mounts, then answers no request.
+        record Hangs() implements Trouble {}
     }
 
     /// Creates a program that works, with one process for each mount.

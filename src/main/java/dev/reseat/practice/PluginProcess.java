@@ -7,7 +7,17 @@ final class PluginProcess {
     private static final AtomicInteger NEXT = new AtomicInteger(1000);
 
     private final int pid = NEXT.incrementAndGet();
+    private final boolean hangs;
     private volatile boolean alive = true;
+
+    PluginProcess(boolean hangs) {
+        this.hangs = hangs;
+    }
+
+    /// Returns true if it answers no request.
+    boolean hangs() {
+        return hangs;
+    }
 
     int pid() {
         return pid;

@@ -71,10 +71,10 @@ final class PluginStarter {
     }
 
     private PluginProcess join(CatalogRow row, PluginFile file) {
+        var fresh = new PluginProcess(file.trouble() instanceof PluginFile.Trouble.Hangs);
         return file.shared()
-                ? shared.compute(
-                        row, (key, old) -> old != null && old.alive() ? old : new PluginProcess())
-                : new PluginProcess();
+                ? shared.compute(row, (key, old) -> old != null && old.alive() ? old : fresh)
+                : fresh;
     }
 
     /// Starts a mount with this version.
@@ -121,6 +121,7 @@ final class PluginStarter {
             case PluginFile.Trouble.SetupFails(var text) -> throw StartFailed.because(text);
             case PluginFile.Trouble.InitialisingFails(_),
                     PluginFile.Trouble.ReadingFails(_),
+                    PluginFile.Trouble.Hangs(),
                     PluginFile.Trouble.None() ->
                     file;
         };

@@ -2,10 +2,16 @@ package dev.reseat.practice;
 
 import dev.reseat.practice.http.Answer;
 import dev.reseat.practice.http.Line;
+import java.time.Duration;
 
 /// Answers requests to the mounts, which is every request without a route of its own. An external plugin reports its process at
 /// `info`, answers `config`, and accepts writes to `put/…`.
 final class Requests {
+    /// The servers' default for `max_request_duration`.
+    private static final Duration LONGEST_REQUEST = Duration.ofSeconds(90);
+
+    private static final Duration TURN = Duration.ofMillis(50);
+
     private Requests() {}
 
     private static Answer help(ApiCall call) {
@@ -34,13 +40,16 @@ final class Requests {
         backend.route.readLock().lockInterruptibly();
         try {
             running(call, mount, backend, path);
+            var process = backend.process();
+            if (process != null && process.hangs()) {
+                return silence(call, backend);
+            }
             if (help) {
                 return help(call);
             }
             if (mount.type().equals("database")) {
                 return call.cluster().databases().answer(call, mount);
             }
-            var process = backend.process();
             if (process == null) {
                 throw Refused.unsupportedPath();
             }
@@ -62,6 +71,22 @@ final class Requests {
         } finally {
             backend.route.readLock().unlock();
         }
+    }
+
+    /// Waits until the client or the server gives up. A reload of the mount waits as long, except on OpenBao 2.7.2.
+    private static Answer silence(ApiCall call, Backend backend) throws InterruptedException {
+        boolean yields = call.behaviour().has(Trait.LISTS_WAIT_FOR_RELOAD);
+        for (long turn = 0; turn < LONGEST_REQUEST.dividedBy(TURN); turn++) {
+            if (call.request().line().cutWithin(TURN)) {
+                return Answer.NONE;
+            }
+            if (yields && backend.route.hasQueuedThreads()) {
+                throw new Refused(
+                        500, "rpc error: code = Unavailable desc = error reading from server: EOF");
+            }
+        }
+        throw new Refused(
+                500, "rpc error: code = DeadlineExceeded desc = context deadline exceeded");
     }
 
     private static Answer config(ApiCall call, Mount mount, Backend backend) {

@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.servers.Await;
+import java.io.IOException;
 import java.net.URI;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -13,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import tools.jackson.databind.JsonNode;
 
-/// Denied tokens, a step-down, and mounts that were dead at unsealing.
+/// Denied tokens, a step-down, a version that hangs, and mounts that were dead at unsealing.
 @Execution(ExecutionMode.CONCURRENT)
 class BadDaysTest extends OnPracticeCluster {
     private static final String CORP = "{\"mounts\":[\"auth/corp/\"]}";
@@ -101,6 +103,47 @@ class BadDaysTest extends OnPracticeCluster {
         assertEquals(404, asker.get(next, "auth/corp/?help=1").status());
         assertEquals(200, asker.get(next, "acme/?help=1").status());
         assertEquals(500, asker.post(next, RELOAD, CORP).status());
+    }
+
+    @Test
+    void onOpenBaoTheNewVersionHangsOnStandbysTooUntilAReloadEndsIt() {
+        var cluster = start(Flavour.OPENBAO_2_7_2, BadDay.NEW_VERSION_HANGS);
+        var standby = cluster.state().nodes().getLast();
+        var mount = cluster.state().namespaces().mounts("").at("auth/corp/").orElseThrow();
+        assertEquals(200, asker.post(standby.address(), RELOAD, CORP).status());
+        var probe = asker.begin("GET", standby.address(), "auth/corp/?help=1", "");
+        Await.until(
+                "the plugin has the request",
+                () -> standby.backend(mount).route.getReadLockCount() == 1);
+
+        assertEquals(200, asker.post(standby.address(), RELOAD, CORP).status());
+
+        assertEquals(500, probe.join().status());
+    }
+
+    @Test
+    void onVaultAVersionThatHangsLooksWellAndHoldsBackItsNextReload() throws IOException {
+        var cluster = start(Flavour.VAULT_2_0, BadDay.NEW_VERSION_HANGS);
+        var node = cluster.activeAddress();
+        var mount = cluster.state().namespaces().mounts("").at("auth/corp/").orElseThrow();
+        var route = cluster.state().active().backend(mount).route;
+        assertEquals(200, asker.get(node, "auth/corp/?help=1").status());
+        assertEquals(200, asker.post(node, RELOAD, CORP).status());
+
+        CompletableFuture<Asker.Reply> back;
+        try (var probe = asker.send("GET", node, "auth/corp/?help=1", "")) {
+            Await.until("the plugin has the request", () -> route.getReadLockCount() == 1);
+            assertEquals("v0.9.2", corp(node).path("running_plugin_version").asString());
+            assertEquals(200, asker.get(node, "auth/corp-partners/?help=1").status());
+            var tune = "{\"plugin_version\":\"v0.9.1\"}";
+            assertEquals(204, asker.post(node, "sys/mounts/auth/corp/tune", tune).status());
+            back = asker.begin("POST", node, RELOAD, CORP);
+            Await.until("the reload waits", route::hasQueuedThreads);
+            assertEquals(0, probe.getInputStream().available());
+        }
+
+        assertEquals(200, back.join().status());
+        assertEquals(200, asker.get(node, "auth/corp/?help=1").status());
     }
 
     @Test
