@@ -1,5 +1,6 @@
 package dev.reseat.client;
 
+import dev.reseat.vault.Catalog;
 import dev.reseat.vault.AllNamespaces;
 import dev.reseat.vault.AllNamespaces.NamespaceMounts;
 import dev.reseat.vault.Answer;
@@ -66,7 +67,7 @@ final class HttpCluster implements Cluster {
                         connection.clusterName());
         this.revived = new RevivedMounts(connection.client(), this.traits::get);
         this.holders = new Holders(connection::close);
-        this.caches = new Caches(clock, new MountProbes(clock), new KeptArguments());
+        this.caches = new Caches(clock);
     }
 
     /// Shares all but the caches. The list of nodes is read in the namespace of the sign-in.
@@ -77,7 +78,7 @@ final class HttpCluster implements Cluster {
         this.nodes = signedIn.nodes;
         this.revived = signedIn.revived;
         this.holders = signedIn.holders;
-        this.caches = new Caches(clock, new MountProbes(clock), new KeptArguments());
+        this.caches = new Caches(clock);
     }
 
     @Override
@@ -138,7 +139,7 @@ final class HttpCluster implements Cluster {
 
     @Override
     public void forgetKept() {
-        caches = new Caches(clock, caches.probes().again(), caches.arguments());
+        caches = caches.forgotten(clock);
     }
 
     @Override
@@ -233,6 +234,22 @@ final class HttpCluster implements Cluster {
     public Part<PluginProgram> readProgram(
             NodeAddress node, PluginType type, String plugin, String version) {
         return part(() -> ProgramReader.read(connection.client(), node, type, plugin, version));
+    }
+
+    @Override
+    public Part<Catalog> readVersions(
+            NodeAddress node, PluginType type, String plugin, String version) {
+        VersionsReader reader =
+                new VersionsReader(connection.client(), node, namespace(), type, plugin);
+        Part<Catalog> read = part(() -> reader.read(version));
+        // The next snapshot must not contradict this reading.
+        read.known()
+                .ifPresent(c ->
+                        c.plugins()
+                                .forEach(row ->
+                                        c.source(row)
+                                                .ifPresent(s -> caches.sources().put(row, s))));
+        return read;
     }
 
     @Override

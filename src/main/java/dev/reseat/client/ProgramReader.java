@@ -1,5 +1,6 @@
 package dev.reseat.client;
 
+import dev.reseat.vault.EntrySource;
 import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.PluginProgram;
 import dev.reseat.vault.PluginType;
@@ -35,6 +36,22 @@ final class ProgramReader {
                 command,
                 ReadResponse.texts(row.path("args")),
                 row.path("sha256").asString(""),
-                container);
+                container,
+                source(row));
+    }
+
+    /// Returns true if asking again won't help: the token may not read the row, or the node lacks its file.
+    static boolean withheld(VaultFailure why) {
+        return why instanceof VaultFailure.Denied
+                || (why instanceof VaultFailure.Rejected r && PluginProgram.missing(r.words()));
+    }
+
+    private static EntrySource source(JsonNode row) {
+        if (!row.path("declarative").asBoolean(false)) {
+            return EntrySource.API;
+        }
+        return row.path("oci").asBoolean(false)
+                ? EntrySource.DECLARED_IMAGE
+                : EntrySource.DECLARED_FILE;
     }
 }

@@ -1,5 +1,6 @@
 package dev.reseat.client;
 
+import java.util.Comparator;
 import dev.reseat.vault.Catalog;
 import dev.reseat.vault.ClusterSnapshot;
 import dev.reseat.vault.Databases;
@@ -21,7 +22,6 @@ import dev.reseat.vault.TraitsTable;
 import dev.reseat.vault.VaultFailure;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -62,12 +62,7 @@ record SnapshotReader(
         Parallel.all(
                 List.<Callable<Part<?>>>of(
                         () -> {
-                            Part<Catalog> catalog =
-                                    part(() ->
-                                            readCatalog()
-                                                    .with(
-                                                            caches.files(),
-                                                            caches.arguments().changed()));
+                            Part<Catalog> catalog = part(() -> caches.complete(readCatalog()));
                             if (!tokenLast
                                     && catalog.known().flatMap(Catalog::pinsUnread).isPresent()) {
                                 withoutPins.set(catalog);
@@ -107,7 +102,9 @@ record SnapshotReader(
             return;
         }
         out.publish(s -> {
-            ClusterSnapshot entitled = s.withRights(part(() -> token.rights(external(s))));
+            List<Plugin> declarable = traits().declaresPlugins() ? externalRows(s) : List.of();
+            ClusterSnapshot entitled =
+                    s.withRights(part(() -> token.rights(external(s), declarable)));
             return tokenLast ? entitled : withFiles(entitled, caches);
         });
         if (tokenLast) {
@@ -116,41 +113,45 @@ record SnapshotReader(
         out.publish(s -> s.withExternal(readExternal(s, at, caches)));
     }
 
-    /// Adds the file names of mounted plugins. Two versions can't share one, and standbys that run no plugins may need them.
+    /// Adds what only single entries tell: file names and sources. Two versions can't share a file, and standbys that run no
+    /// plugins may need it.
     private ClusterSnapshot withFiles(ClusterSnapshot snapshot, Caches caches) {
-        Map<Plugin, String> known = caches.files();
         NodeAddress active = snapshot.active().map(Node::asked).orElse(connection.at());
         Set<String> mounted =
                 external(snapshot).stream()
                         .map(m -> Rights.entry(m.path().type(), m.plugin()))
-                        .filter(path ->
-                                snapshot.rights()
-                                        .known()
-                                        .filter(r -> r.lacks("read", path) || r.lacks("sudo", path))
-                                        .isEmpty())
                         .collect(Collectors.toSet());
+        Optional<Rights> rights = snapshot.rights().known();
+        // Plugins without mounts matter only where they can be declared, and come last.
+        boolean all = traits().declaresPlugins();
         List<Plugin> asked =
-                snapshot.catalog().known().stream()
-                        .flatMap(c -> c.plugins().stream())
-                        .filter(p -> !p.builtin() && !known.containsKey(p))
-                        .filter(p -> mounted.contains(Rights.entry(p.type(), p.name())))
+                externalRows(snapshot).stream()
+                        .filter(p -> !caches.files().containsKey(p))
+                        .filter(p -> mounted.contains(entry(p)) || (all && rights.isPresent()))
+                        .filter(p ->
+                                rights.filter(r ->
+                                                r.lacks("read", entry(p))
+                                                        || r.lacks("sudo", entry(p)))
+                                        .isEmpty())
+                        .sorted(Comparator.comparing(p -> !mounted.contains(entry(p))))
                         .limit(FILES)
                         .toList();
         Parallel.few(
                 NamespaceReader.AT_ONCE,
                 asked,
                 row -> {
-                    file(row, active, caches.arguments()).ifPresent(f -> known.put(row, f));
+                    readEntry(row, active, caches, mounted.contains(entry(row)));
                     return row;
                 });
         return asked.isEmpty()
                 ? snapshot
-                : snapshot.withCatalog(
-                        snapshot.catalog().map(c -> c.with(known, caches.arguments().changed())));
+                : snapshot.withCatalog(snapshot.catalog().map(caches::complete));
     }
 
-    /// Returns an empty name if the token may not read it, and nothing if the next refresh should ask again.
-    private Optional<String> file(Plugin row, NodeAddress active, KeptArguments arguments) {
+    /// Keeps an empty file name if the next refresh needn't ask again.
+    ///
+    /// @param mounted true to ask again for a file that is missing, because somebody may be copying it
+    private void readEntry(Plugin row, NodeAddress active, Caches caches, boolean mounted) {
         try {
             PluginProgram program =
                     ProgramReader.read(
@@ -159,11 +160,27 @@ record SnapshotReader(
                             row.type(),
                             row.name(),
                             row.build().version());
-            arguments.read(row, program);
-            return Optional.of(program.command());
+            caches.arguments().read(row, program);
+            caches.sources().put(row, program.source());
+            caches.files().put(row, program.command());
         } catch (RequestFailedException e) {
-            return e.why() instanceof VaultFailure.Denied ? Optional.of("") : Optional.empty();
+            if (mounted
+                    ? e.why() instanceof VaultFailure.Denied
+                    : ProgramReader.withheld(e.why())) {
+                caches.files().put(row, "");
+            }
         }
+    }
+
+    private static String entry(Plugin row) {
+        return Rights.entry(row.type(), row.name());
+    }
+
+    private static List<Plugin> externalRows(ClusterSnapshot snapshot) {
+        return snapshot.catalog().known().stream()
+                .flatMap(c -> c.plugins().stream())
+                .filter(p -> !p.builtin())
+                .toList();
     }
 
     private static List<Mount> external(ClusterSnapshot snapshot) {

@@ -1,5 +1,6 @@
 package dev.reseat.client;
 
+import dev.reseat.vault.Plugin;
 import dev.reseat.vault.HiddenCharacters;
 import dev.reseat.vault.Mount;
 import dev.reseat.vault.Namespace;
@@ -75,7 +76,8 @@ record TokenReader(
     }
 
     /// @param mounts mounts of which Reseat could set the version, or register a new one
-    Rights rights(List<Mount> mounts) throws RequestFailedException {
+    /// @param rows more entries of the catalog that Reseat would read
+    Rights rights(List<Mount> mounts, List<Plugin> rows) throws RequestFailedException {
         List<String> paths = new ArrayList<>(Rights.paths());
         mounts.stream().limit(MOUNTS).map(m -> Rights.tune(m.path())).forEach(paths::add);
         mounts.stream()
@@ -86,6 +88,12 @@ record TokenReader(
                                 Rights.pin(m.path().type(), m.plugin())))
                 .distinct()
                 .forEach(paths::add);
+        rows.stream()
+                .map(p -> Rights.entry(p.type(), p.name()))
+                .distinct()
+                .limit(MOUNTS)
+                .filter(path -> !paths.contains(path))
+                .forEachOrdered(paths::add);
         if (namespace.root()) {
             return new Rights(capabilities(paths, namespace));
         }

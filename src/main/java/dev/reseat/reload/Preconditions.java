@@ -17,7 +17,8 @@ import java.util.stream.Collectors;
 record Preconditions(Cluster cluster, RateLimit limit, ReloadPlan plan) {
     /// Returns why the step must not be sent now, as a sentence. Empty if it may be sent.
     Optional<String> closed(Step step) {
-        return token().or(() -> nodes(step));
+        return token().or(() -> nodes(step))
+                .or(() -> CatalogGuard.closed(cluster, limit, plan, step));
     }
 
     /// Only the server decides if the token is valid. Its expiry time is not compared, because this computer's clock may

@@ -24,6 +24,7 @@ public final class Catalog {
     private final Map<Key, Plugin> rows = new HashMap<>();
     private final Map<Key, Pin> pinned = new HashMap<>();
     private final Map<Plugin, String> files = new HashMap<>();
+    private final Map<Plugin, EntrySource> sources = new HashMap<>();
     private final Set<Plugin> newArguments = new HashSet<>();
 
     /// A pinned version overrides the version that a mount is configured with (Vault from 1.16).
@@ -93,6 +94,7 @@ public final class Catalog {
     private Catalog copy(List<Pin> others) {
         Catalog more = new Catalog(plugins, others, pinsUnread);
         more.files.putAll(files);
+        more.sources.putAll(sources);
         more.newArguments.addAll(newArguments);
         return more;
     }
@@ -106,6 +108,35 @@ public final class Catalog {
         more.files.putAll(names);
         more.newArguments.addAll(rearmed);
         return more;
+    }
+
+    /// Returns a copy that knows the sources of some rows.
+    public Catalog withSources(Map<Plugin, EntrySource> read) {
+        Catalog more = copy(pins);
+        more.sources.putAll(read);
+        return more;
+    }
+
+    /// Returns the source of a row. Empty if its single entry hasn't been read.
+    public Optional<EntrySource> source(Plugin row) {
+        return Optional.ofNullable(sources.get(row));
+    }
+
+    /// Returns true if the server's configuration is known to declare a row.
+    public boolean declared(Plugin row) {
+        return source(row).filter(EntrySource::declared).isPresent();
+    }
+
+    /// Returns the external rows of a plugin, highest version first.
+    public List<Plugin> versions(PluginType type, String name) {
+        return plugins.reversed().stream()
+                .filter(p -> !p.builtin() && p.type() == type && p.name().equals(name))
+                .toList();
+    }
+
+    /// Finds the highest version of a plugin that the server's configuration is known to declare.
+    public Optional<Plugin> newestDeclared(PluginType type, String name) {
+        return versions(type, name).stream().filter(this::declared).findFirst();
     }
 
     /// Returns true if a row has got other arguments since it was first read. Its mounts use them after a reload.

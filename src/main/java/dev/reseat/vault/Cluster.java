@@ -112,6 +112,12 @@ public interface Cluster extends AutoCloseable {
     Part<PluginProgram> readProgram(
             NodeAddress node, PluginType type, String plugin, String version);
 
+    /// Reads the external versions of one plugin now, with their sources ([Catalog#source]). A source stays unknown if the token
+    /// may not read it, or if the server refuses because the file is missing. Any other failure makes the part unreadable.
+    ///
+    /// @param version read even if the token may not list the catalog
+    Part<Catalog> readVersions(NodeAddress node, PluginType type, String plugin, String version);
+
     /// Reads the pinned versions of some mounts, if the server has pins. Mounts without one are missing, and so can be those
     /// that are set to the pinned version.
     Part<Map<MountPath, String>> readPins(Map<MountPath, String> plugins);

@@ -89,6 +89,27 @@ public record ServerTraits(
         return product.label() + (version.hidden() ? "" : " " + version.text());
     }
 
+    /// Returns true if the catalog keeps several versions of a plugin. Otherwise a registration replaces its only entry.
+    public boolean hasVersions() {
+        return TraitsTable.hasVersions(product, version);
+    }
+
+    /// Returns true if the server's configuration can declare plugins.
+    public boolean declaresPlugins() {
+        return TraitsTable.declaresPlugins(product, version);
+    }
+
+    /// Returns true if this server, or a later version of it, can't become active with a version that is both registered and
+    /// declared.
+    public boolean conflictsWithDeclaration() {
+        return product == Product.OPENBAO;
+    }
+
+    /// Returns true if a registration can name a container image.
+    public boolean registersImages() {
+        return TraitsTable.registersImages(product, version);
+    }
+
     /// Returns true if standbys run plugins too.
     public boolean othersRunPlugins() {
         return standbys != Standbys.RUN_NO_PLUGINS;

@@ -28,6 +28,21 @@ public final class TraitsTable {
         };
     }
 
+    /// From the source code; observed with Vault 1.1.3.
+    static boolean hasVersions(Product product, ServerVersion version) {
+        return product == Product.OPENBAO || version.hidden() || version.atLeast(1, 12, 0);
+    }
+
+    /// Observed with OpenBao 2.6.2 and 2.7.2.
+    static boolean declaresPlugins(Product product, ServerVersion version) {
+        return product == Product.OPENBAO && (version.hidden() || version.atLeast(2, 5, 0));
+    }
+
+    /// OpenBao takes images only in its configuration.
+    static boolean registersImages(Product product, ServerVersion version) {
+        return product != Product.OPENBAO && (version.hidden() || version.atLeast(1, 15, 0));
+    }
+
     /// Community 1.15.4 and 2.0.1 are recorded; 1.19.0 and 1.21.4 were observed. The rest is from source code and documents, because
     /// Enterprise was never run.
     ///

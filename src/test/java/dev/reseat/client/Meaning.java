@@ -104,7 +104,7 @@ final class Meaning {
             return Optional.of(
                     read(() ->
                             new TokenReader(client, at, namespace, NEVER, client::use)
-                                            .rights(List.of()).byPath().values().stream()
+                                            .rights(List.of(), List.of()).byPath().values().stream()
                                                     .anyMatch(c ->
                                                             !c.isEmpty() && !c.contains("deny"))
                                     ? "some rights"

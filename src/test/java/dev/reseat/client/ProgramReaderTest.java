@@ -1,5 +1,6 @@
 package dev.reseat.client;
 
+import dev.reseat.vault.EntrySource;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.reseat.vault.Catalog;
@@ -38,6 +39,51 @@ class ProgramReaderTest {
         PluginProgram container = new PluginProgram("", List.of(), "ab", true);
         assertEquals(container, read("\"command\":\"\",\"oci_image\":\"registry/docs\""));
         assertEquals(container, read("\"command\":\"\",\"args\":null,\"oci\":true"));
+    }
+
+    @Test
+    void aDeclaredRowIsToldFromARegisteredOne() {
+        assertEquals(EntrySource.API, read("\"command\":\"d\",\"declarative\":false").source());
+        assertEquals(
+                EntrySource.DECLARED_FILE, read("\"command\":\"d\",\"declarative\":true").source());
+        assertEquals(
+                EntrySource.DECLARED_IMAGE,
+                read("\"command\":\"d\",\"declarative\":true,\"oci\":true").source());
+    }
+
+    /// Only a missing right or file is lasting. After any other failure, nothing is known about the plugin.
+    @Test
+    void aSourceThatIsWithheldStaysUnknownAndAFailureEndsTheReading() {
+        String row = "/v1/sys/plugins/catalog/secret/lab-engine";
+        played.list(new NodeAddress("http://127.0.0.1:1"));
+        played.server().play("GET", row, 403, PlayedCluster.DENIED);
+        assertEquals(Optional.empty(), source(versions().orElseThrow()));
+        played.server()
+                .play("GET", row, 500, "{\"errors\":[\"lstat /p/e: no such file or directory\"]}");
+        assertEquals(Optional.empty(), source(versions().orElseThrow()));
+        played.server().play("GET", row, 500, "{\"errors\":[\"busy\"]}");
+        assertEquals(Optional.empty(), versions());
+    }
+
+    @Test
+    void withoutTheListTheVersionItselfIsRead() {
+        String row = "sys/plugins/catalog/secret/lab-engine";
+        played.list(new NodeAddress("http://127.0.0.1:1"));
+        played.server().play("GET", "/v1/sys/plugins/catalog", 403, PlayedCluster.DENIED);
+        played.answer(row, "{\"data\":{\"command\":\"e\",\"declarative\":true}}");
+        assertEquals(Optional.of(EntrySource.DECLARED_FILE), source(versions().orElseThrow()));
+        played.server().play("GET", "/v1/" + row, 403, PlayedCluster.DENIED);
+        assertEquals(Optional.empty(), versions());
+    }
+
+    private Optional<Catalog> versions() {
+        return played.cluster(Namespace.ROOT)
+                .readVersions(played.server().address(), PluginType.SECRET, "lab-engine", "v1.0.0")
+                .known();
+    }
+
+    private static Optional<EntrySource> source(Catalog read) {
+        return read.source(read.row(PluginType.SECRET, "lab-engine", "v1.0.0").orElseThrow());
     }
 
     /// Only the names tell that two versions share a file.

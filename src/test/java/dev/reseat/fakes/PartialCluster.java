@@ -1,5 +1,6 @@
 package dev.reseat.fakes;
 
+import dev.reseat.vault.Catalog;
 import dev.reseat.vault.AllNamespaces;
 import dev.reseat.vault.Answer;
 import dev.reseat.vault.Cluster;
@@ -222,6 +223,12 @@ abstract class PartialCluster implements Cluster {
     public TestResult test(NodeAddress node, TestRead read) {
         tested.add(node + " " + read);
         return tests.apply(node, read);
+    }
+
+    @Override
+    public Part<Catalog> readVersions(
+            NodeAddress node, PluginType type, String plugin, String version) {
+        throw unexpected();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.reseat.fakes;
 
+import dev.reseat.vault.Catalog;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.Step;
 import dev.reseat.servers.Await;
@@ -63,6 +64,7 @@ public final class ScriptedCluster extends PartialCluster {
     private final CountDownLatch arrived = new CountDownLatch(1);
     private Runnable beforeAnswer = () -> {};
     private Reads reads = (_, _, since) -> own(since == null ? Plans.OLD : Plans.NEW);
+    private Part<Catalog> versions = Example.known(new Catalog(List.of(), List.of()));
     private Programs programs =
             (_, version) -> {
                 throw new AssertionError("nobody has " + version);
@@ -97,6 +99,12 @@ public final class ScriptedCluster extends PartialCluster {
 
     public ScriptedCluster programs(Programs script) {
         programs = script;
+        return this;
+    }
+
+    /// Sets what the check before a change of the catalog reads.
+    public ScriptedCluster versions(Part<Catalog> read) {
+        versions = read;
         return this;
     }
 
@@ -218,6 +226,12 @@ public final class ScriptedCluster extends PartialCluster {
     public Probe probe(NodeAddress node, MountPath mount) {
         note("probe " + name(node) + " " + mount);
         return probes.of(name(node), mount.value(), since(node, mount));
+    }
+
+    @Override
+    public Part<Catalog> readVersions(
+            NodeAddress node, PluginType type, String plugin, String version) {
+        return versions;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.reseat.reload;
 
+import dev.reseat.vault.EntrySource;
 import static dev.reseat.fakes.Example.BAO_2_7;
 import static dev.reseat.fakes.Plans.NEW;
 import static dev.reseat.fakes.Plans.OLD;
@@ -44,11 +45,17 @@ class CatalogChangeTest {
     }
 
     private static ReloadPlan plan(CatalogEntry entry, Plugin... catalog) {
+        Map<Plugin, EntrySource> sources = new HashMap<>();
+        List.of(catalog).forEach(row -> sources.put(row, EntrySource.API));
         return Plans.of(
                 Example.snapshot(
-                        BAO_2_7,
-                        List.of(Example.mount("docs-0/", "docs", OLD.version(), OLD)),
-                        List.of(catalog)),
+                                BAO_2_7,
+                                List.of(Example.mount("docs-0/", "docs", OLD.version(), OLD)),
+                                List.of())
+                        .withCatalog(
+                                Example.known(
+                                        new Catalog(List.of(catalog), List.of())
+                                                .withSources(sources))),
                 new ReloadChoice(entry, ReloadScope.LOCAL, Pace.CAREFUL));
     }
 

@@ -1,5 +1,7 @@
 package dev.reseat.reload.plan;
 
+import dev.reseat.vault.ServerTraits;
+import dev.reseat.reload.CatalogGuard;
 import dev.reseat.reload.Check;
 import dev.reseat.reload.Plurals;
 import dev.reseat.reload.ReloadTarget;
@@ -24,12 +26,52 @@ import java.util.TreeSet;
 /// Checks a change of the plugin catalog before it is sent.
 record CatalogChangeChecks(Assessment assessment, CheckList found) {
     void add(ReloadTarget.CatalogEntry entry) {
+        Optional<String> forbidden = CatalogGuard.forbids(entry, traits(), catalog());
+        if (forbidden.isPresent()) {
+            found.stop(forbidden.get());
+            return;
+        }
         rights(entry);
+        declarations(entry);
         if (entry.removes()) {
             removal(entry);
         } else {
             registration(entry);
         }
+    }
+
+    private ServerTraits traits() {
+        return assessment.snapshot().traits();
+    }
+
+    /// Warns of what the server's configuration may declare, now or later.
+    private void declarations(ReloadTarget.CatalogEntry entry) {
+        if (!entry.removes() && traits().conflictsWithDeclaration()) {
+            found.warn(
+                    Risk.NODE_RESTARTS,
+                    ("Don’t declare %s in the server’s configuration later. With a version that is both registered"
+                                    + " and declared, no node becomes active after a restart or step-down.")
+                            .formatted(entry.label()));
+        }
+        if (traits().declaresPlugins() && catalog().filter(c -> sourcesKnown(c, entry)).isEmpty()) {
+            found.warn(
+                    Risk.NODE_RESTARTS,
+                    entry.removes()
+                            ? ("Reseat couldn’t read whether the server’s configuration declares %s. If it does, remove"
+                                            + " its plugin block instead.")
+                                    .formatted(entry.label())
+                            : ("Reseat couldn’t read whether the server’s configuration declares %s. If it has a plugin"
+                                            + " block for it, add one for this version instead of registering it.")
+                                    .formatted(entry.name()));
+        }
+    }
+
+    /// A removal concerns only its own version, a registration all of them.
+    private static boolean sourcesKnown(Catalog catalog, ReloadTarget.CatalogEntry entry) {
+        return catalog.versions(entry.type(), entry.name()).stream()
+                .filter(p ->
+                        !entry.removes() || p.build().version().equals(entry.build().version()))
+                .allMatch(p -> catalog.source(p).isPresent());
     }
 
     private void rights(ReloadTarget.CatalogEntry entry) {

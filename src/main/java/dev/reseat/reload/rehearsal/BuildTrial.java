@@ -132,7 +132,7 @@ final class BuildTrial {
         if (trouble.isPresent()) {
             String words = trouble.get();
             // Vault looks for the program only now, and only on the active node.
-            if (alone() && ProgramRow.missing(words)) {
+            if (alone() && PluginProgram.missing(words)) {
                 List.copyOf(waiting).forEach(node -> end(node, new WouldFail(words)));
             }
             endAll(words);
@@ -150,7 +150,7 @@ final class BuildTrial {
                         .or(() -> commands.awaitStarted(reached))
                         .or(() ->
                                 commands.register(mount.tried(), after)
-                                        .map(w -> ProgramRow.missing(w) ? ACTIVE_FIRST : w));
+                                        .map(w -> PluginProgram.missing(w) ? ACTIVE_FIRST : w));
         if (trouble.isPresent()) {
             endAll(trouble.get());
             return;

@@ -17,13 +17,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.regex.Pattern;
 
 /// Reads a plugin's catalog row at a node, which changes nothing there. OpenBao from 2.7 answers with an error where the program
 /// is missing. Vault says the same when a plugin is registered.
 public final class ProgramRow {
-    private static final Pattern MISSING =
-            Pattern.compile("validating the command path|no such file", Pattern.CASE_INSENSITIVE);
 
     static final String CONTAINER = "it runs in a container, which a rehearsal can’t start";
 
@@ -67,15 +64,10 @@ public final class ProgramRow {
             case Part.Known<PluginProgram> k when k.value().sha256().equals(build.sha256()) ->
                     new Awaited();
             case Part.Unreadable<PluginProgram>(VaultFailure.Rejected why)
-                    when missing(why.words()) ->
+                    when PluginProgram.missing(why.words()) ->
                     new Missing(why.words());
             case Part.Unreadable<PluginProgram> u -> new CannotTell(u.why().brief());
             default -> new CannotTell("the catalog has changed since the plan was made");
         };
-    }
-
-    /// Returns true if a server's words say that the program is missing or unreadable.
-    static boolean missing(String words) {
-        return MISSING.matcher(words).find();
     }
 }

@@ -34,6 +34,7 @@ import java.util.stream.Stream;
 /// @param catalog why the catalog can't be read; empty if it can
 /// @param heal the reload that repairs everything that is down, if single nodes are enough
 /// @param first true if no other mount is in graver trouble
+/// @param versioned true if the server can keep a new version beside the others
 record PluginFacts(
         DetailsTarget.OfPlugin plugin,
         BadgeText mark,
@@ -43,12 +44,14 @@ record PluginFacts(
         String catalog,
         ConnectionFacts connections,
         Optional<NextStep> heal,
-        boolean first)
+        boolean first,
+        boolean versioned)
         implements Content {
     /// An entry of the catalog.
     ///
     /// @param running mounts with exactly this build
-    record Version(Plugin row, List<Assessed> running, boolean pinned) {}
+    /// @param declared true if it comes from the server's configuration
+    record Version(Plugin row, List<Assessed> running, boolean pinned, boolean declared) {}
 
     /// Returns empty if neither the catalog nor any mount contains the plugin.
     static Optional<PluginFacts> of(Assessment assessment, DetailsTarget.OfPlugin plugin) {
@@ -86,7 +89,8 @@ record PluginFacts(
                                                 mounts.stream()
                                                         .filter(a -> r.runsAt(a.mount()))
                                                         .toList(),
-                                                !pin.isEmpty() && pin.equals(r.build().version())))
+                                                !pin.isEmpty() && pin.equals(r.build().version()),
+                                                catalog.filter(c -> c.declared(r)).isPresent()))
                                 .toList(),
                         mounts,
                         MissingItem.unreadable(assessment.snapshot().catalog()).orElse(""),
@@ -97,7 +101,8 @@ record PluginFacts(
                                 assessment,
                                 mounts.stream().filter(Assessed::down).toList(),
                                 _ -> true),
-                        assessment.down() == 0 || mounts.stream().anyMatch(Assessed::down)));
+                        assessment.down() == 0 || mounts.stream().anyMatch(Assessed::down),
+                        assessment.snapshot().traits().hasVersions()));
     }
 
     private static boolean isSetTo(Assessed mount, Plugin row) {
@@ -129,9 +134,11 @@ record PluginFacts(
         }
         Runnable register = () -> panel.model().host().register(plugin, reloadable());
         String add = Messages.text("reload.version.new");
-        cards.add(
-                Card.section("details-new", "")
-                        .with(Action.link("details-new-version", add, register)));
+        if (versioned) {
+            cards.add(
+                    Card.section("details-new", "")
+                            .with(Action.link("details-new-version", add, register)));
+        }
         List<Assessed> others =
                 mounts.stream()
                         .filter(a -> versions.stream().noneMatch(v -> v.row().runsAt(a.mount())))
@@ -181,6 +188,7 @@ record PluginFacts(
                                         ? Messages.text("plugins.builtin")
                                         : "",
                                 version.pinned() ? Messages.text("plugins.pinned") : "",
+                                version.declared() ? Messages.text("details.plugin.declared") : "",
                                 Facts.deprecation(row.deprecation()))
                         .filter(s -> !s.isEmpty())
                         .collect(joining(" · "));
@@ -198,7 +206,7 @@ record PluginFacts(
         if (row.type() == PluginType.DATABASE) {
             connections.move(panel, id + "-connections", row).ifPresent(actions::add);
         }
-        if (unused && !row.builtin()) {
+        if (unused && !row.builtin() && !version.declared()) {
             actions.add(panel.remove(id + "-remove", row));
         }
         List<Fact> facts =
@@ -210,7 +218,11 @@ record PluginFacts(
         return Card.framed(id, Tone.NEUTRAL, name)
                 .with(
                         Line.muted(about),
-                        Line.muted(unused ? Messages.text("details.plugin.unused") : ""))
+                        Line.muted(unused ? Messages.text("details.plugin.unused") : ""),
+                        Line.muted(
+                                unused && version.declared()
+                                        ? Messages.text("details.plugin.declared.remove")
+                                        : ""))
                 .with(facts)
                 .with(actions.toArray(Action[]::new));
     }

@@ -18,12 +18,14 @@ import org.jspecify.annotations.Nullable;
 /// @param running number of mounts with exactly this build, or of connections that use a database plugin; null if unknown
 /// @param trouble how many of these mounts are down or need a reload
 /// @param reloadable the reloadable mounts of this type and name, of any version
+/// @param declared true if it comes from the server's configuration
 record PluginRow(
         Plugin plugin,
         @Nullable Integer running,
         MountTrouble trouble,
         List<MountPath> reloadable,
-        boolean pinned)
+        boolean pinned,
+        boolean declared)
         implements Row {
     String version() {
         return plugin.build().version();
@@ -49,7 +51,13 @@ record PluginRow(
     }
 
     Optional<BadgeText> kindMark() {
-        return Optional.of(new BadgeText(kind(), Tone.NEUTRAL, ""));
+        return Optional.of(
+                declared
+                        ? new BadgeText(
+                                Messages.text("plugins.declared"),
+                                Tone.NEUTRAL,
+                                Messages.text("details.declarative"))
+                        : new BadgeText(kind(), Tone.NEUTRAL, ""));
     }
 
     /// The badge for a deprecated or removed plugin.

@@ -161,7 +161,8 @@ public final class PluginsModel {
                         .flatMap(c -> c.pin(plugin.type(), plugin.name()))
                         .filter(p -> p.version().equals(plugin.build().version()))
                         .isPresent();
-        return new PluginRow(plugin, count, MountTrouble.of(running), reloadable, pinned);
+        boolean declared = snapshot.catalog().known().filter(c -> c.declared(plugin)).isPresent();
+        return new PluginRow(plugin, count, MountTrouble.of(running), reloadable, pinned, declared);
     }
 
     /// Counts the connections that use a catalog row; null if some engine doesn't list all of its connections.

@@ -44,7 +44,8 @@ record VersionOptions(
         }
     }
 
-    /// Returns the versions for mounts of one plugin. Empty if several plugins are selected, or if the catalog can't be read.
+    /// Returns the versions for mounts of one plugin. Empty if several plugins are selected, or if the catalog can't be read
+    /// or keeps no versions.
     static Optional<VersionOptions> of(Assessment assessment, Set<MountPath> chosen) {
         Optional<Catalog> catalog = assessment.snapshot().catalog().known();
         Set<ReloadTarget.OfPlugin> plugins = new java.util.HashSet<>();
@@ -62,7 +63,9 @@ record VersionOptions(
                             .map(Catalog.Pin::version)
                             .orElse(pinned);
         }
-        if (catalog.isEmpty() || plugins.size() != 1) {
+        if (catalog.isEmpty()
+                || plugins.size() != 1
+                || !assessment.snapshot().traits().hasVersions()) {
             return Optional.empty();
         }
         ReloadTarget.OfPlugin plugin = plugins.iterator().next();

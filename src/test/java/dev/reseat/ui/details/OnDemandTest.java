@@ -41,7 +41,7 @@ class OnDemandTest extends DetailsSetup {
     void aPluginOfTheServersConfigurationIsCalledThat() {
         Part<String> json = new Part.Known<>("{}", SampleCluster.READ);
         RawText text = RawText.of(List.of(new RawJson("GET /v1/row", json, List.of(), true)));
-        assertTrue(text.said().getFirst().contains("overwritten at the next SIGHUP"));
+        assertTrue(text.said().getFirst().contains("Change it only there"));
     }
 
     @Test

@@ -1,5 +1,8 @@
 package dev.reseat.ui.window;
 
+import java.util.HashMap;
+import java.util.Map;
+import dev.reseat.vault.EntrySource;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -35,8 +38,20 @@ class DetailsActionsTest {
         return SampleCluster.full().withCatalog(Example.known(new Catalog(rows, catalog.pins())));
     }
 
+    /// The configuration declares all versions of `corp-sso`.
+    static ClusterSnapshot declared(EntrySource source) {
+        Catalog catalog = withUnused().catalog().known().orElseThrow();
+        Map<Plugin, EntrySource> sources = new HashMap<>();
+        catalog.versions(PluginType.AUTH, "corp-sso").forEach(row -> sources.put(row, source));
+        return withUnused().withCatalog(Example.known(catalog.withSources(sources)));
+    }
+
     private static SampleWindow window() {
-        SampleWindow window = SampleWindow.staging(withUnused());
+        return window(withUnused());
+    }
+
+    private static SampleWindow window(ClusterSnapshot snapshot) {
+        SampleWindow window = SampleWindow.staging(snapshot);
         new Scene(window.desk.window(), 1280, 800);
         return window;
     }
@@ -92,6 +107,33 @@ class DetailsActionsTest {
             Button register = (Button) window.laidOut().lookup("#version-register");
             assertEquals("Register", register.getText().strip());
             assertTrue(register.isDisabled());
+        });
+    }
+
+    @Test
+    void aDeclaredVersionIsMarkedAndCannotBeRemoved() {
+        Toolkit.run(() -> {
+            SampleWindow window = window(declared(EntrySource.DECLARED_FILE)).open(SSO);
+            String said = window.laidOut().lookup("#details-version-2").getAccessibleText();
+            assertTrue(said.contains("declared in the server’s configuration"), said);
+            assertFalse(seen(window, "#details-version-2-remove"));
+        });
+    }
+
+    @Test
+    void aServerWithoutVersionsIsOfferedNoNewOne() {
+        Toolkit.run(() -> {
+            for (boolean versions : List.of(true, false)) {
+                ClusterSnapshot server =
+                        withUnused().withTraits(versions ? Example.VAULT_1_15 : Example.VAULT_1_9);
+                assertEquals(versions, seen(window(server).open(SSO), "#details-new-version"));
+                SampleWindow plan = window(server).choose(SampleWindow.THREE);
+                plan.arrange();
+                if (seen(plan, "#reload-change")) {
+                    plan.press("#reload-change");
+                }
+                assertEquals(versions, seen(plan, "#reload-version-new"));
+            }
         });
     }
 

@@ -1,0 +1,83 @@
+package dev.reseat.reload;
+
+import dev.reseat.reload.ReloadTarget.CatalogEntry;
+import dev.reseat.vault.Catalog;
+import dev.reseat.vault.Cluster;
+import dev.reseat.vault.Part;
+import dev.reseat.vault.Plugin;
+import dev.reseat.vault.Rights;
+import dev.reseat.vault.ServerTraits;
+import java.util.Optional;
+
+/// Forbids changes of the catalog that destroy an entry, or leave the cluster without an active node later. The planner asks
+/// with its snapshot, and the run asks again with a new reading.
+public final class CatalogGuard {
+    private CatalogGuard() {}
+
+    /// Returns why a change must not be sent, as sentences. Empty if nothing that is known forbids it.
+    public static Optional<String> forbids(
+            CatalogEntry entry, ServerTraits traits, Optional<Catalog> catalog) {
+        if (!entry.removes() && !traits.hasVersions()) {
+            return Optional.of(
+                    ("%s keeps no versions of plugins, so this would overwrite the only entry of %s,"
+                                    + " with its arguments and environment.")
+                            .formatted(traits.label(), entry.name()));
+        }
+        return catalog.filter(_ -> traits.declaresPlugins()).flatMap(c -> declared(entry, c));
+    }
+
+    private static Optional<String> declared(CatalogEntry entry, Catalog catalog) {
+        Optional<Plugin> same =
+                catalog.row(entry.type(), entry.name(), entry.build().version())
+                        .filter(p -> !p.builtin());
+        if (same.filter(catalog::declared).isPresent()) {
+            return Optional.of(
+                    entry.label()
+                            + " is declared in the server’s configuration. "
+                            + (entry.removes()
+                                    ? "Remove its plugin block on every node instead, or it comes back."
+                                    : "Registering it too would leave the cluster without an active node after"
+                                            + " the next restart or step-down. Change its plugin block instead."));
+        }
+        if (entry.removes()) {
+            return Optional.empty();
+        }
+        if (same.isPresent() && catalog.source(same.get()).isEmpty()) {
+            return Optional.of(
+                    ("%s is in the catalog, and Reseat couldn’t read whether the server’s configuration declares it."
+                                    + " If so, registering it would leave the cluster without an active node later."
+                                    + " Reading needs read and sudo on %s, and its file on the active node.")
+                            .formatted(entry.label(), Rights.entry(entry.type(), entry.name())));
+        }
+        // A declared version that somebody deregistered is missing until the next start. Only its
+        // siblings show the danger.
+        return catalog.newestDeclared(entry.type(), entry.name())
+                .filter(_ -> same.isEmpty())
+                .map(sibling ->
+                        "%s is declared in the server’s configuration, so add a plugin block for %s there too."
+                                .formatted(sibling.fullName(), entry.build().version()));
+    }
+
+    /// Reads the plugin's versions again, and returns why the step must not be sent now. Empty if it may be sent.
+    static Optional<String> closed(Cluster cluster, RateLimit limit, ReloadPlan plan, Step step) {
+        if (!(plan.choice().target() instanceof CatalogEntry entry)) {
+            return Optional.empty();
+        }
+        ServerTraits traits = cluster.traits();
+        if (!traits.declaresPlugins()) {
+            return forbids(entry, traits, Optional.empty());
+        }
+        Part<Catalog> now =
+                limit.part(() ->
+                        cluster.readVersions(
+                                step.asked(), entry.type(), entry.name(), entry.build().version()));
+        if (now.known().isPresent()) {
+            return forbids(entry, traits, now.known());
+        }
+        return Optional.of(
+                "Not sent, because Reseat couldn’t read whether the server’s configuration declares %s%s."
+                        .formatted(
+                                entry.name(),
+                                now instanceof Part.Unreadable<?> u ? ": " + u.why().brief() : ""));
+    }
+}
