@@ -187,7 +187,7 @@ final class MarkedSession {
 
     private void copyRequests() {
         if (window.scene().lookup("#reload-copy") instanceof MenuButton menu) {
-            for (MenuItem item : menu.getItems()) {
+            for (MenuItem item : menu.getItems().filtered(i -> i.getId() != null)) {
                 item.fire();
                 left.put(item.getId(), Clipboard.getSystemClipboard().getString());
             }

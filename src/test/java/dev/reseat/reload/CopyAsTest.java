@@ -46,7 +46,7 @@ class CopyAsTest {
 
     @Test
     void curlSendsTheSameBytesWhateverThePathHolds() throws Exception {
-        String said = run("curl", CopyAs.curl(WIRE, Example.address("bao-0")));
+        String said = run("curl", CopyAs.BASH.curl(WIRE, Example.address("bao-0")));
 
         assertEquals(
                 List.of(
@@ -76,7 +76,7 @@ class CopyAsTest {
     @Test
     void commandLineGetsTheSameBodyOnStandardInput() throws Exception {
         for (String program : List.of("vault", "bao")) {
-            String said = run(program, CopyAs.cli(program, WIRE, Example.address("bao-0")));
+            String said = run(program, CopyAs.BASH.cli(program, WIRE, Example.address("bao-0")));
 
             assertEquals(
                     List.of(
@@ -102,7 +102,7 @@ class CopyAsTest {
                         ReloadTarget.CatalogEntry.removed(
                                 PluginType.AUTH, "corp sso", Example.build("v1.0.0")));
 
-        String said = run("vault", CopyAs.cli("vault", wire, Example.address("bao-0")));
+        String said = run("vault", CopyAs.BASH.cli("vault", wire, Example.address("bao-0")));
 
         assertEquals(
                 List.of("delete", "sys/plugins/catalog/auth/corp sso", "version=v1.0.0"),
@@ -116,7 +116,7 @@ class CopyAsTest {
         Namespace team = new Namespace(HiddenCharacters.inName("100% o'\u202emaet"));
         PlannedRequest wire = PlannedRequests.ofMounts(List.of(mount), ReloadScope.LOCAL, team);
 
-        String copied = CopyAs.curl(wire, Example.address("bao-0"));
+        String copied = CopyAs.BASH.curl(wire, Example.address("bao-0"));
         String said = run("curl", copied);
 
         assertEquals(
@@ -140,31 +140,32 @@ class CopyAsTest {
                                 0,
                                 List.of("PASSWORD"),
                                 ""));
-        String curl = CopyAs.curl(wire, Example.address("bao-0"));
-        String cli = CopyAs.cli("vault", wire, Example.address("bao-0"));
+        String curl = CopyAs.BASH.curl(wire, Example.address("bao-0"));
+        String cli = CopyAs.BASH.cli("vault", wire, Example.address("bao-0"));
 
-        String unset = run("curl", curl) + run("vault", cli).replaceAll("(?s).*input ", "");
-        assertFalse(unset.contains("docs-1"), unset);
-        for (String said :
-                List.of(
-                        run("curl", "PLUGIN_PASSWORD='it''s 7'; " + curl),
-                        run("vault", "PLUGIN_PASSWORD='it''s 7'; " + cli))) {
-            assertTrue(said.contains("\"env\":[\"PASSWORD=its 7\"]"), said);
-        }
+        assertEquals(List.of("PLUGIN_PASSWORD"), CopyAs.variables(wire));
+        String unset = run("curl", curl) + run("vault", cli);
+        assertTrue(unset.contains("PLUGIN_PASSWORD") && !unset.contains("input"), unset);
+
+        String set = "PLUGIN_PASSWORD='pa\\tss \"7\"\n'; ";
+        String said = run("vault", set + cli);
+        assertTrue(said.endsWith("\"env\":[\"PASSWORD=pa\\\\tss \\\"7\\\"\\u000a\"]}"), said);
+        String arguments = run("curl", set + curl).replaceFirst("(?s)input .*", "");
+        assertFalse(arguments.contains("PASSWORD") || arguments.contains("hvs."), arguments);
     }
 
     @Test
     void rootNamespaceIsNotNamed() {
         PlannedRequest wire = PlannedRequests.ofPlugin("corp", ReloadScope.LOCAL, Namespace.ROOT);
 
-        assertFalse(CopyAs.curl(wire, Example.address("bao-0")).contains("Namespace"));
+        assertFalse(CopyAs.BASH.curl(wire, Example.address("bao-0")).contains("Namespace"));
     }
 
     @Test
     void whatTheShellHasSetForOtherWorkChangesNothing() throws Exception {
         PlannedRequest wire = PlannedRequests.ofPlugin("corp", ReloadScope.LOCAL, Namespace.ROOT);
         for (String program : List.of("vault", "bao")) {
-            String said = run(program, CopyAs.cli(program, wire, Example.address("bao-0")));
+            String said = run(program, CopyAs.BASH.cli(program, wire, Example.address("bao-0")));
 
             assertTrue(said.lines().toList().contains("NAMESPACE="), said);
             assertFalse(said.contains("of other work"), said);
@@ -212,5 +213,34 @@ class CopyAsTest {
         String said = new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertTrue(shell.waitFor(10, TimeUnit.SECONDS));
         return said;
+    }
+
+    @Test
+    void aMountIsNeverAnOptionOfTheCommandLine() throws Exception {
+        PlannedRequest wire =
+                PlannedRequests.ofConnection(
+                        new ReloadTarget.Connections.Connection(
+                                new MountPath("-format=json/"), "a"),
+                        "v1.0.0",
+                        Namespace.ROOT);
+
+        String said = run("vault", CopyAs.BASH.cli("vault", wire, Example.address("bao-0")));
+
+        assertEquals(
+                List.of("write", "/-format=json/config/a", "-"), said.lines().limit(3).toList());
+    }
+
+    @Test
+    void noQuoteInANameEndsATextOfPowerShell() {
+        PlannedRequest wire =
+                PlannedRequests.ofVersion(new MountPath("a'‘’‚‛;b/"), "v1.0.0", Namespace.ROOT);
+
+        String copied = CopyAs.POWERSHELL.cli("vault", wire, Example.address("bao-0"));
+
+        assertTrue(
+                copied.contains(
+                        "vault.exe 'write' ('sys/mounts/a''' + [char]0x2018 + [char]0x2019 + [char]0x201A + [char]0x201B + ';b/tune') '-'"),
+                copied);
+        assertTrue(copied.chars().allMatch(c -> c < 127), copied);
     }
 }

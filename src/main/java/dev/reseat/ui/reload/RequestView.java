@@ -1,5 +1,7 @@
 package dev.reseat.ui.reload;
 
+import java.util.List;
+import javafx.scene.control.SeparatorMenuItem;
 import dev.reseat.reload.CopyAs;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.Step;
@@ -23,6 +25,7 @@ public final class RequestView extends VBox {
 
     private final TextArea text = new TextArea();
     private final Label page = new Label();
+    private final Label variables = PanelWidgets.words("", "muted");
     private final Button back = new Button("‹");
     private final Button on = new Button("›");
     private final HBox pager = new HBox(back, page, on);
@@ -31,6 +34,10 @@ public final class RequestView extends VBox {
     private int number;
 
     public RequestView(String id) {
+        this(id, System.getProperty("os.name", "").startsWith("Windows"));
+    }
+
+    RequestView(String id, boolean windows) {
         setId(id);
         getStyleClass().add("reload-part");
         text.setId(id + "-text");
@@ -50,8 +57,9 @@ public final class RequestView extends VBox {
                         PanelWidgets.space(),
                         pager,
                         copy);
-        getChildren().setAll(head, text);
-        menu();
+        getChildren().setAll(head, text, variables);
+        variables.setId(id + "-variables");
+        menu(windows);
     }
 
     private void turn(Button button, String id, String says, int by) {
@@ -64,17 +72,30 @@ public final class RequestView extends VBox {
         });
     }
 
-    private void menu() {
+    private void menu(boolean windows) {
         copy.setId("reload-copy");
         copy.setMinWidth(USE_PREF_SIZE);
-        item("curl", Messages.text("reload.copy.curl"), s -> CopyAs.curl(s.wire(), s.asked()));
-        item(
-                "vault",
-                Messages.text("reload.copy.vault"),
-                s -> CopyAs.cli("vault", s.wire(), s.asked()));
-        item("bao", Messages.text("reload.copy.bao"), s -> CopyAs.cli("bao", s.wire(), s.asked()));
+        // Windows users may also have bash, from Git or WSL.
+        if (windows) {
+            commands(CopyAs.POWERSHELL, "PowerShell", "-powershell");
+        }
+        commands(CopyAs.BASH, "bash", "");
         item("http", Messages.text("reload.copy.http"), s -> CopyAs.http(s.wire()));
         item("json", Messages.text("reload.copy.json"), s -> s.wire().body());
+    }
+
+    private void commands(CopyAs shell, String name, String id) {
+        item(
+                "curl" + id,
+                Messages.text("reload.copy.command", "curl", name),
+                s -> shell.curl(s.wire(), s.asked()));
+        for (String program : List.of("vault", "bao")) {
+            item(
+                    program + id,
+                    Messages.text("reload.copy.command", program, name),
+                    s -> shell.cli(program, s.wire(), s.asked()));
+        }
+        copy.getItems().add(new SeparatorMenuItem());
     }
 
     private void item(String id, String title, Function<Step, String> as) {
@@ -110,6 +131,9 @@ public final class RequestView extends VBox {
         String request = step.asked().value() + "\n" + CopyAs.http(step.wire());
         text.setText(request);
         text.setPrefRowCount(rows(request));
+        List<String> needed = CopyAs.variables(step.wire());
+        variables.setText(Messages.text("reload.copy.variables", String.join(", ", needed)));
+        Visibility.show(variables, !needed.isEmpty());
         page.setText(Messages.text("reload.request.page", number + 1, steps));
         Visibility.show(pager, steps > 1);
         back.setDisable(number == 0);
