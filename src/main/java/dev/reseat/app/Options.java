@@ -61,14 +61,14 @@ final class Options {
     @Option(
             names = "--tour-server",
             description =
-                    "Run the tour on the server set in BAO_ADDR or VAULT_ADDR instead of the practice cluster.")
+                    "Run the tour on a real server: the agent in BAO_AGENT_ADDR or VAULT_AGENT_ADDR if set, otherwise BAO_ADDR or VAULT_ADDR.")
     boolean tourServer;
 
     @Option(
             names = "--tour-mount",
             paramLabel = "PATH",
             description =
-                    "Mount that the tour may reload on a real server. Repeat for more. Without it, the tour only reads.")
+                    "Mount that the tour may reload on a real server. Repeat for more. Without it, the tour only reads. If one doesn't exist, none is reloaded.")
     List<String> tourMounts = new ArrayList<>();
 
     @Option(
