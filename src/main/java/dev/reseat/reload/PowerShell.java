@@ -31,36 +31,6 @@ final class PowerShell implements CopyAs {
               }
             """;
 
-    private static final String CURL =
-            """
-              $options = @(
-                'header', "X-Vault-Token: $env:VAULT_TOKEN"
-            %s    'data-binary', $body
-                'url', %s
-              )
-              $lines = for ($i = 0; $i -lt $options.Count; $i += 2) {
-                '{0} = "{1}"' -f $options[$i], ($options[$i + 1] -replace '["\\\\]', '\\$0')
-              }
-              $lines | curl.exe %s --config -
-            }\
-            """;
-
-    /// PowerShell can't set variables for one program only, so the block restores them.
-    private static final String CLI =
-            """
-              $settings = @{
-            %s  }
-              $before = @{}
-              foreach ($name in $settings.Keys) { $before[$name] = Get-Content "Env:$name" -ErrorAction Ignore }
-              try {
-                foreach ($name in $settings.Keys) { Set-Item "Env:$name" $settings[$name] }
-                $body | %s.exe %s
-              } finally {
-                foreach ($name in $settings.Keys) { Set-Item "Env:$name" $before[$name] }
-              }
-            }\
-            """;
-
     /// Passes all texts by standard input, because version 5.1 loses quotes in arguments.
     @Override
     public String curl(PlannedRequest wire, NodeAddress node) {
@@ -69,12 +39,25 @@ final class PowerShell implements CopyAs {
                         .map(h -> "    'header', " + quoted(h.name() + ": " + h.value()) + "\n")
                         .collect(Collectors.joining());
         return beginning(wire)
-                + CURL.formatted(
-                        headers,
-                        quoted(node.value() + wire.path()),
-                        CommandParts.curlOptions(wire));
+                + """
+                  $options = @(
+                    'header', "X-Vault-Token: $env:VAULT_TOKEN"
+                %s    'data-binary', $body
+                    'url', %s
+                  )
+                  $lines = for ($i = 0; $i -lt $options.Count; $i += 2) {
+                    '{0} = "{1}"' -f $options[$i], ($options[$i + 1] -replace '["\\\\]', '\\$0')
+                  }
+                  $lines | curl.exe %s --config -
+                }\
+                """
+                        .formatted(
+                                headers,
+                                quoted(node.value() + wire.path()),
+                                CommandParts.curlOptions(wire));
     }
 
+    /// PowerShell can't set variables for one program only, so the block restores them.
     @Override
     public String cli(String program, PlannedRequest wire, NodeAddress node) {
         String prefix = program.toUpperCase(Locale.ROOT) + "_";
@@ -96,7 +79,22 @@ final class PowerShell implements CopyAs {
             line = "--% %RESEAT_ARGUMENTS%";
             passing = "  $PSNativeCommandArgumentPassing = 'Legacy'\n";
         }
-        return beginning(wire) + passing + CLI.formatted(settings, program, line);
+        return beginning(wire)
+                + passing
+                + """
+                  $settings = @{
+                %s  }
+                  $before = @{}
+                  foreach ($name in $settings.Keys) { $before[$name] = Get-Content "Env:$name" -ErrorAction Ignore }
+                  try {
+                    foreach ($name in $settings.Keys) { Set-Item "Env:$name" $settings[$name] }
+                    $body | %s.exe %s
+                  } finally {
+                    foreach ($name in $settings.Keys) { Set-Item "Env:$name" $before[$name] }
+                  }
+                }\
+                """
+                        .formatted(settings, program, line);
     }
 
     private static String setting(String name, String value) {

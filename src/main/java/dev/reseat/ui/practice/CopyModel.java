@@ -1,5 +1,6 @@
 package dev.reseat.ui.practice;
 
+import java.io.IOException;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.ui.kit.FileQuestion;
 import dev.reseat.ui.state.Connection;
@@ -76,13 +77,16 @@ public final class CopyModel {
 
     void save(FileQuestion.Answer to, boolean names) {
         asked.get()
-                .ifPresent(
-                        a -> host.threads().ask(() -> write(a.copy().file(names), to), saved::set));
+                .ifPresent(a -> host.threads().ask(() -> write(a.copy(), names, to), saved::set));
     }
 
-    private String write(byte[] copy, FileQuestion.Answer to) {
-        String trouble = host.files().write(to.file(), copy, to.confirmed());
-        return trouble.isEmpty() ? Messages.text("copy.saved", to.file()) : trouble;
+    private String write(Practice.Copy copy, boolean names, FileQuestion.Answer to) {
+        try {
+            String trouble = host.files().write(to.file(), copy.file(names), to.confirmed());
+            return trouble.isEmpty() ? Messages.text("copy.saved", to.file()) : trouble;
+        } catch (IOException e) {
+            return Messages.text("copy.unsaved", String.valueOf(e.getMessage()));
+        }
     }
 
     void close() {

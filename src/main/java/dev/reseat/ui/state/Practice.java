@@ -1,5 +1,6 @@
 package dev.reseat.ui.state;
 
+import java.io.IOException;
 import dev.reseat.vault.Assessment;
 import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.ServerAddress;
@@ -27,7 +28,8 @@ public interface Practice {
         /// Returns the content of a file with this copy.
         ///
         /// @param names false to replace the names of nodes, mounts, plugins and namespaces
-        byte[] file(boolean names);
+        /// @throws IOException if Reseat couldn't open that file again; the message is a clause about it
+        byte[] file(boolean names) throws IOException;
     }
 
     sealed interface Started {
