@@ -1,5 +1,6 @@
 package dev.reseat.client;
 
+import java.util.Set;
 import dev.reseat.vault.EntrySource;
 import dev.reseat.vault.Catalog;
 import dev.reseat.vault.Plugin;
@@ -40,6 +41,13 @@ record Caches(
     /// Returns caches with which everything is read again.
     Caches forgotten(InstantSource clock) {
         return new Caches(clock, probes.again(), arguments, sources);
+    }
+
+    /// Forgets rows that have left the catalog, because one that returns may have another source.
+    void keepOnly(Catalog listed) {
+        Set<Plugin> rows = Set.copyOf(listed.plugins());
+        files.keySet().retainAll(rows);
+        sources.keySet().retainAll(rows);
     }
 
     /// Adds what single entries have told to the list of the catalog.

@@ -62,7 +62,7 @@ record SnapshotReader(
         Parallel.all(
                 List.<Callable<Part<?>>>of(
                         () -> {
-                            Part<Catalog> catalog = part(() -> caches.complete(readCatalog()));
+                            Part<Catalog> catalog = part(() -> readCatalog(caches));
                             if (!tokenLast
                                     && catalog.known().flatMap(Catalog::pinsUnread).isPresent()) {
                                 withoutPins.set(catalog);
@@ -241,7 +241,7 @@ record SnapshotReader(
         return part;
     }
 
-    private Catalog readCatalog() throws RequestFailedException {
+    private Catalog readCatalog(Caches caches) throws RequestFailedException {
         CatalogReader reader = new CatalogReader(connection.client(), connection.at(), namespace());
         Catalog catalog = reader.read(traits().pins());
         for (Plugin p : catalog.plugins()) {
@@ -249,7 +249,8 @@ record SnapshotReader(
                 correct(p.build().version());
             }
         }
-        return catalog;
+        caches.keepOnly(catalog);
+        return caches.complete(catalog);
     }
 
     private Part<List<Mount>> shown(Part<List<Mount>> mounts) {

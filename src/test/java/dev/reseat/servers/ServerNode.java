@@ -1,5 +1,6 @@
 package dev.reseat.servers;
 
+import java.nio.file.StandardOpenOption;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -120,6 +121,17 @@ public final class ServerNode {
     /// Continues a paused process.
     public void resume() {
         signal("-CONT");
+    }
+
+    /// Adds lines to its configuration, and lets it read that again (SIGHUP).
+    public void configure(String lines) {
+        try {
+            Files.writeString(
+                    directory.resolve("server.hcl"), lines + "\n", StandardOpenOption.APPEND);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        signal("-HUP");
     }
 
     private void signal(String name) {

@@ -168,13 +168,18 @@ public final class PanelWidgets {
     /// Creates a pane that scrolls only up and down. Its content is in the state `scrolls` while there is a scroll bar.
     public static ScrollPane scroll(Node content) {
         ScrollPane scroll = new ScrollPane(content);
+        upAndDown(scroll);
+        return scroll;
+    }
+
+    static void upAndDown(ScrollPane scroll) {
+        Node content = scroll.getContent();
         scroll.setFitToWidth(true);
         scroll.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
         scroll.viewportBoundsProperty()
                 .subscribe(seen ->
                         content.pseudoClassStateChanged(
                                 SCROLLS, seen.getWidth() < scroll.getWidth()));
-        return scroll;
     }
 
     /// Creates a button that wraps, because names of nodes can be long. JavaFX would hide an underscore in a name, and take the next

@@ -58,7 +58,8 @@ public final class ReloadFeature {
                         runs,
                         shell.practice(),
                         host.threads(),
-                        host.clock());
+                        host.clock(),
+                        shell::readAgain);
         this.copies = shell.copies();
         this.panel = new Lazy<>(() -> panel(shell));
         this.evidence = new Lazy<>(() -> new EvidenceView(reload, past, zone));

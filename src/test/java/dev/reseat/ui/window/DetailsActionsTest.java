@@ -1,5 +1,6 @@
 package dev.reseat.ui.window;
 
+import javafx.scene.input.Clipboard;
 import java.util.HashMap;
 import java.util.Map;
 import dev.reseat.vault.EntrySource;
@@ -40,7 +41,10 @@ class DetailsActionsTest {
 
     /// The configuration declares all versions of `corp-sso`.
     static ClusterSnapshot declared(EntrySource source) {
-        Catalog catalog = withUnused().catalog().known().orElseThrow();
+        return declared(withUnused().catalog().known().orElseThrow(), source);
+    }
+
+    private static ClusterSnapshot declared(Catalog catalog, EntrySource source) {
         Map<Plugin, EntrySource> sources = new HashMap<>();
         catalog.versions(PluginType.AUTH, "corp-sso").forEach(row -> sources.put(row, source));
         return withUnused().withCatalog(Example.known(catalog.withSources(sources)));
@@ -117,6 +121,36 @@ class DetailsActionsTest {
             String said = window.laidOut().lookup("#details-version-2").getAccessibleText();
             assertTrue(said.contains("declared in the server’s configuration"), said);
             assertFalse(seen(window, "#details-version-2-remove"));
+        });
+    }
+
+    @Test
+    void aDeclaredPluginGetsABlockAndMovesWhenTheVersionAppears() {
+        Toolkit.run(() -> {
+            ClusterSnapshot before = declared(EntrySource.DECLARED_FILE);
+            SampleWindow window = window(before).open(SSO);
+            window.press("#details-new-version")
+                    .write("#version-number", "v0.9.3")
+                    .write("#version-sum", "4f".repeat(32))
+                    .write("#version-command", "sso")
+                    .press("#version-register");
+            assertTrue(
+                    Clipboard.getSystemClipboard()
+                            .getString()
+                            .startsWith("plugin \"auth\" \"corp-sso\" {\n  command = \"sso\""));
+            assertEquals(List.of(), window.runs.started());
+
+            Catalog catalog = before.catalog().known().orElseThrow();
+            List<Plugin> rows = new ArrayList<>(catalog.plugins());
+            rows.add(
+                    Example.row(
+                            "auth/corp/", "corp-sso", Example.build("v0.9.3", "4f".repeat(32))));
+            window.cluster.become(
+                    declared(new Catalog(rows, List.of()), EntrySource.DECLARED_FILE));
+            window.press("#version-check");
+
+            assertFalse(seen(window, "#version-number"));
+            assertEquals("v0.9.3", window.plan().choice().version());
         });
     }
 

@@ -1,5 +1,7 @@
 package dev.reseat.ui.window;
 
+import static dev.reseat.ui.window.Gallery.picture;
+import dev.reseat.vault.EntrySource;
 import static dev.reseat.ui.window.Gallery.small;
 import static dev.reseat.ui.window.SampleWindow.THREE;
 
@@ -22,10 +24,21 @@ import org.junit.jupiter.api.TestFactory;
 /// The choice of another version, the dialog that registers one, and the copy of a cluster to practise on.
 @Tag("pictures")
 class MovePicturesTest {
+    private static final DetailsTarget SSO =
+            new DetailsTarget.OfPlugin(PluginType.AUTH, "corp-sso");
+
     private static ClusterSnapshot pinned() {
         Pin pin = new Pin(PluginType.AUTH, "corp-sso", "v0.9.2");
         List<Plugin> rows = SampleCluster.full().catalog().known().orElseThrow().plugins();
         return SampleCluster.full().withCatalog(Example.known(new Catalog(rows, List.of(pin))));
+    }
+
+    private static SampleWindow newDeclared(SampleWindow window, EntrySource source) {
+        window.show(DetailsActionsTest.declared(source)).open(SSO).arrange();
+        return window.press("#details-new-version")
+                .write("#version-number", "v0.9.3")
+                .write("#version-sum", "4f".repeat(32))
+                .write("#version-command", "corp-sso_v0.9.3");
     }
 
     @TestFactory
@@ -57,10 +70,28 @@ class MovePicturesTest {
                         },
                         "Register v0.9.3"),
                 small(
+                        "declared-details",
+                        w ->
+                                w.show(DetailsActionsTest.declared(EntrySource.DECLARED_FILE))
+                                        .open(SSO),
+                        "To remove it, remove its plugin block"),
+                picture(
+                        "declare-version",
+                        w -> newDeclared(w, EntrySource.DECLARED_FILE),
+                        "Copy plugin block",
+                        "sha256sum"),
+                small(
+                        "declare-image",
+                        w ->
+                                newDeclared(w, EntrySource.DECLARED_IMAGE)
+                                        .write("#version-source", "registry.example.com/corp-sso")
+                                        .press("#version-register"),
+                        "Copied",
+                        "binary_name"),
+                small(
                         "remove-version",
                         w -> {
-                            w.show(DetailsActionsTest.withUnused())
-                                    .open(new DetailsTarget.OfPlugin(PluginType.AUTH, "corp-sso"));
+                            w.show(DetailsActionsTest.withUnused()).open(SSO);
                             w.arrange();
                             w.press("#details-version-2-remove").arrange();
                         },

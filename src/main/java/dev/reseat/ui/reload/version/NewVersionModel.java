@@ -1,5 +1,8 @@
 package dev.reseat.ui.reload.version;
 
+import dev.reseat.vault.Assessment;
+import dev.reseat.vault.Catalog;
+import dev.reseat.vault.EntrySource;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadPlan;
@@ -25,7 +28,8 @@ import java.util.function.Consumer;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 
-/// Registers a new version of a plugin, so that mounts can move to it. Plans and sends it like a reload.
+/// Registers a new version of a plugin, so that mounts can move to it. Plans and sends it like a reload. If the
+/// server's configuration declares the plugin, sends nothing and waits for the version.
 public final class NewVersionModel {
     private final CurrentSnapshot snapshots;
     private final ReadOnlyObjectProperty<Optional<Connection>> connection;
@@ -33,10 +37,14 @@ public final class NewVersionModel {
     private final Practice practice;
     private final Threads threads;
     private final InstantSource clock;
+    private final Runnable readAgain;
     private final ReadOnlyObjectWrapper<Optional<Subject>> subject =
             new ReadOnlyObjectWrapper<>(Optional.empty());
     private final ReadOnlyObjectWrapper<Step> step =
             new ReadOnlyObjectWrapper<>(new Step.Editing(""));
+
+    /// The version that the form describes, if the catalog has lacked it since.
+    private Optional<String> awaited = Optional.empty();
 
     /// The plugin that gets a new version.
     ///
@@ -54,19 +62,22 @@ public final class NewVersionModel {
         record Registering() implements Step {}
     }
 
+    /// @param readAgain reads the cluster without cached data
     public NewVersionModel(
             CurrentSnapshot snapshots,
             ReadOnlyObjectProperty<Optional<Connection>> connection,
             RunService runs,
             Practice practice,
             Threads threads,
-            InstantSource clock) {
+            InstantSource clock,
+            Runnable readAgain) {
         this.snapshots = snapshots;
         this.connection = connection;
         this.runs = runs;
         this.practice = practice;
         this.threads = threads;
         this.clock = clock;
+        this.readAgain = readAgain;
         connection.addListener((_, _, now) -> {
             if (now.isEmpty()) {
                 close();
@@ -84,6 +95,7 @@ public final class NewVersionModel {
     }
 
     private void show(Optional<Subject> next) {
+        awaited = Optional.empty();
         step.set(new Step.Editing(""));
         subject.set(next);
     }
@@ -111,6 +123,60 @@ public final class NewVersionModel {
             String why = Messages.text("version.file.trouble", String.valueOf(e.getMessage()));
             return new ProgramFile("", "", why);
         }
+    }
+
+    /// Returns the way in which the new version gets into the catalog: like the highest declared one, if there is any.
+    EntrySource way() {
+        return subject.get()
+                .flatMap(s ->
+                        catalog()
+                                .flatMap(c ->
+                                        c.newestDeclared(s.type(), s.name()).flatMap(c::source)))
+                .orElse(EntrySource.API);
+    }
+
+    /// Returns true if the new version can name an image.
+    boolean takesImage() {
+        return way() == EntrySource.DECLARED_IMAGE
+                || shownProperty()
+                        .get()
+                        .filter(a -> a.snapshot().traits().registersImages())
+                        .isPresent();
+    }
+
+    /// Returns the declaration that a form describes. Empty if that isn't complete, or if the plugin isn't declared.
+    Optional<Declaration> declaration(VersionForm form) {
+        return catalog()
+                .filter(_ -> form.problem(way()).isEmpty())
+                .flatMap(c -> Declaration.of(form.block(), c));
+    }
+
+    private Optional<Catalog> catalog() {
+        return shownProperty().get().flatMap(a -> a.snapshot().catalog().known());
+    }
+
+    /// Notes the version that the form shows, or that the catalog has changed. Goes on once a missing version is declared.
+    void await(VersionForm form) {
+        Optional<Declaration> now = declaration(form);
+        Optional<String> version = now.map(d -> d.block().build().version());
+        if (now.filter(d -> d.state() == Declaration.State.MISSING).isPresent()) {
+            awaited = version;
+        } else if (!version.equals(awaited)) {
+            awaited = Optional.empty();
+        } else if (now.filter(d -> d.state() == Declaration.State.DECLARED).isPresent()) {
+            goOn(form);
+        }
+    }
+
+    /// Closes the dialog, and passes on the version that is in the catalog now.
+    void goOn(VersionForm form) {
+        Optional<Subject> asked = subject.get();
+        close();
+        asked.ifPresent(s -> s.registered().accept(form.listedVersion()));
+    }
+
+    void checkNow() {
+        readAgain.run();
     }
 
     /// Plans the registration that a form describes. Empty if that isn't complete.
@@ -175,15 +241,20 @@ public final class NewVersionModel {
             return;
         }
         if (run.verdict().get().good()) {
-            close();
-            asked.ifPresent(s -> s.registered().accept(form.listedVersion()));
+            goOn(form);
         } else {
             fail(VerdictBadge.of(run.verdict().get()).why(), asked);
+            // The check before sending may have found that the plugin is declared.
+            readAgain.run();
         }
     }
 
     ReadOnlyObjectProperty<Optional<Subject>> subjectProperty() {
         return subject.getReadOnlyProperty();
+    }
+
+    ReadOnlyObjectProperty<Optional<Assessment>> shownProperty() {
+        return snapshots.shownProperty();
     }
 
     ReadOnlyObjectProperty<Step> stepProperty() {

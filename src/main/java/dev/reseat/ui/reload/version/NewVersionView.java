@@ -1,5 +1,12 @@
 package dev.reseat.ui.reload.version;
 
+import org.jspecify.annotations.Nullable;
+import javafx.scene.layout.Priority;
+import dev.reseat.ui.kit.Visibility;
+import dev.reseat.ui.kit.TextClipboard;
+import dev.reseat.ui.kit.FittedScroll;
+import dev.reseat.vault.PluginBlock;
+import dev.reseat.vault.EntrySource;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.ui.kit.Card;
 import dev.reseat.ui.kit.CardStack;
@@ -30,7 +37,7 @@ import javafx.scene.input.TransferMode;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 
-/// The dialog that registers a new version of a plugin.
+/// The dialog that registers a new version of a plugin, or gives the block that declares it.
 public final class NewVersionView extends Overlay {
     private final NewVersionModel model;
     private final Label title = PanelWidgets.words("", "overlay-title");
@@ -42,6 +49,14 @@ public final class NewVersionView extends Overlay {
     private final TextArea variables = area("version-variables");
     private final Button choose;
     private final Button register;
+    private final Button check;
+    private final TextField source = field("version-source");
+    private final VBox file = PanelWidgets.field("", command);
+    private final VBox container = PanelWidgets.field(Messages.text("version.image"), image);
+    private final VBox download = PanelWidgets.field(Messages.text("version.source"), source);
+    private final Fold options;
+    private final FittedScroll body;
+    private @Nullable PluginBlock copied;
     private final Label about = PanelWidgets.words("", "muted");
 
     /// Version in the name of the last file.
@@ -56,30 +71,38 @@ public final class NewVersionView extends Overlay {
         choose =
                 PanelWidgets.button(
                         "version-choose", Messages.text("version.choose"), this::choose);
-        register =
-                PanelWidgets.primary(
-                        "version-register", "", () -> form().ifPresent(model::register));
+        register = PanelWidgets.primary("version-register", "", () -> form().ifPresent(this::act));
+        check =
+                PanelWidgets.button(
+                        "version-check", Messages.text("version.declare.check"), model::checkNow);
         Button cancel =
                 PanelWidgets.button("version-cancel", Messages.text("reload.cancel"), model::close);
         VBox more =
                 new VBox(
                         PanelWidgets.field(Messages.text("version.arguments"), arguments),
                         PanelWidgets.field(Messages.text("version.variables"), variables),
-                        PanelWidgets.field(Messages.text("version.image"), image));
+                        container);
         more.getStyleClass().add("reload-part");
-        Fold options = new Fold("version-more", more);
-        options.title(Messages.text("version.more"), "");
+        options = new Fold("version-more", more);
+        VBox number = PanelWidgets.field(Messages.text("version.number"), version);
+        HBox.setHgrow(file, Priority.ALWAYS);
+        body =
+                new FittedScroll(
+                        PanelWidgets.column(
+                                "overlay-body",
+                                about,
+                                PanelWidgets.row("reload-buttons", choose, reading),
+                                new HBox(10, number, file),
+                                PanelWidgets.field(Messages.text("version.sum"), sum),
+                                download,
+                                options,
+                                cards));
         VBox card =
                 new VBox(
                         title,
-                        about,
-                        new HBox(10, choose, reading),
-                        PanelWidgets.field(Messages.text("version.number"), version),
-                        PanelWidgets.field(Messages.text("version.sum"), sum),
-                        PanelWidgets.field(Messages.text("version.command"), command),
-                        options,
-                        cards,
-                        PanelWidgets.row("reload-buttons", PanelWidgets.space(), cancel, register));
+                        body,
+                        PanelWidgets.row(
+                                "reload-buttons", check, PanelWidgets.space(), cancel, register));
         ask(card);
         card.setOnDragOver(e -> {
             if (e.getDragboard().hasFiles()) {
@@ -90,11 +113,22 @@ public final class NewVersionView extends Overlay {
         card.setOnDragDropped(this::drop);
         inputs().forEach(i -> i.textProperty().addListener((_, _, _) -> showState()));
         model.subjectProperty().subscribe(this::show);
-        model.stepProperty().subscribe(_ -> showState());
+        model.shownProperty().subscribe(() -> showState());
+        model.stepProperty().subscribe(this::showStep);
+    }
+
+    /// Brings the result of reading or registering into view.
+    private void showStep(NewVersionModel.Step step) {
+        showState();
+        if (isVisible()
+                && step instanceof NewVersionModel.Step.Editing(var trouble)
+                && !trouble.isEmpty()) {
+            body.scrollTo(cards);
+        }
     }
 
     private Stream<TextInputControl> inputs() {
-        return Stream.of(version, sum, command, image, arguments, variables);
+        return Stream.of(version, sum, command, image, source, arguments, variables);
     }
 
     private static TextField field(String id) {
@@ -132,12 +166,13 @@ public final class NewVersionView extends Overlay {
         if (subject.isEmpty()) {
             // the values of variables can be secrets
             inputs().forEach(TextInputControl::clear);
+            copied = null;
+            cards.show(List.of());
             close();
             return;
         }
         title.setText(Messages.text("version.title", subject.get().name()));
-        about.setText(
-                Messages.text(model.simulated() ? "version.about.simulated" : "version.about"));
+        body.setVvalue(0);
         showState();
         open();
     }
@@ -166,41 +201,99 @@ public final class NewVersionView extends Overlay {
                                 command.getText(),
                                 arguments.getText(),
                                 variables.getText(),
-                                image.getText()));
+                                image()));
+    }
+
+    /// A field that is hidden doesn't count.
+    private String image() {
+        TextField shown = model.way().declared() ? source : image;
+        return model.takesImage() ? shown.getText() : "";
+    }
+
+    /// Does what the blue button says.
+    private void act(VersionForm form) {
+        Optional<Declaration> declaration = model.declaration(form);
+        if (declaration.isEmpty()) {
+            model.register(form);
+        } else if (declaration.get().usable()) {
+            model.goOn(form);
+        } else {
+            TextClipboard.copy(declaration.get().block().text() + "\n");
+            copied = declaration.get().block();
+            showState();
+            body.scrollTo(cards);
+        }
     }
 
     private void showState() {
-        Optional<VersionForm> form = form();
-        if (form.isEmpty()) {
-            return;
-        }
-        Optional<ReloadPlan> plan = model.plan(form.get());
+        form().ifPresent(model::await);
+        form().ifPresent(this::showState);
+    }
+
+    private void showState(VersionForm form) {
+        EntrySource way = model.way();
+        showFields(way);
         NewVersionModel.Step step = model.stepProperty().get();
-        boolean sends = model.registering();
         reading.setText(
-                step instanceof NewVersionModel.Step.Reading(var file)
-                        ? Messages.text("version.reading", String.valueOf(file.getFileName()))
+                step instanceof NewVersionModel.Step.Reading(var read)
+                        ? Messages.text("version.reading", String.valueOf(read.getFileName()))
                         : "");
+        List<Card> all = new ArrayList<>(mistakes(form, way, step));
+        all.addAll(way.declared() ? showDeclaration(form) : showRegistration(form));
+        cards.show(all);
+    }
+
+    private void showFields(EntrySource way) {
+        boolean downloads = way == EntrySource.DECLARED_IMAGE;
+        String registers = model.simulated() ? "version.about.simulated" : "version.about";
+        about.setText(Messages.text(way.declared() ? "version.about.declared" : registers));
+        String name = Messages.text(downloads ? "version.binary" : "version.command");
+        ((Label) file.getChildren().getFirst()).setText(name);
+        command.setAccessibleText(name);
+        boolean containers = model.takesImage() && !downloads;
+        options.title(Messages.text(containers ? "version.more" : "version.more.program"), "");
+        Visibility.show(container, containers);
+        Visibility.show(download, downloads);
+        Visibility.show(check, way.declared());
+    }
+
+    private List<Card> showRegistration(VersionForm form) {
+        Optional<ReloadPlan> plan = model.plan(form);
+        boolean sends = model.registering();
         register.setText(
                 Messages.text(
                         sends ? "version.registering" : "version.register",
-                        form.get().problem().isPresent() ? "" : form.get().listedVersion()));
+                        form.problem().isPresent() ? "" : form.listedVersion()));
         register.setDisable(sends || plan.filter(ReloadPlan::sendable).isEmpty());
-        cards.show(cards(form.get(), plan, step));
+        return plan.map(PlanCards::all).orElse(List.of());
     }
 
-    /// Says what speaks against the registration, the last failure first. A form that nobody has filled in yet has no mistake.
-    static List<Card> cards(
-            VersionForm form, Optional<ReloadPlan> plan, NewVersionModel.Step step) {
+    private List<Card> showDeclaration(VersionForm form) {
+        Optional<Declaration> now = model.declaration(form);
+        boolean usable = now.filter(Declaration::usable).isPresent();
+        boolean missing = now.filter(d -> d.state() == Declaration.State.MISSING).isPresent();
+        String copy =
+                missing && form.block().equals(copied)
+                        ? "version.declare.copied"
+                        : "version.declare.copy";
+        register.setText(
+                Messages.text(usable ? "version.declare.use" : copy, form.listedVersion()));
+        register.setDisable(!usable && !missing);
+        return now.map(Declaration::card).stream().toList();
+    }
+
+    /// Says what is wrong with the form, the last failure first. A form that nobody has filled in yet has no mistake.
+    private static List<Card> mistakes(
+            VersionForm form, EntrySource way, NewVersionModel.Step step) {
         List<Card> all = new ArrayList<>();
         if (step instanceof NewVersionModel.Step.Editing(var trouble) && !trouble.isEmpty()) {
             all.add(Card.framed("version-trouble", Tone.DANGER, trouble));
         }
         boolean begun = !(form.version() + form.sha256() + form.command()).isBlank();
-        if (begun && form.problem().isPresent()) {
-            all.add(Card.section("version-problem", "").with(Line.muted(form.problem().get())));
-        }
-        plan.map(PlanCards::all).ifPresent(all::addAll);
+        form.problem(way)
+                .filter(_ -> begun)
+                .ifPresent(
+                        why -> all.add(Card.section("version-problem", "").with(Line.muted(why))));
         return all;
     }
 

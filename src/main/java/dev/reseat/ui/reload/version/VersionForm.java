@@ -1,5 +1,7 @@
 package dev.reseat.ui.reload.version;
 
+import dev.reseat.vault.PluginBlock;
+import dev.reseat.vault.EntrySource;
 import dev.reseat.reload.ReloadTarget.CatalogEntry;
 import dev.reseat.reload.SecretValues;
 import dev.reseat.ui.text.Messages;
@@ -34,12 +36,22 @@ record VersionForm(
 
     /// Returns why this can't be registered, as a sentence. Empty if it can.
     Optional<String> problem() {
+        return problem(EntrySource.API);
+    }
+
+    /// Returns why this can't get into the catalog in that way, as a sentence. Empty if it can.
+    Optional<String> problem(EntrySource way) {
+        boolean download = way == EntrySource.DECLARED_IMAGE;
         Map<String, Boolean> wrong = new LinkedHashMap<>();
         wrong.put("version.number.wrong", !VERSION.matcher(version.strip()).matches());
         wrong.put("version.number.builtin", version.contains("+builtin"));
         wrong.put("version.sum.wrong", !SUM.matcher(sha256.strip()).matches());
+        wrong.put("version.binary.missing", download && command.isBlank());
+        wrong.put("version.image.missing", download && image.isBlank());
         wrong.put("version.command.missing", command.isBlank() && image.isBlank());
-        wrong.put("version.command.folder", command.contains("/") || command.contains("\\"));
+        wrong.put(
+                "version.command.folder",
+                !download && (command.contains("/") || command.contains("\\")));
         wrong.put(
                 "version.variable.wrong",
                 lines(variables).stream().anyMatch(v -> !VARIABLE.matcher(v).matches()));
@@ -67,6 +79,18 @@ record VersionForm(
                 lines(arguments).size(),
                 List.copyOf(values().keySet()),
                 image.strip());
+    }
+
+    /// Returns the block that declares this version instead.
+    PluginBlock block() {
+        return new PluginBlock(
+                type,
+                name,
+                entry().build(),
+                command.strip(),
+                image.strip(),
+                lines(arguments),
+                lines(variables));
     }
 
     SecretValues secrets() {

@@ -1,5 +1,12 @@
 package dev.reseat.ui.reload.version;
 
+import dev.reseat.vault.PluginBuild;
+import dev.reseat.vault.Plugin;
+import dev.reseat.vault.EntrySource;
+import dev.reseat.vault.Catalog;
+import dev.reseat.fakes.Example;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.Map;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -43,6 +50,7 @@ class NewVersionModelTest {
                             new FakeCluster(SampleCluster.full()).connection(Environment.STAGING)));
     private final FakeRuns runs = FakeRuns.willing();
     private final List<String> registered = new ArrayList<>();
+    private final AtomicInteger refreshes = new AtomicInteger();
     private final NewVersionModel model =
             new NewVersionModel(
                     snapshots,
@@ -50,7 +58,8 @@ class NewVersionModelTest {
                     runs,
                     new FakePractice(),
                     threads,
-                    new FakeClock()::now);
+                    new FakeClock()::now,
+                    refreshes::incrementAndGet);
 
     @BeforeEach
     void open() {
@@ -133,6 +142,104 @@ class NewVersionModelTest {
                                 + " sys/plugins/catalog/auth/corp-sso."),
                 model.stepProperty().get());
         assertEquals(List.of(), registered);
+        assertEquals(1, refreshes.get());
+    }
+
+    /// Shows a catalog in which v0.1.0 is declared, and these rows.
+    private void declared(Map<Plugin, EntrySource> sources, Plugin... rows) {
+        Plugin first = row("v0.1.0", "cd".repeat(32));
+        List<Plugin> all = new ArrayList<>(List.of(rows));
+        all.add(first);
+        Catalog catalog =
+                new Catalog(all, List.of())
+                        .withSources(Map.of(first, EntrySource.DECLARED_FILE))
+                        .withSources(sources);
+        snapshots.publish(SampleCluster.full().withCatalog(Example.known(catalog)));
+    }
+
+    private static Plugin row(String version, String sum) {
+        return new Plugin(PluginType.AUTH, "corp-sso", new PluginBuild(version, sum), false, "");
+    }
+
+    private Declaration.State awaited(VersionForm form) {
+        model.await(form);
+        return model.declaration(form).orElseThrow().state();
+    }
+
+    @Test
+    void aDeclaredPluginIsNotRegisteredAndItsMoveGoesOnOnceTheVersionIsDeclared() {
+        VersionForm form = form("1.0.0", SUM, "sso");
+        Plugin next = row("v1.0.0", SUM);
+        declared(Map.of());
+        model.register(form);
+        assertEquals(List.of(), runs.started());
+        assertEquals(Declaration.State.MISSING, awaited(form));
+
+        declared(Map.of(), next);
+        assertEquals(Declaration.State.LISTED, awaited(form));
+        assertEquals(List.of(), registered);
+
+        declared(Map.of(next, EntrySource.DECLARED_FILE), next);
+        model.await(form);
+        assertEquals(List.of("v1.0.0"), registered);
+        assertEquals(Optional.empty(), model.subjectProperty().get());
+    }
+
+    @Test
+    void aVersionThatAppearsInAnotherWayGetsNeitherABlockNorAMove() {
+        VersionForm form = form("v1.0.0", SUM, "sso");
+        declared(Map.of());
+        model.await(form);
+
+        Plugin same = row("v1.0.0", SUM);
+        declared(Map.of(same, EntrySource.API), same);
+        assertEquals(Declaration.State.REGISTERED, awaited(form));
+        assertFalse(model.declaration(form).orElseThrow().card().text().contains("sha256sum"));
+        Plugin other = row("v1.0.0", "ef".repeat(32));
+        declared(Map.of(other, EntrySource.DECLARED_FILE), other);
+        assertEquals(Declaration.State.OTHER_FILE, awaited(form));
+        assertEquals(List.of(), registered);
+    }
+
+    @Test
+    void typingAVersionThatIsDeclaredAlreadyDoesNotCloseTheDialog() {
+        Plugin next = row("v1.0.1", SUM);
+        declared(Map.of(next, EntrySource.DECLARED_FILE), next);
+        model.await(form("v1.0.0", SUM, "sso"));
+        assertEquals(Declaration.State.DECLARED, awaited(form("v1.0.1", SUM, "sso")));
+        assertEquals(List.of(), registered);
+    }
+
+    @Test
+    void aPluginFromAnImageNeedsTheImageAndItsBlockKeepsTextAsText() {
+        Plugin newest = row("v0.2.0", SUM);
+        declared(Map.of(newest, EntrySource.DECLARED_IMAGE), newest);
+        assertEquals(Optional.empty(), model.declaration(form("v1.0.0", SUM, "sso")));
+
+        VersionForm form =
+                new VersionForm(
+                        PluginType.AUTH,
+                        "corp-sso",
+                        "1.0.0",
+                        SUM,
+                        "sso",
+                        "a\"]}\\",
+                        "KEY=${x}",
+                        "registry.example/sso");
+
+        assertEquals(
+                """
+                plugin "auth" "corp-sso" {
+                  image = "registry.example/sso"
+                  binary_name = "sso"
+                  version = "v1.0.0"
+                  sha256sum = "%s"
+                  args = ["a\\"]}\\\\"]
+                  env = ["KEY=%s{x}"]
+                }\
+                """
+                        .formatted(SUM, "\\" + "u0024"),
+                model.declaration(form).orElseThrow().block().text());
     }
 
     @Test
