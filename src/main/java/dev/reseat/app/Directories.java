@@ -21,16 +21,16 @@ record Directories(Path home, Path settings, Path state) {
     static Directories of(
             @Nullable Path given, String system, Map<String, String> environment, Path home) {
         String os = system.toLowerCase(Locale.ROOT);
-        boolean windows = os.contains("win");
-        // Java ignores HOME, the CLIs don't. One that Java can't decode names no folder.
+        // Java ignores HOME, the CLIs don't, not even on Windows. One that Java can't decode names
+        // no folder.
         Path clis =
-                absolute(windows ? "" : environment.getOrDefault("HOME", ""))
+                absolute(environment.getOrDefault("HOME", ""))
                         .filter(Files::isDirectory)
                         .orElse(home);
         if (given != null) {
             return new Directories(clis, given, given);
         }
-        if (windows) {
+        if (os.contains("win")) {
             return new Directories(
                     clis,
                     folder(environment, "APPDATA", home.resolve("AppData/Roaming")),

@@ -9,10 +9,14 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class DirectoriesTest {
-    private static final Path HOME = Path.of("/home/ada");
+    // On Windows, an absolute path has a drive.
+    private static final Path HOME = Path.of("/home/ada").toAbsolutePath();
+    private static final Path CONFIG = Path.of("/etc/ada").toAbsolutePath();
 
     @Test
     void linuxKeepsSettingsAndStateApart() {
@@ -27,9 +31,9 @@ class DirectoriesTest {
                 Directories.of(
                         null,
                         "Linux",
-                        Map.of("XDG_CONFIG_HOME", "/etc/ada", "XDG_STATE_HOME", "state"),
+                        Map.of("XDG_CONFIG_HOME", CONFIG.toString(), "XDG_STATE_HOME", "state"),
                         HOME);
-        assertEquals(Path.of("/etc/ada/reseat/settings.json"), d.settingsFile());
+        assertEquals(CONFIG.resolve("reseat/settings.json"), d.settingsFile());
         assertEquals(HOME.resolve(".local/state/reseat/reseat.log"), d.logFile());
     }
 
@@ -61,7 +65,7 @@ class DirectoriesTest {
     @Test
     void onlyTheFilesOfTheClisFollowTheVariableHome(@TempDir Path other) {
         Map<String, String> set = Map.of("HOME", other.toString());
-        for (String system : List.of("Linux", "Mac OS X")) {
+        for (String system : List.of("Linux", "Mac OS X", "Windows 11")) {
             Directories usual = Directories.of(null, system, Map.of(), HOME);
             assertEquals(
                     new Directories(other, usual.settings(), usual.state()),
@@ -70,11 +74,11 @@ class DirectoriesTest {
                 assertEquals(usual, Directories.of(null, system, Map.of("HOME", wrong), HOME));
             }
         }
-        assertEquals(HOME, Directories.of(null, "Windows 11", set, HOME).home());
         assertEquals(other, Directories.of(Path.of("/data"), "Linux", set, HOME).home());
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "files there have other rights")
     void nobodyButItsOwnerMayLookIntoTheStateFolder(@TempDir Path base) throws IOException {
         Directories d = new Directories(base, base.resolve("a"), base.resolve("deep/state"));
         d.makeState();
