@@ -1,0 +1,90 @@
+package dev.reseat.app;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import ch.qos.logback.classic.LoggerContext;
+import com.microsoft.credentialstorage.SecretStore;
+import com.microsoft.credentialstorage.model.StoredCredential;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+import org.slf4j.LoggerFactory;
+
+@Isolated("configures the log")
+class SystemKeychainTest {
+    private final Store store = new Store();
+    private final SystemKeychain keychain = new SystemKeychain(() -> store);
+
+    private static final class Store implements SecretStore<StoredCredential> {
+        final Map<String, StoredCredential> entries = new HashMap<>();
+        boolean broken;
+
+        @Override
+        public @Nullable StoredCredential get(String key) {
+            return entries.get(key);
+        }
+
+        @Override
+        public boolean delete(String key) {
+            return entries.remove(key) != null;
+        }
+
+        @Override
+        public boolean add(String key, StoredCredential secret) {
+            if (broken) {
+                throw new IllegalStateException(
+                        "no service", new IOException("-w " + new String(secret.getPassword())));
+            }
+            entries.put(key, secret);
+            return true;
+        }
+
+        @Override
+        public boolean isSecure() {
+            return true;
+        }
+    }
+
+    @Test
+    void aSecretThatIsTooLongIsNamedSoAndTheOlderOneStays() throws IOException {
+        String longest = "x".repeat(SystemKeychain.longest());
+        keychain.store("a", longest);
+        IOException refused =
+                assertThrows(IOException.class, () -> keychain.store("a", longest + "x"));
+        assertTrue(String.valueOf(refused.getMessage()).startsWith("it’s too long"));
+        assertEquals(longest, keychain.read("a"));
+    }
+
+    @Test
+    void theLogHasEveryCauseButNoSecret(@TempDir Path folder) throws IOException {
+        Path file = folder.resolve("reseat.log");
+        LoggerContext log =
+                assertInstanceOf(LoggerContext.class, LoggerFactory.getILoggerFactory());
+        Logging.into(file, "INFO");
+        try {
+            store.broken = true;
+            assertThrows(IOException.class, () -> keychain.store("a", "hunter 2"));
+            store.entries.put("b", new StoredCredential("somebody", "%hunter".toCharArray()));
+            assertThrows(IOException.class, () -> keychain.read("b"));
+        } finally {
+            log.reset();
+            new QuietLog().configure(log);
+        }
+        String logged = Files.readString(file);
+        assertTrue(
+                logged.contains("no service, caused by java.io.IOException: -w [redacted]"),
+                logged);
+        assertTrue(logged.contains("another program has changed the entry"), logged);
+        assertFalse(logged.contains("hu"), logged);
+    }
+}
