@@ -47,8 +47,8 @@ final class Launcher {
         return tour(tour);
     }
 
-    private static int cannotStart(String why) {
-        System.err.println(why);
+    private int cannotStart(String why) {
+        StartFailure.tell(why, options.tour != null);
         return ExitCode.STUCK;
     }
 
@@ -58,7 +58,7 @@ final class Launcher {
         if (folder.isEmpty()) {
             return cannotStart(Display.NO_DISPLAY);
         }
-        System.out.println("No display found. Running the tour without a window.");
+        Terminal.out("No display found. Running the tour without a window.");
         return tour(Path.of(folder));
     }
 
@@ -70,7 +70,7 @@ final class Launcher {
         Directories folders = folders();
         Optional<String> missing = SystemLibrary.missing(SystemLibrary.TEXT);
         if (missing.isPresent()) {
-            System.out.println("No pictures are drawn. " + missing.get());
+            Terminal.out("No pictures are drawn. " + missing.get());
             return withoutPictures(folders, folder);
         }
         return onToolkit(
@@ -90,7 +90,7 @@ final class Launcher {
             App app = models.call(() -> new App(folders, defaults, thread));
             ShutdownGuard last = guard(app);
             try {
-                return new Tour(options, app, models, folder, System.out::println).walk();
+                return new Tour(options, app, models, folder, Terminal::out).walk();
             } finally {
                 app.close();
                 last.release();
@@ -116,23 +116,21 @@ final class Launcher {
         return switch (SingleInstance.claim(
                 folders.state(), StartRequest.of(options, System.getenv()), PATIENCE)) {
             case SingleInstance.Claim.HandedOver _ -> {
-                System.out.println("Reseat is already running. Switched to its window.");
+                Terminal.out("Reseat is already running. Switched to its window.");
                 yield 0;
             }
-            case SingleInstance.Claim.NoAnswer _ -> {
-                System.err.println(
-                        "Reseat is already running with the folder %s but does not respond."
-                                        .formatted(folders.state())
-                                + " Close it, or use another folder with --data.");
-                yield 1;
-            }
+            case SingleInstance.Claim.NoAnswer _ ->
+                    cannotStart(
+                            "Reseat is already running with the folder %s but does not respond."
+                                            .formatted(folders.state())
+                                    + " Close it, or use another folder with --data.");
             case SingleInstance.Claim.First(SingleInstance instance) -> {
                 try (instance) {
                     yield window(folders, instance::listen);
                 }
             }
             case SingleInstance.Claim.Unknown(String why) -> {
-                System.err.println("A second start will open a second window: " + why);
+                Terminal.err("A second start will open a second window: " + why);
                 yield window(folders, _ -> {});
             }
         };
@@ -164,7 +162,7 @@ final class Launcher {
                     int code = ExitCode.STUCK;
                     try {
                         TourStage stage = new TourStage(window, app.model(), folder);
-                        code = new Tour(options, app, stage, folder, System.out::println).walk();
+                        code = new Tour(options, app, stage, folder, Terminal::out).walk();
                     } finally {
                         app.close();
                         int result = code;
@@ -187,7 +185,7 @@ final class Launcher {
         try {
             folders.makeState();
         } catch (IOException e) {
-            System.err.println(
+            Terminal.err(
                     "The folder %s cannot be created (%s), so reloads cannot be recorded and will not start."
                             .formatted(folders.state(), e.getMessage()));
         }
@@ -202,8 +200,7 @@ final class Launcher {
             Reseat.start().join();
         } catch (CompletionException e) {
             // Don't call Platform.exit(): it would wait forever for a toolkit that never started.
-            System.err.println("Reseat could not open a window: " + e.getCause());
-            return 1;
+            return cannotStart("Reseat could not open a window: " + e.getCause());
         }
         CompletableFuture<Integer> ended = new CompletableFuture<>();
         try {
@@ -220,8 +217,11 @@ final class Launcher {
             });
             return ended.join();
         } catch (CompletionException e) {
-            System.err.println("Reseat could not start: " + e.getCause());
-            return 1;
+            System.getLogger(Launcher.class.getName())
+                    .log(System.Logger.Level.ERROR, "the start failed", e.getCause());
+            return cannotStart(
+                    "Reseat could not start: %s%nThe log has details: %s"
+                            .formatted(e.getCause(), folders.logFile()));
         } finally {
             Platform.exit();
         }
@@ -236,7 +236,7 @@ final class Launcher {
                         why -> {
                             // JavaFX ends at once, and then prints a stack trace when it draws.
                             System.setErr(new PrintStream(OutputStream.nullOutputStream()));
-                            terminal.println(why);
+                            Terminal.print(terminal, why);
                         });
         last.keep();
         return last;

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 
@@ -17,10 +18,22 @@ public final class Main {
 
     public static void main(String[] args) {
         String[] all = all(args);
-        Options options = all.length == 0 ? new Options() : read(all);
-        if (options != null) {
-            System.exit(new Launcher(options).run());
+        try {
+            Options options = all.length == 0 ? new Options() : read(all);
+            if (options != null) {
+                System.exit(new Launcher(options).run());
+            }
+        } catch (RuntimeException | Error e) {
+            // Java would only print it, and the toolkit's threads would keep the process alive.
+            e.printStackTrace();
+            StartFailure.tell("Reseat could not start: " + e, namesTour(all));
+            System.exit(ExitCode.STUCK);
         }
+    }
+
+    /// Works also if the command line can't be parsed.
+    private static boolean namesTour(String[] args) {
+        return Stream.of(args).anyMatch(word -> word.startsWith("--tour"));
     }
 
     /// Parses the options. Returns null if the answer has already been printed.
@@ -38,8 +51,9 @@ public final class Main {
                 throw new CommandLine.ParameterException(commandLine, mistake.get());
             }
         } catch (CommandLine.ParameterException e) {
-            System.err.println(e.getMessage());
-            System.err.println("Try reseat --help.");
+            StartFailure.tell(
+                    e.getMessage() + System.lineSeparator() + "Try reseat --help.",
+                    namesTour(args));
             System.exit(ExitCode.USAGE);
         }
         return options;

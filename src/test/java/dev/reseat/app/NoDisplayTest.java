@@ -3,7 +3,8 @@ package dev.reseat.app;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.io.IOException;
+import dev.reseat.servers.Await;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -18,21 +19,29 @@ import org.junit.jupiter.api.io.TempDir;
 class NoDisplayTest {
     @TempDir Path folder;
 
-    private void endsSaying(Map<String, String> display, String beginning)
-            throws IOException, InterruptedException {
-        try (OwnProcess reseat = OwnProcess.with(display, "--data", folder.toString())) {
+    /// Starts it as from a menu, on a desktop that has only the second of the programs for dialogs.
+    private void endsSaying(String variable, String display, String beginning) throws Exception {
+        Path dialog = folder.resolve("kdialog");
+        Files.writeString(
+                dialog, "#!/bin/sh\necho \"$4\" > \"$0.part\"; /bin/mv \"$0.part\" \"$0.text\"");
+        assertTrue(dialog.toFile().setExecutable(true));
+        Map<String, String> desktop = Map.of(variable, display, "PATH", folder.toString());
+        try (OwnProcess reseat = OwnProcess.with(desktop, "--data", folder.toString())) {
             assertTrue(reseat.says(l -> l.startsWith(beginning)));
             assertEquals(1, reseat.exitCode());
         }
+        Path shown = folder.resolve("kdialog.text");
+        Await.until("the dialog opens", () -> Files.exists(shown));
+        assertTrue(Files.readString(shown).contains(beginning));
     }
 
     @Test
     void waylandAloneIsSaidWithWhatToDo() throws Exception {
-        endsSaying(Map.of("WAYLAND_DISPLAY", "wayland-0"), Display.XWAYLAND);
+        endsSaying("WAYLAND_DISPLAY", "wayland-0", Display.XWAYLAND);
     }
 
     @Test
     void aDisplayThatCannotBeOpenedEndsTheStart() throws Exception {
-        endsSaying(Map.of("DISPLAY", ":65000"), "Reseat could not open a window:");
+        endsSaying("DISPLAY", ":65000", "Reseat could not open a window:");
     }
 }

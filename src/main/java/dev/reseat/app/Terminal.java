@@ -1,0 +1,41 @@
+package dev.reseat.app;
+
+import java.io.PrintStream;
+import java.nio.charset.CharsetEncoder;
+import java.util.stream.Collectors;
+
+/// Prints lines in the encoding of the terminal. Those of Windows lack typographic signs, which Java would print as `?`.
+final class Terminal {
+    private Terminal() {}
+
+    static void out(String line) {
+        print(System.out, line);
+    }
+
+    static void err(String line) {
+        print(System.err, line);
+    }
+
+    static void print(PrintStream stream, String line) {
+        CharsetEncoder encoder = stream.charset().newEncoder();
+        stream.println(
+                line.codePoints()
+                        .mapToObj(Character::toString)
+                        .map(sign -> encoder.canEncode(sign) ? sign : ascii(sign))
+                        .collect(Collectors.joining()));
+    }
+
+    private static String ascii(String sign) {
+        return switch (sign) {
+            case "’", "‘" -> "'";
+            case "“", "”" -> "\"";
+            case "–", "—", "−", "·" -> "-";
+            case "…" -> "...";
+            case "→" -> "->";
+            case "›" -> ">";
+            case "×" -> "x";
+            case "\u00a0", "\u202f" -> " ";
+            default -> sign;
+        };
+    }
+}
