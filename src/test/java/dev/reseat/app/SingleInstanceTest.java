@@ -21,6 +21,8 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class SingleInstanceTest {
@@ -79,6 +81,7 @@ class SingleInstanceTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "files there have other rights")
     void onlyTheOwnerMayRing() throws IOException {
         try (SingleInstance _ = first(folder)) {
             for (String name : new String[] {"instance.lock", "instance.sock"}) {
@@ -100,10 +103,12 @@ class SingleInstanceTest {
             assertInstanceOf(Claim.HandedOver.class, claim(deep, LINK));
             assertEquals(LINK, rung.poll(10, TimeUnit.SECONDS));
             socket = Path.of(Files.readString(deep.resolve("instance.at")));
-            assertEquals(
-                    "rwx------",
-                    PosixFilePermissions.toString(
-                            Files.getPosixFilePermissions(socket.getParent())));
+            if (!OS.WINDOWS.isCurrentOs()) {
+                assertEquals(
+                        "rwx------",
+                        PosixFilePermissions.toString(
+                                Files.getPosixFilePermissions(socket.getParent())));
+            }
         }
         assertFalse(Files.exists(socket.getParent()));
         assertFalse(InstanceSocket.exists(deep));

@@ -14,6 +14,9 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class SystemAuthoritiesTest {
@@ -63,6 +66,7 @@ class SystemAuthoritiesTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "paths there have a colon")
     void theEnvironmentNamesOthers() throws IOException {
         Path file = place("elsewhere/authorities.pem");
 
@@ -94,13 +98,11 @@ class SystemAuthoritiesTest {
 
     /// The computer of this test has no such stores. Windows and macOS without them still use the public authorities.
     @Test
+    @EnabledOnOs(OS.LINUX)
     void aStoreThatCannotBeReadLeavesJavas() {
         for (String system : new String[] {"Windows 11", "Mac OS X"}) {
             Authorities found = new SystemAuthorities(system, Map.of(), root).read();
 
-            if (!System.getProperty("os.name").equals("Linux")) {
-                return;
-            }
             assertEquals("the list that comes with Reseat", found.place());
             assertFalse(found.certificates().isEmpty());
         }
