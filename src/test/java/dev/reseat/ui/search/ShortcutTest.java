@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.ui.text.Messages;
 import org.junit.jupiter.api.Test;
 
 class ShortcutTest {
@@ -12,8 +13,8 @@ class ShortcutTest {
     void keysAreSaidAsPeopleSayThem() {
         assertEquals("F5", new Shortcut("F5").label());
         assertEquals("Alt+1", new Shortcut("Alt+1").label());
-        assertEquals("Ctrl++", new Shortcut("Shortcut+PLUS").label());
-        assertEquals("Ctrl++", new Shortcut("Shortcut+ADD").label());
+        assertEquals(Messages.keys("Ctrl++"), new Shortcut("Shortcut+PLUS").label());
+        assertEquals(Messages.keys("Ctrl++"), new Shortcut("Shortcut+ADD").label());
         assertEquals("Shift+Space", new Shortcut("Shift+SPACE").label());
         assertEquals("/", new Shortcut("/").label());
     }

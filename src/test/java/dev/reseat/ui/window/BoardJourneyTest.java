@@ -77,7 +77,7 @@ class BoardJourneyTest {
         robot.push(KeyCode.ENTER);
         strokes++;
         until(() -> surface().isFocused());
-        robot.push(KeyCode.CONTROL, KeyCode.A);
+        robot.push(QuickRobot.SHORTCUT, KeyCode.A);
         strokes++;
         until(() -> model.choice().mounts().size() == 149);
         robot.push(KeyCode.F6);

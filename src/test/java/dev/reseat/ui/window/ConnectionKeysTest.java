@@ -84,7 +84,7 @@ class ConnectionKeysTest {
     @Test
     void whatIsTypedAfterChoosingAConnectionIsItsSecret() {
         save(2);
-        desk.at("#connect-address").type(KeyCode.DIGIT2, KeyCode.CONTROL).robot.write("s.t");
+        desk.at("#connect-address").type(KeyCode.DIGIT2, QuickRobot.SHORTCUT).robot.write("s.t");
         assertEquals("https://vault-1", address());
         assertEquals("#connect-secret", desk.keyboard());
         assertEquals("s.t", Toolkit.on(() -> desk.model.connect().form().secret().get()));
@@ -118,7 +118,7 @@ class ConnectionKeysTest {
         desk.act(() -> ((MenuButton) desk.node("#shell-connection")).show());
         desk.type(KeyCode.ESCAPE);
         desk.act(() -> saved().delete(saved().all().getLast()));
-        desk.type(KeyCode.DIGIT2, KeyCode.CONTROL);
+        desk.type(KeyCode.DIGIT2, QuickRobot.SHORTCUT);
         assertTrue(Toolkit.on(() -> desk.model.connectionProperty().get().isPresent()));
     }
 

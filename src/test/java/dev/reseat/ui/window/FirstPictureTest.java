@@ -31,7 +31,7 @@ class FirstPictureTest {
 
     @Test
     void untilAPersonSignsInOnlyConnectIsMade() {
-        KeyboardDesk desk = open().at("#connect-address").type(KeyCode.MINUS, KeyCode.CONTROL);
+        KeyboardDesk desk = open().at("#connect-address").type(KeyCode.MINUS, QuickRobot.SHORTCUT);
         assertEquals(90, Toolkit.on(() -> desk.model.textPercentProperty().get()));
         assertFalse(hasWorkspace(desk));
     }

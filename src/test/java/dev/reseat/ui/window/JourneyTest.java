@@ -90,7 +90,10 @@ class JourneyTest {
         robot.write("corp-sso");
         until(() -> rows("#mounts-table") == 3);
         robot.type(KeyCode.ENTER);
-        robot.press(KeyCode.CONTROL).type(KeyCode.A).type(KeyCode.C).release(KeyCode.CONTROL);
+        robot.press(QuickRobot.SHORTCUT)
+                .type(KeyCode.A)
+                .type(KeyCode.C)
+                .release(QuickRobot.SHORTCUT);
         until(() -> model.choice().mounts().size() == 3);
         until(() -> !model.services().notifications().textProperty().get().isEmpty());
         String[] copied = new String[1];

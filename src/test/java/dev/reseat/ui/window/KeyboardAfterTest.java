@@ -39,7 +39,7 @@ class KeyboardAfterTest {
 
     @Test
     void detailsShowAHiddenPanelAndHideItAgain() throws Exception {
-        KeyboardDesk desk = desk().type(KeyCode.J, KeyCode.CONTROL);
+        KeyboardDesk desk = desk().type(KeyCode.J, QuickRobot.SHORTCUT);
         SidePanel panel = desk.desk.window().workspace().panel();
         assertFalse(Toolkit.on(panel::shows));
         desk.type(KeyCode.ENTER);
@@ -97,7 +97,7 @@ class KeyboardAfterTest {
         desk.act(() -> desk.model.choice().set(SampleWindow.THREE));
         desk.at("#reload-review").type(KeyCode.SPACE).type(KeyCode.SPACE);
         desk.act(() -> desk.model.copies().open(Optional.empty()));
-        desk.type(KeyCode.L, KeyCode.CONTROL);
+        desk.type(KeyCode.L, QuickRobot.SHORTCUT);
         assertEquals("#reload-leave-finish", desk.keyboard());
         AtomicInteger moves = new AtomicInteger();
         desk.act(
@@ -119,11 +119,11 @@ class KeyboardAfterTest {
     @Test
     void theSearchGivesTheKeyboardBack() throws Exception {
         KeyboardDesk desk = desk().at("#mounts-filter");
-        desk.type(KeyCode.K, KeyCode.CONTROL);
+        desk.type(KeyCode.K, QuickRobot.SHORTCUT);
         assertEquals("#palette-query", desk.keyboard());
         desk.type(KeyCode.ESCAPE);
         assertEquals("#mounts-filter", desk.keyboard());
-        desk.type(KeyCode.K, KeyCode.CONTROL).type(KeyCode.TAB);
+        desk.type(KeyCode.K, QuickRobot.SHORTCUT).type(KeyCode.TAB);
         assertEquals("#mounts-filter", desk.keyboard());
         desk.type(KeyCode.F1).type(KeyCode.TAB, KeyCode.SHIFT);
         assertEquals("#shortcuts-manual", desk.keyboard());

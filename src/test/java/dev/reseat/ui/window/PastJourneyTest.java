@@ -55,7 +55,7 @@ class PastJourneyTest {
     @Test
     void theSearchFindsARunOfYesterdayAndEnterOpensIt() {
         open(1200);
-        robot.push(KeyCode.CONTROL, KeyCode.K);
+        robot.push(QuickRobot.SHORTCUT, KeyCode.K);
         robot.write("partial yesterday");
         until(() -> robot.lookup("corp-sso v0.9.2: 3 mounts").tryQuery().isPresent());
         robot.push(KeyCode.ENTER);
@@ -68,7 +68,7 @@ class PastJourneyTest {
     @Test
     void recentRunsAreAKeyAwayAndLeadThereAndBack() {
         open(1200);
-        robot.push(KeyCode.CONTROL, KeyCode.Y);
+        robot.push(QuickRobot.SHORTCUT, KeyCode.Y);
         until(() -> robot.focused("#past-table"));
         until(() -> robot.lookup("#past-table").queryAs(TableView.class).getItems().size() == 2);
         robot.push(KeyCode.DOWN);
@@ -150,7 +150,7 @@ class PastJourneyTest {
     @Test
     void aRunOfAnotherReseatComesIntoTheListBesideTheOneThatIsChosen() {
         Desk made = open(1200);
-        robot.push(KeyCode.CONTROL, KeyCode.Y);
+        robot.push(QuickRobot.SHORTCUT, KeyCode.Y);
         until(() -> table().getItems().size() == 2);
         robot.push(KeyCode.DOWN);
         Object chosen = table().getSelectionModel().getSelectedItem();

@@ -11,6 +11,7 @@ import javafx.scene.control.Labeled;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.MouseButton;
 import javafx.stage.Window;
+import org.junit.jupiter.api.condition.OS;
 import org.testfx.api.FxRobot;
 import org.testfx.robot.KeyboardRobot;
 import org.testfx.robot.Motion;
@@ -19,6 +20,9 @@ import org.testfx.service.query.PointQuery;
 
 /// A robot that goes on when the window has dealt with an event. TestFX itself sleeps 50 ms or more after each.
 public final class QuickRobot extends FxRobot {
+    /// The key that shortcuts begin with on this system.
+    public static final KeyCode SHORTCUT = OS.MAC.isCurrentOs() ? KeyCode.COMMAND : KeyCode.CONTROL;
+
     /// Waits until this holds and the window shows it.
     public static void until(BooleanSupplier holds) {
         Eyes.until("what this line of the test waits for", holds);

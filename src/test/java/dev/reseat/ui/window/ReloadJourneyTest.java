@@ -166,7 +166,7 @@ class ReloadJourneyTest {
         robot.push(KeyCode.SPACE);
         until(() -> robot.shows("#reload-evidence-table"));
         runs.sent(0);
-        robot.push(KeyCode.CONTROL, KeyCode.L);
+        robot.push(QuickRobot.SHORTCUT, KeyCode.L);
         until(() -> robot.focused("#reload-leave-finish"));
         assertTrue(shell.connectionProperty().get().isPresent());
         robot.push(KeyCode.SPACE);

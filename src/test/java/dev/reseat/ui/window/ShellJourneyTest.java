@@ -63,14 +63,14 @@ class ShellJourneyTest {
     @Test
     void aFewLettersAndEnterDoACommand() {
         WindowModel model = open();
-        robot.press(KeyCode.CONTROL).type(KeyCode.K).release(KeyCode.CONTROL);
+        robot.press(QuickRobot.SHORTCUT).type(KeyCode.K).release(QuickRobot.SHORTCUT);
         until(() -> robot.shows("#palette-query"));
         robot.write("sanr");
         until(() -> first(model).equals("Select all mounts that need a reload"));
         robot.type(KeyCode.ENTER);
         until(() -> model.choice().mounts().size() == 3);
         assertFalse(robot.shows("#palette-query"));
-        robot.press(KeyCode.CONTROL).type(KeyCode.K).release(KeyCode.CONTROL);
+        robot.press(QuickRobot.SHORTCUT).type(KeyCode.K).release(QuickRobot.SHORTCUT);
         until(() -> first(model).equals("Select all mounts that need a reload"));
         robot.type(KeyCode.ESCAPE);
         until(() -> !robot.shows("#palette-query"));
@@ -80,7 +80,7 @@ class ShellJourneyTest {
     @Test
     void arrowsPassOverHeadings() {
         WindowModel model = open();
-        robot.press(KeyCode.CONTROL).type(KeyCode.K).release(KeyCode.CONTROL);
+        robot.press(QuickRobot.SHORTCUT).type(KeyCode.K).release(QuickRobot.SHORTCUT);
         robot.write("corp/");
         until(() -> first(model).equals("auth/corp/"));
         robot.type(KeyCode.UP).type(KeyCode.DOWN, 20).type(KeyCode.UP, 20).type(KeyCode.ENTER);
@@ -127,7 +127,7 @@ class ShellJourneyTest {
         SavedConnection first = model.services().connections().all().getFirst();
         robot.interact(() -> model.services().connections().add(first.named("second")));
         robot.interact(model::disconnect);
-        robot.push(KeyCode.CONTROL, KeyCode.DIGIT2);
+        robot.push(QuickRobot.SHORTCUT, KeyCode.DIGIT2);
         until(() ->
                 model.connectionProperty()
                         .get()

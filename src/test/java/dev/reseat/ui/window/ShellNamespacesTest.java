@@ -17,6 +17,7 @@ import dev.reseat.ui.search.PaletteRow.Entry;
 import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.ui.state.Notifications;
 import dev.reseat.ui.state.OtherNamespace;
+import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.MountFilter;
 import dev.reseat.vault.AllNamespaces;
 import dev.reseat.vault.ClusterSnapshot;
@@ -70,7 +71,7 @@ class ShellNamespacesTest {
         cluster.become(ClusterSnapshot.awaited(community, "", Namespace.ROOT, SampleCluster.READ));
         connected();
         Notifications said = model.services().notifications();
-        for (String key : List.of("Ctrl+N", "Alt+6")) {
+        for (String key : List.of(Messages.keys("Ctrl+N"), "Alt+6")) {
             said.clear();
             Commands.of(model, () -> fail("nothing to open"), () -> {}).stream()
                     .filter(c -> c.keyLabel().equals(key))
