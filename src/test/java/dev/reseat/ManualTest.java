@@ -32,7 +32,7 @@ class ManualTest {
 
     private static String read(Path page) {
         try {
-            return Files.readString(page);
+            return Files.readString(page).replace("\r\n", "\n");
         } catch (IOException e) {
             throw new AssertionError(e);
         }
@@ -55,7 +55,7 @@ class ManualTest {
     @Test
     void theReadmeListsEveryPage() throws IOException {
         assertEquals(
-                pages().stream().map(Path::toString).toList(),
+                pages().stream().map(page -> "src/docs/" + page.getFileName()).sorted().toList(),
                 found("\\| \\[[^]]+]\\((src/docs/[\\w-]+\\.md)\\)", read(Path.of("README.md")))
                         .stream()
                         .sorted()

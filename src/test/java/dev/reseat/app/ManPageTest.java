@@ -23,6 +23,7 @@ class ManPageTest {
     private static String read() {
         try {
             return Files.readString(Path.of("packaging", "linux", "reseat.1"))
+                    .replace("\r\n", "\n")
                     .replace("\\-", "-")
                     .replace("\\[u2026]", "…")
                     .replaceAll("\\\\f[IR]", "")

@@ -29,7 +29,7 @@ class ReferenceTest {
 
     private static String read(String file) {
         try {
-            return Files.readString(Path.of(file));
+            return Files.readString(Path.of(file)).replace("\r\n", "\n");
         } catch (IOException e) {
             throw new AssertionError(e);
         }

@@ -94,7 +94,7 @@ class BadFileTest {
         List<String> golden = resource("journal-v1.jsonl").lines().toList();
         try (Connection c = SqliteJournal.connect(file)) {
             try (Statement s = c.createStatement()) {
-                for (String statement : resource("journal-v1.sql").split(";;\n", -1)) {
+                for (String statement : resource("journal-v1.sql").split(";;\\R", -1)) {
                     s.execute(statement);
                 }
             }

@@ -76,7 +76,7 @@ class ConnectionKeysTest {
         desk.at("#connect-search").robot.write("vault-1");
         desk.type(KeyCode.DOWN).type(KeyCode.DOWN).type(KeyCode.UP).type(KeyCode.UP);
         assertEquals("#connect-search", desk.keyboard());
-        desk.type(KeyCode.DOWN).type(KeyCode.DOWN).type(KeyCode.ENTER);
+        desk.type(KeyCode.DOWN).type(KeyCode.DOWN).type(QuickRobot.PRESS);
         assertEquals("https://vault-10", address());
     }
 
@@ -89,7 +89,7 @@ class ConnectionKeysTest {
         assertEquals("#connect-secret", desk.keyboard());
         assertEquals("s.t", Toolkit.on(() -> desk.model.connect().form().secret().get()));
 
-        desk.at("#connect-saved .source-card").type(KeyCode.ENTER);
+        desk.at("#connect-saved .source-card").type(QuickRobot.PRESS);
         assertEquals("https://vault-0", address());
         assertEquals("#connect-secret", desk.keyboard());
 

@@ -23,6 +23,9 @@ public final class QuickRobot extends FxRobot {
     /// The key that shortcuts begin with on this system.
     public static final KeyCode SHORTCUT = OS.MAC.isCurrentOs() ? KeyCode.COMMAND : KeyCode.CONTROL;
 
+    /// The key that presses the focused button. On macOS, Enter presses only the default button.
+    public static final KeyCode PRESS = OS.MAC.isCurrentOs() ? KeyCode.SPACE : KeyCode.ENTER;
+
     /// Waits until this holds and the window shows it.
     public static void until(BooleanSupplier holds) {
         Eyes.until("what this line of the test waits for", holds);

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.reseat.ui.search.Command;
 import dev.reseat.ui.search.ScreenKey;
+import dev.reseat.ui.text.Messages;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,6 +44,7 @@ class ReferenceKeysTest {
                 .skip(2)
                 .takeWhile(line -> !line.startsWith("## "))
                 .filter(line -> line.startsWith("| ") && !line.startsWith("| Keys"))
+                .map(Messages::keys)
                 .sorted()
                 .collect(Collectors.joining("\n"));
     }
