@@ -1,5 +1,6 @@
 package dev.reseat.app;
 
+import java.io.File;
 import dev.reseat.vault.ServerAddress;
 import dev.reseat.vault.TextFile;
 import dev.reseat.vault.signin.ProxyAddress;
@@ -33,6 +34,9 @@ record Defaults(Map<String, String> values, List<String> trouble) {
     static final Set<String> KNOWN =
             Set.of("address", "namespace", "cacert", "software", "proxy", "no-proxy");
 
+    /// Limits the sentences about a file that is something else.
+    private static final int MOST_NAMED = 10;
+
     private static final Set<String> YES = Set.of("true", "yes", "on", "1");
     private static final Set<String> NO = Set.of("false", "no", "off", "0");
 
@@ -40,6 +44,10 @@ record Defaults(Map<String, String> values, List<String> trouble) {
             Pattern.compile("(\\d{1,3})\\.(\\d{1,3})\\.(\\d{1,3})\\.(\\d{1,3})/(\\d{1,2})");
 
     private static final Pattern COMMENT = Pattern.compile("^\\s*[#!]");
+
+    /// Matches a comment after a value, as people know it from other formats.
+    private static final Pattern TRAILING_COMMENT =
+            Pattern.compile("(?<=[ \\t\\u00a0\"'])(#|! |// ).*");
 
     /// A line whose backslashes all escape something that a value can have.
     private static final Pattern ESCAPED =
@@ -65,12 +73,28 @@ record Defaults(Map<String, String> values, List<String> trouble) {
         Properties read = new Properties();
         List<String> trouble = new ArrayList<>();
         try {
-            read.load(new StringReader(escaped(TextFile.read(file))));
+            String text = TextFile.read(file);
+            read.load(new StringReader(escaped(TRAILING_COMMENT.matcher(text).replaceAll(""))));
+            keepWholePath(text, read);
         } catch (IOException | IllegalArgumentException e) {
             trouble.add(file + " couldn’t be read and is ignored: " + e.getMessage());
             read.clear();
         }
         return new Defaults(known(read, file, trouble), List.copyOf(trouble));
+    }
+
+    /// Restores a path that only seems to have a comment, such as `/etc/CA #2/ca.pem`.
+    private static void keepWholePath(String text, Properties read) throws IOException {
+        Properties whole = new Properties();
+        whole.load(new StringReader(escaped(text)));
+        for (String name : whole.stringPropertyNames()) {
+            String path = whole.getProperty(name);
+            if (name.equalsIgnoreCase("cacert")
+                    && !path.equals(read.getProperty(name))
+                    && new File(TextFile.bare(path)).exists()) {
+                read.setProperty(name, path);
+            }
+        }
     }
 
     /// Escapes the backslashes of Windows paths that are written as they are, such as `C:\certs\ca.pem`.
@@ -96,6 +120,10 @@ record Defaults(Map<String, String> values, List<String> trouble) {
                 known.put(name, value);
             }
         }
+        if (trouble.size() > MOST_NAMED) {
+            trouble.subList(MOST_NAMED, trouble.size()).clear();
+            trouble.add(file + ": more lines are ignored.");
+        }
         return Map.copyOf(known);
     }
 
@@ -105,6 +133,9 @@ record Defaults(Map<String, String> values, List<String> trouble) {
                 switch (name) {
                     case "address" -> ServerAddress.problemWith(value).isEmpty();
                     case "proxy" -> lower(value).startsWith("http://") && proxy(value) != null;
+                    case "namespace" -> !value.matches("(?s).*\\s.*");
+                    case "cacert" -> !value.contains(" ;") || new File(value).exists();
+                    case "no-proxy" -> !value.contains("#");
                     case "software" -> YES.contains(lower(value)) || NO.contains(lower(value));
                     default -> true;
                 };
@@ -114,6 +145,8 @@ record Defaults(Map<String, String> values, List<String> trouble) {
                         switch (name) {
                             case "address" -> "must look like https://HOST:PORT";
                             case "proxy" -> "must look like http://HOST:PORT, without a password";
+                            case "namespace", "cacert", "no-proxy" ->
+                                    "has more than its value (begin a comment with a blank and #)";
                             default -> "must be true or false";
                         });
     }

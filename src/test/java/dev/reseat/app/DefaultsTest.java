@@ -164,6 +164,9 @@ class DefaultsTest {
                 "proxy = proxy.corp:3128",
                 "software = perhaps",
                 "address = https://",
+                "namespace = it ; ours",
+                "cacert = /etc/ssl/corp.pem ; ours",
+                "no-proxy = *.internal#ours too",
                 "color = red"
             })
     void whatIsWrongIsIgnoredAndNamed(String line) throws IOException {
@@ -177,5 +180,30 @@ class DefaultsTest {
     @CsvSource({"true,true", "Yes,true", "1,true", "on,true", "FALSE,false", "no,false", "0,false"})
     void yesAndNoHaveSeveralSpellings(String word, boolean software) throws IOException {
         assertEquals(software, of("software=" + word).software());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {" # our CA", "\t#ours", " // ours", " ! ours", " # from C:\\certs\\"})
+    void aCommentAfterAValueIsLeftOut(String comment) throws IOException {
+        String text =
+                "cacert = \"/etc/ssl/corp.pem\"%1$s\nno-proxy = *.internal%1$s\nsoftware = yes%1$s\nnamespace =%1$s\n"
+                        .formatted(comment);
+        assertEquals(
+                new Defaults(
+                        Map.of(
+                                "cacert",
+                                "/etc/ssl/corp.pem",
+                                "no-proxy",
+                                "*.internal",
+                                "software",
+                                "yes"),
+                        List.of()),
+                of(text));
+    }
+
+    @Test
+    void aPathThatExistsMayLookLikeAComment() throws IOException {
+        String path = Files.createFile(folder.resolve("CA #2.pem")).toString().replace('\\', '/');
+        assertEquals(Map.of("cacert", path), of("cacert = " + path).values());
     }
 }
