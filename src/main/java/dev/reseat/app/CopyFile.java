@@ -1,5 +1,11 @@
 package dev.reseat.app;
 
+import java.nio.charset.StandardCharsets;
+import java.util.regex.Pattern;
+import java.util.regex.Matcher;
+import java.util.stream.Stream;
+import dev.reseat.vault.Product;
+import dev.reseat.vault.HiddenCharacters;
 import dev.reseat.practice.ClusterCopy;
 import dev.reseat.practice.ClusterCopy.CopiedMount;
 import dev.reseat.practice.Flavour;
@@ -16,9 +22,6 @@ import java.util.Map;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.DeserializationFeature;
-import tools.jackson.databind.json.JsonMapper;
 
 /// The copy of a cluster in a file, for a colleague, a training or a bug report.
 ///
@@ -28,7 +31,13 @@ import tools.jackson.databind.json.JsonMapper;
 /// @param namespace where the user was; empty for the root
 record CopyFile(String format, String real, String server, String namespace, ClusterCopy cluster)
         implements Practice.Copy {
-    private static final String FORMAT = "reseat-cluster-copy/1";
+    static final String FORMAT = "reseat-cluster-copy/1";
+
+    /// In bytes. Enough for the most mounts that a copy may have.
+    private static final int LARGEST = 50_000_000;
+
+    private static final Pattern NUMBERS = Pattern.compile("\\d+(\\.\\d+){1,2}");
+    private static final Pattern BUILTIN = Pattern.compile("\\+builtin(\\.vault|\\.bao)?");
 
     static CopyFile of(Assessment shown) {
         ServerTraits traits = shown.snapshot().traits();
@@ -57,28 +66,34 @@ record CopyFile(String format, String real, String server, String namespace, Clu
     }
 
     @Override
-    public byte[] file(boolean names) {
-        return JsonFile.bytes(names ? this : withoutNames());
+    public byte[] file(boolean names) throws IOException {
+        byte[] content = JsonFile.bytes(names ? this : withoutNames());
+        TextFile.checkSize(content.length, LARGEST);
+        CopyReader.read(new String(content, StandardCharsets.UTF_8));
+        return content;
     }
 
     /// Reads a copy.
     ///
     /// @throws IOException if the file is anything else; the message is a clause about it
     static CopyFile read(Path file) throws IOException {
-        try {
-            CopyFile copy =
-                    JsonMapper.builder()
-                            .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
-                            .build()
-                            .readValue(TextFile.read(file), CopyFile.class);
-            if (!copy.format().equals(FORMAT)) {
-                throw new IOException("a newer version of Reseat has written it");
-            }
-            Flavour.of(copy.server());
-            return copy;
-        } catch (JacksonException | IllegalArgumentException | NullPointerException e) {
-            throw new IOException("it isn’t the copy of a cluster", e);
-        }
+        return CopyReader.read(TextFile.decode(TextFile.bytes(file, LARGEST)));
+    }
+
+    /// Returns the cluster as its servers name it. The copy has the shown form of invisible characters.
+    ClusterCopy served() {
+        List<CopiedMount> mounts =
+                cluster.mounts().stream()
+                        .map(m ->
+                                new CopiedMount(
+                                        HiddenCharacters.original(m.namespace()),
+                                        HiddenCharacters.original(m.path()),
+                                        m.plugin(),
+                                        m.version(),
+                                        m.running(),
+                                        m.sha256()))
+                        .toList();
+        return new ClusterCopy(cluster.nodes(), cluster.plugins(), mounts, cluster.pins());
     }
 
     /// Returns the same cluster with numbered names in place of the real ones. The numbers of versions stay, and so do the names of
@@ -90,7 +105,7 @@ record CopyFile(String format, String real, String server, String namespace, Clu
         Names namespaces = new Names("namespace-");
         Names files = new Names("file-");
         Names sums = new Names("");
-        Names builds = new Names("+", b -> b.matches("\\+builtin.*|-(alpha|beta|rc)[.\\d]*"));
+        Names builds = new Names("+", b -> b.matches("-(alpha|beta|rc)[.\\d]*"));
         UnaryOperator<ClusterCopy.Plugin> plugin =
                 p ->
                         new ClusterCopy.Plugin(
@@ -118,7 +133,7 @@ record CopyFile(String format, String real, String server, String namespace, Clu
         List<String> names = cluster.nodes().stream().map(nodes::of).toList();
         return new CopyFile(
                 format,
-                real,
+                realWithoutNames(),
                 server,
                 path(namespace, namespaces),
                 new ClusterCopy(names, rows, all, cluster.pins().stream().map(plugin).toList()));
@@ -127,7 +142,24 @@ record CopyFile(String format, String real, String server, String namespace, Clu
     /// Replaces what follows the numbers of a version, because it can name a company.
     private static String version(String full, Names builds) {
         String[] parts = full.split("(?=[-+])", 2);
-        return parts.length == 1 ? full : parts[0] + builds.of(parts[1]);
+        Matcher builtin = BUILTIN.matcher(full);
+        return parts.length == 1
+                ? full
+                : parts[0] + (builtin.find() ? builtin.group() : builds.of(parts[1]));
+    }
+
+    /// Keeps only the product, the numbers of its version and `+ent`, because builds are named after companies.
+    private String realWithoutNames() {
+        String product =
+                Stream.of(Product.values())
+                        .map(Product::label)
+                        .filter(real::startsWith)
+                        .findFirst()
+                        .orElse("");
+        Matcher numbers = NUMBERS.matcher(real);
+        String version =
+                numbers.find() ? numbers.group() + (real.contains("+ent") ? "+ent" : "") : "";
+        return (product + " " + version).strip();
     }
 
     private static String sum(String sha256, Names sums) {

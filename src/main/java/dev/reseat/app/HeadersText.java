@@ -1,13 +1,12 @@
 package dev.reseat.app;
 
+import java.io.IOException;
+import java.util.List;
 import dev.reseat.vault.ExtraHeaders;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /// Parses `VAULT_HEADERS`: a JSON object as for the CLI, or lines such as `Name: value`.
 final class HeadersText {
@@ -26,23 +25,27 @@ final class HeadersText {
     }
 
     private static Map<String, String> json(String text) {
-        Map<String, String> headers = new LinkedHashMap<>();
         try {
-            new JsonMapper()
-                    .readTree(text)
-                    .forEachEntry((name, value) -> {
-                        // The CLI's library has lists of values.
-                        JsonNode one = value.isArray() && value.size() == 1 ? value.get(0) : value;
-                        if (!one.isValueNode() || one.isNull()) {
-                            throw new IllegalArgumentException(name + " has no text as its value");
-                        }
-                        headers.put(name, one.asString());
-                    });
-            return headers;
-        } catch (JacksonException _) {
-            // Its message would repeat the text.
-            throw new IllegalArgumentException("it is no valid JSON");
+            return JsonReader.read(text, HeadersText::headers);
+        } catch (IOException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
         }
+    }
+
+    private static Map<String, String> headers(JsonReader json) throws IOException {
+        Map<String, String> headers = new LinkedHashMap<>();
+        json.fields(name -> {
+            // The CLI's library has lists of values.
+            List<String> values =
+                    json.isList()
+                            ? json.list(1, "value for a header", JsonReader::text)
+                            : List.of(json.text());
+            if (values.isEmpty()) {
+                throw json.mistake("has no value");
+            }
+            headers.put(name, values.getFirst());
+        });
+        return headers;
     }
 
     private static Map<String, String> lines(String text) {

@@ -1,5 +1,6 @@
 package dev.reseat.app;
 
+import dev.reseat.vault.NodeAddress;
 import dev.reseat.ui.state.ConnectionFiles;
 import dev.reseat.ui.state.SavedConnection;
 import dev.reseat.ui.state.SavedConnections;
@@ -27,6 +28,12 @@ final class JsonConnections implements ConnectionFiles {
     private static final System.Logger LOG = System.getLogger(JsonConnections.class.getName());
 
     private static final String READ_ONLY = "readOnly";
+
+    /// Each one is a card in every window. More would freeze the windows for seconds.
+    private static final int MOST_IMPORTED = 500;
+
+    /// Longest imported text, in characters. Longer ones would block the window while it lays them out.
+    private static final int LONGEST_TEXT = 10_000;
 
     private static final List<String> PATHS = List.of("ca", "clientCertificate", "clientKey");
 
@@ -144,12 +151,18 @@ final class JsonConnections implements ConnectionFiles {
     @Override
     public List<SavedConnection> read(Path file, Consumer<String> remark) throws IOException {
         List<JsonFields> read =
-                JsonFields.parse(TextFile.read(file)).stream()
+                JsonFields.parse(TextFile.read(file), MOST_IMPORTED).stream()
                         .map(f -> f.renamed(JsonConnections::usual))
                         .toList();
         Set<String> unknown = new TreeSet<>();
         for (JsonFields fields : read) {
             fields.texts().replaceAll((_, text) -> text.strip());
+            for (String name : SavedConnection.FIELDS) {
+                int longest = name.equals("address") ? NodeAddress.LONGEST : LONGEST_TEXT;
+                if (fields.texts().getOrDefault(name, "").length() > longest) {
+                    throw JsonReader.tooMany(longest, "characters in one “" + name + "”");
+                }
+            }
             for (String name : PATHS) {
                 if (fields.texts().getOrDefault(name, "").matches("(?s).*\\p{Cntrl}.*")) {
                     throw new IOException("“" + name + "” needs each backslash twice");

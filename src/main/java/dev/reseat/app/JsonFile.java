@@ -21,6 +21,8 @@ import tools.jackson.databind.json.JsonMapper;
 final class JsonFile {
     private static final System.Logger LOG = System.getLogger(JsonFile.class.getName());
 
+    private static final int MOST_ENTRIES = 10_000;
+
     private final Path file;
 
     /// The new name of a file that can't be used. Null if it can.
@@ -48,9 +50,9 @@ final class JsonFile {
             return List.of();
         }
         try {
-            return JsonFields.parse(TextFile.read(file));
+            return JsonFields.parse(TextFile.read(file), MOST_ENTRIES);
         } catch (IOException e) {
-            aside = free(e instanceof JsonFields.Newer ? ".newer" : ".broken");
+            aside = free(e instanceof FileKind.Newer ? ".newer" : ".broken");
             trouble.accept(
                     "%s can’t be used: %s. Reseat starts without it, and renames it to %s before it writes a new one."
                             .formatted(file.getFileName(), e.getMessage(), aside.getFileName()));

@@ -74,7 +74,7 @@ final class PracticeHost implements Practice, AutoCloseable {
                 file.namespace(),
                 () ->
                         PracticeCluster.start(
-                                Flavour.of(file.server()), file.cluster(), faults, planned));
+                                Flavour.of(file.server()), file.served(), faults, planned));
     }
 
     @Override

@@ -43,6 +43,10 @@ public enum Flavour implements Option {
         return words;
     }
 
+    public boolean hasNamespaces() {
+        return behaviour().has(Trait.NAMESPACES);
+    }
+
     public boolean includes(String plugin) {
         return Mount.isOutsideCatalog(plugin)
                 || behaviour().builtins().stream().anyMatch(r -> r.id().name().equals(plugin));

@@ -44,12 +44,26 @@ public final class TextFile {
 
     /// Reads the content as it is, with the same limit and messages.
     public static byte[] bytes(Path file) throws IOException {
+        return bytes(file, LARGEST);
+    }
+
+    /// Reads a file with another limit, in bytes.
+    public static byte[] bytes(Path file, int largest) throws IOException {
         try (InputStream in = open(file)) {
-            byte[] content = in.readNBytes(LARGEST + 1);
-            if (content.length > LARGEST) {
-                throw new IOException("it is larger than " + LARGEST / 1_000_000 + " MB");
-            }
+            // A pipe or device has no size.
+            checkSize(Files.size(file), largest);
+            byte[] content = in.readNBytes(largest + 1);
+            checkSize(content.length, largest);
             return content;
+        }
+    }
+
+    /// Refuses a file before it is read or written.
+    ///
+    /// @throws IOException if it has too many bytes; the message is a clause about it
+    public static void checkSize(long size, int largest) throws IOException {
+        if (size > largest) {
+            throw new IOException("it is larger than " + largest / 1_000_000 + " MB");
         }
     }
 

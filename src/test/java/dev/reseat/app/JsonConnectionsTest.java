@@ -211,13 +211,13 @@ class JsonConnectionsTest {
             delimiter = '|',
             quoteCharacter = '`',
             value = {
-                "hello | it isn’t valid JSON in line 1",
-                "[{\"address\": | it isn’t valid JSON in line 1",
+                "hello | it isn’t valid JSON in line 1 (a text lacks its double quotes, or has one without a backslash)",
+                "[{\"address\": | it isn’t valid JSON in line 1 (it ends too early)",
                 "[{\"ca\": \"C:\\certs\\ca.pem\"}] | it isn’t valid JSON in line 1 (write each backslash twice)",
                 "[{\"ca\": \"C:\\temp\\new.pem\"}] | “ca” needs each backslash twice",
                 "{} | no entry has an address",
-                "null | it has something else than a list of objects",
-                "[{\"readOnly\": true, \"readOnly\": false}] | it has “readOnly” twice in one entry",
+                "null | the entry in line 1 must be an object in { }",
+                "[{\"readOnly\": true, \"readOnly\": false}] | “readOnly” in line 1 is there twice",
                 "[{\"format\": 2}] | a newer version of Reseat has written it",
             })
     void aRefusalNamesItsCause(String content, String cause) {
@@ -278,5 +278,23 @@ class JsonConnectionsTest {
         Files.writeString(file, "[{\"address\": \"%s\"}]".formatted(address));
         open().add(SavedConnection.of(Map.of("address", "https://us")));
         assertEquals(address, open().all().getFirst().address());
+    }
+
+    @Test
+    void anEndlessAddressIsRefused() {
+        String json = "[{\"address\": \"" + "a".repeat(2001) + "\"}]";
+        assertEquals(
+                "it has more than 2,000 characters in one “address”",
+                assertThrows(IOException.class, () -> read(json)).getMessage());
+    }
+
+    @Test
+    void anImportHasAtMostFiveHundredConnections() throws IOException {
+        String entry = "{\"address\": \"https://eu\"},";
+        assertEquals(500, read("[" + entry.repeat(500) + "]").size());
+        assertEquals(
+                "it has more than 500 entries",
+                assertThrows(IOException.class, () -> read("[" + entry.repeat(501) + "]"))
+                        .getMessage());
     }
 }

@@ -32,7 +32,9 @@ public record Request(
             }
             head.append((char) next);
         }
-        var lines = head.toString().strip().lines().toList();
+        // Servers read a namespace as UTF-8.
+        var bytes = head.toString().getBytes(StandardCharsets.ISO_8859_1);
+        var lines = new String(bytes, StandardCharsets.UTF_8).strip().lines().toList();
         var start = List.of(lines.getFirst().split(" ", -1));
         if (start.size() != 3 || !start.get(2).startsWith("HTTP/1.")) {
             throw new ProtocolException("no request line");

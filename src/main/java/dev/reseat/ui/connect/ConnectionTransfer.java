@@ -15,9 +15,6 @@ import javafx.beans.property.ReadOnlyStringWrapper;
 
 /// Saves all connections to a file, and adds those of another file. FX thread only.
 final class ConnectionTransfer {
-    /// Each one is a card in every window. More would freeze the windows for seconds.
-    private static final int MOST = 500;
-
     private final UiServices host;
     private final ReadOnlyStringWrapper result = new ReadOnlyStringWrapper("");
 
@@ -58,9 +55,6 @@ final class ConnectionTransfer {
 
     /// Leaves out trusted certificates and kept secrets, because each user decides on them.
     private String add(Path name, List<SavedConnection> read, List<String> remarks) {
-        if (read.size() > MOST) {
-            return Messages.text("connect.import.many", name, read.size(), MOST);
-        }
         int added =
                 host.connections()
                         .addMissing(

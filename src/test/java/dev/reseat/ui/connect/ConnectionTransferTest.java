@@ -14,10 +14,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class ConnectionTransferTest {
@@ -82,17 +80,6 @@ class ConnectionTransferTest {
                 "No connections added, 1 was there already. Read-only in shared.json, but not here: eu.",
                 add(limited));
         assertEquals(List.of(eu), saved.all());
-    }
-
-    @Test
-    void aFileWithMoreThanTheWindowCanShowIsNotAdded() {
-        SavedConnection[] many =
-                IntStream.range(0, 501)
-                        .mapToObj(i -> of("c" + i, "https://c" + i, ""))
-                        .toArray(SavedConnection[]::new);
-        assertEquals("shared.json has 501 connections. Import at most 500 at a time.", add(many));
-        assertEquals(List.of(), saved.all());
-        assertEquals("500 connections added.", add(Arrays.copyOf(many, 500)));
     }
 
     @Test
