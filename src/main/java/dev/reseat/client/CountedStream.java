@@ -12,15 +12,15 @@ final class CountedStream extends FilterInputStream {
     static final class TooLargeException extends IOException {
         private static final long serialVersionUID = 1;
 
-        private final long limit;
+        private final String limit;
 
-        TooLargeException(long limit) {
-            super("more than " + limit + " bytes");
+        TooLargeException(String limit) {
+            super("more than " + limit);
             this.limit = limit;
         }
 
-        /// In bytes.
-        long limit() {
+        /// With its unit.
+        String limit() {
             return limit;
         }
     }
@@ -48,7 +48,7 @@ final class CountedStream extends FilterInputStream {
     private void count(int more) throws IOException {
         count += more;
         if (count > limit) {
-            throw new TooLargeException(limit);
+            throw new TooLargeException(limit / (1024 * 1024) + " MiB");
         }
     }
 }

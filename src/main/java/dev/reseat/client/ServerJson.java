@@ -1,5 +1,8 @@
 package dev.reseat.client;
 
+import java.util.Locale;
+import tools.jackson.core.TokenStreamContext;
+import tools.jackson.core.exc.JacksonIOException;
 import dev.reseat.vault.HiddenCharacters;
 import java.io.InputStream;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -23,8 +26,8 @@ record ServerJson(TokenRedactor redactor) {
     private static final System.Logger LOG = System.getLogger(ServerJson.class.getName());
     private static final AtomicBoolean LOGGED = new AtomicBoolean();
 
-    /// Limits what many tiny values can become in memory. Servers' lists have 10 to 12 bytes per name and value.
-    private static final long MOST_VALUES = HttpClients.LARGEST / 9;
+    /// Limits what many tiny entries can become in memory: those of a list, and the names and values of one entry.
+    static final int MOST_ENTRIES = 250_000;
 
     private static final JsonMapper JSON =
             new JsonMapper(
@@ -33,14 +36,14 @@ record ServerJson(TokenRedactor redactor) {
                             .disable(TokenStreamFactory.Feature.CANONICALIZE_PROPERTY_NAMES)
                             .streamReadConstraints(
                                     StreamReadConstraints.builder()
-                                            .maxTokenCount(MOST_VALUES)
+                                            .maxStringLength((int) HttpClients.LARGEST_SINGLE * 8)
                                             .maxNameLength((int) HttpClients.LARGEST_SINGLE)
                                             .build())
                             .build());
 
     /// Opens a long answer, which is parsed while it arrives.
     JsonParser open(InputStream in) {
-        return new Shown(JSON.createParser(in));
+        return new Counted(JSON.createParser(in));
     }
 
     JsonNode read(byte[] json) {
@@ -89,7 +92,7 @@ record ServerJson(TokenRedactor redactor) {
     }
 
     /// Changes the texts on their way. Keys aren't cut, so that two long ones stay two.
-    private final class Shown extends JsonParserDelegate {
+    private class Shown extends JsonParserDelegate {
         Shown(JsonParser exact) {
             super(exact);
         }
@@ -114,6 +117,44 @@ record ServerJson(TokenRedactor redactor) {
         @SuppressWarnings("TypeParameterUnusedInFormals")
         public <T extends TreeNode> T readValueAsTree() {
             return objectReadContext().readTree(this);
+        }
+    }
+
+    /// Ends a long answer that has too many entries. Skipped ones don't count, because they take no memory.
+    private final class Counted extends Shown {
+        private boolean inEntry;
+        private int partsOfEntry;
+
+        Counted(JsonParser exact) {
+            super(exact);
+        }
+
+        @Override
+        public JsonToken nextToken() {
+            JsonToken next = super.nextToken();
+            if ((inEntry && ++partsOfEntry > MOST_ENTRIES) || isBeyond(streamReadContext())) {
+                throw JacksonIOException.construct(
+                        new CountedStream.TooLargeException(
+                                String.format(Locale.US, "%,d entries", MOST_ENTRIES)));
+            }
+            return next;
+        }
+
+        /// Looks at the parent too, because an entry that is an object begins its own context.
+        private static boolean isBeyond(TokenStreamContext context) {
+            return context.getEntryCount() > MOST_ENTRIES
+                    || (context.getParent() != null
+                            && context.getParent().getEntryCount() > MOST_ENTRIES);
+        }
+
+        @Override
+        @SuppressWarnings("TypeParameterUnusedInFormals")
+        public <T extends TreeNode> T readValueAsTree() {
+            inEntry = true;
+            partsOfEntry = 0;
+            T entry = super.readValueAsTree();
+            inEntry = false;
+            return entry;
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.reseat.client;
 
+import tools.jackson.core.JsonToken;
 import dev.reseat.vault.MountPath;
 import dev.reseat.vault.Namespace;
 import dev.reseat.vault.Node;
@@ -62,8 +63,7 @@ record VerbatimReader(
                             at,
                             list,
                             q ->
-                                    client.list(q.in(namespace), VerbatimReader::table)
-                                            .optional(key)
+                                    client.list(q.in(namespace), p -> rowOf(p, key))
                                             .orElseThrow(() -> noRow(q))));
         }
         return List.copyOf(said);
@@ -147,10 +147,18 @@ record VerbatimReader(
     }
 
     /// Reads a table of all mounts, which can be larger than other answers may be.
-    private static JsonNode table(JsonParser p) {
+    private static Optional<JsonNode> rowOf(JsonParser p, String key) {
         try (p) {
             ServerJson.toData(p);
-            return p.readValueAsTree();
+            while (p.nextToken() == JsonToken.PROPERTY_NAME) {
+                boolean wanted = p.currentName().equals(key);
+                p.nextToken();
+                if (wanted) {
+                    return Optional.of(p.readValueAsTree());
+                }
+                p.skipChildren();
+            }
+            return Optional.empty();
         }
     }
 

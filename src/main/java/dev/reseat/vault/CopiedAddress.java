@@ -31,7 +31,7 @@ final class CopiedAddress {
 
     /// Keeps the bracket of an IPv6 address.
     private static final Pattern AFTER =
-            Pattern.compile("(?<!\\[[\\da-fA-F:.]{0,45})[" + AROUND + ".:\\]]+$");
+            Pattern.compile("(?=[" + AROUND + ".:\\]]++$)(?<!\\[[\\da-fA-F:.]{0,45})(?s:.+)");
 
     private static final Pattern QUERY = Pattern.compile("[?#].*$");
 
@@ -53,7 +53,7 @@ final class CopiedAddress {
 
     /// Matches the name of a variable or setting before an address without its scheme. Others may be passwords.
     private static final Pattern SETTING =
-            Pattern.compile("(?i)^[^/?#]*?(addr|url|host|server)\\w*+[\"']?\\s*+(=|:\\s)");
+            Pattern.compile("(?i)^[^/?#]*?(addr|url|host|server)\\w{0,40}+[\"']?\\s*+(=|:\\s)");
 
     /// What follows the address in links of chats (`<address|name>`) and Markdown (`[address](address)`).
     private static final Pattern NAME = Pattern.compile("(\\||]\\().*");

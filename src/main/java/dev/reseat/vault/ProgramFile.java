@@ -34,7 +34,7 @@ public record ProgramFile(String name, String sha256, String objection) {
     /// Where a tar archive names its format.
     private static final int TAR = 257;
 
-    /// Reads a file of any size.
+    /// Reads a program of any size, and only the beginning of anything else.
     ///
     /// @throws IOException if it can't be read; the message is a clause about the file
     public static ProgramFile read(Path file) throws IOException {
@@ -42,9 +42,11 @@ public record ProgramFile(String name, String sha256, String objection) {
             MessageDigest digest = MessageDigest.getInstance("SHA-256");
             byte[] head = in.readNBytes(HEAD);
             digest.update(head);
-            new DigestInputStream(in, digest).transferTo(OutputStream.nullOutputStream());
             String begin = new String(head, StandardCharsets.ISO_8859_1);
             String objection = objection(begin);
+            if (objection.isEmpty()) {
+                new DigestInputStream(in, digest).transferTo(OutputStream.nullOutputStream());
+            }
             return new ProgramFile(
                     String.valueOf(file.getFileName()),
                     objection.isEmpty() ? HexFormat.of().formatHex(digest.digest()) : "",

@@ -94,7 +94,10 @@ public sealed interface VaultFailure {
     /// The node wasn't asked, because the cluster names one address for several nodes.
     record AddressShared(FailedRequest tried) implements VaultFailure {}
 
-    record TooLarge(FailedRequest tried, long limitBytes) implements VaultFailure {}
+    /// The answer exceeds a limit.
+    ///
+    /// @param limit with its unit, such as `4 MiB`
+    record TooLarge(FailedRequest tried, String limit) implements VaultFailure {}
 
     /// An auth method issued no token.
     record NoToken(FailedRequest tried, String clause, String cure, String words)
@@ -143,8 +146,7 @@ public sealed interface VaultFailure {
             case AddressShared f ->
                     "several nodes share the address %s, so any of them may respond"
                             .formatted(f.tried().address());
-            case TooLarge f ->
-                    "the answer is larger than " + f.limitBytes() / (1024 * 1024) + " MiB";
+            case TooLarge f -> "the answer has more than " + f.limit();
             case NoToken f -> f.clause();
         };
     }

@@ -1,5 +1,7 @@
 package dev.reseat.client;
 
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -123,6 +125,26 @@ class LimitsTest {
                                         * socket.getOption(ExtendedSocketOptions.TCP_KEEPCOUNT);
                 assertTrue(until > ReloadSender.Limits.USUAL.silence().toSeconds(), "" + until);
             }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{\"data\":{|\"a/\":{},", "{\"data\":{\"a/\":{\"config\":[|[1,2,3],"})
+    void aListEndsAtItsEntryThatIsTooMany(String beginningAndEntry) throws Exception {
+        String[] parts = beginningAndEntry.split("\\|", 2);
+        String body = parts[0] + parts[1].repeat(ServerJson.MOST_ENTRIES + 1) + "never read";
+        try (RawServer server = saying(RawServer.answer(200, body))) {
+            ReadRequest list = ReadRequest.get(server.address(), "sys/mounts");
+            ReadClient client = client(server.address(), clients(HttpClients.LIST));
+
+            RequestFailedException large =
+                    assertThrows(
+                            RequestFailedException.class,
+                            () -> client.list(list, p -> MountTable.of(p, MountPath::secret)));
+
+            assertEquals(
+                    "250,000 entries",
+                    assertInstanceOf(VaultFailure.TooLarge.class, large.why()).limit());
         }
     }
 }

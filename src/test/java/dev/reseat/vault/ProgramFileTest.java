@@ -1,5 +1,8 @@
 package dev.reseat.vault;
 
+import java.io.RandomAccessFile;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -69,5 +72,16 @@ class ProgramFileTest {
     })
     void theNameTellsTheVersion(String name, String version) {
         assertEquals(version, new ProgramFile(name, "", "").version());
+    }
+
+    /// Hashing this file would take minutes.
+    @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "the file must be sparse")
+    void onlyTheBeginningOfAnArchiveIsRead(@TempDir Path downloads) throws IOException {
+        Path file = Files.write(downloads.resolve("plugin.zip"), new byte[] {'P', 'K', 3, 4});
+        try (RandomAccessFile sparse = new RandomAccessFile(file.toFile(), "rw")) {
+            sparse.setLength(500_000_000_000L);
+        }
+        assertTrue(ProgramFile.read(file).objection().startsWith("This is an archive"));
     }
 }
