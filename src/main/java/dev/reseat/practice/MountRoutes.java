@@ -1,5 +1,6 @@
 package dev.reseat.practice;
 
+import tools.jackson.databind.util.RawValue;
 import dev.reseat.practice.http.Answer;
 import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
@@ -7,6 +8,9 @@ import tools.jackson.databind.node.ObjectNode;
 /// Serves the mount tables. Lists wait for a reload if the real server's do. Single mounts never wait, except under
 /// `sys/auth`.
 final class MountRoutes {
+    /// Servers repeat a table beside `data`. The copy of a larger cluster saves that memory, which it shares with the window.
+    private static final int MOST_REPEATED = 20_000;
+
     /// Longest lease in seconds, if neither the server nor the mount says otherwise.
     private static final int LEASE = 2_764_800;
 
@@ -25,8 +29,11 @@ final class MountRoutes {
         var data = Replies.object();
         call.mounts().all().stream()
                 .filter(mount -> mount.auth() == call.ofAuthTable())
-                .forEach(mount -> data.set(mount.listed(), MountInfo.of(call, mount)));
-        return Replies.merged(call, data);
+                .forEach(mount ->
+                        data.putRawValue(
+                                mount.listed(),
+                                new RawValue(MountInfo.of(call, mount).toString())));
+        return data.size() <= MOST_REPEATED ? Replies.merged(call, data) : Replies.data(call, data);
     }
 
     static Answer one(ApiCall call) throws InterruptedException {
