@@ -131,6 +131,11 @@ public final class Form {
                 .filter(e -> e.compareTo(environment.get()) < 0)
                 .min(Comparator.naturalOrder())
                 .ifPresent(environment::set);
+        // A page of a saved server doesn't select its connection, because the path may be another
+        // server's.
+        if (saved.all().stream().anyMatch(s -> s.readOnly() && meant.indexOf(s.address()) > 0)) {
+            readOnly.set(true);
+        }
     }
 
     /// Shows a saved connection, and forgets what was typed before.

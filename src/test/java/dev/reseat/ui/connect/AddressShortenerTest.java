@@ -1,5 +1,6 @@
 package dev.reseat.ui.connect;
 
+import dev.reseat.vault.signin.Environment;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -94,5 +95,17 @@ class AddressShortenerTest {
         Problem problem = model.problemProperty().get().orElseThrow();
         assertTrue(problem.what().contains("responds only at " + BELOW), problem.what());
         assertTrue(problem.remedy().isPresent());
+    }
+
+    @Test
+    void aPageOfASavedServerIsProtectedLikeIt() {
+        desk.host()
+                .connections()
+                .add(
+                        SavedConnection.of(
+                                Map.of("address", "http://localhost:8200", "readOnly", "true")));
+        model.form().address().set("http://localhost:8200/ui/");
+        assertTrue(model.form().readOnly().get());
+        assertEquals(Environment.PRODUCTION, model.form().environment().get());
     }
 }

@@ -1,0 +1,77 @@
+package dev.reseat.ui.reload;
+
+import dev.reseat.fakes.SampleCluster;
+import dev.reseat.reload.ReloadChoice;
+import dev.reseat.reload.ReloadScope;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.reseat.fakes.Plans;
+import dev.reseat.reload.Pace;
+import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.ReloadTarget.CatalogEntry;
+import dev.reseat.ui.window.Headless;
+import dev.reseat.ui.window.Toolkit;
+import dev.reseat.vault.PluginType;
+import java.util.List;
+import java.util.Objects;
+import javafx.scene.control.Label;
+import javafx.scene.control.MenuButton;
+import javafx.scene.control.MenuItem;
+import org.junit.jupiter.api.Test;
+
+@Headless
+class RequestViewTest {
+    private static List<String> menu(boolean windows) {
+        return Toolkit.on(() ->
+                ((MenuButton) new RequestView("r", windows).lookup("#reload-copy"))
+                        .getItems().stream()
+                                .map(MenuItem::getText)
+                                .filter(Objects::nonNull)
+                                .toList());
+    }
+
+    @Test
+    void theMenuNamesTheShellAndBeginsWithThatOfTheSystem() {
+        assertEquals(
+                List.of(
+                        "curl command for bash",
+                        "vault command for bash",
+                        "bao command for bash",
+                        "HTTP request",
+                        "JSON body"),
+                menu(false));
+        assertEquals("curl command for PowerShell", menu(true).getFirst());
+        assertEquals(menu(false), menu(true).subList(3, 8));
+    }
+
+    @Test
+    void onlyARegistrationNamesTheVariablesToSet() {
+        CatalogEntry entry =
+                new CatalogEntry(
+                        PluginType.AUTH,
+                        "corp",
+                        Plans.NEW,
+                        false,
+                        "corp-2",
+                        1,
+                        List.of("DB_PASS"),
+                        "");
+        ReloadPlan registration =
+                Plans.of(
+                        SampleCluster.full(),
+                        new ReloadChoice(entry, ReloadScope.LOCAL, Pace.CAREFUL));
+        Toolkit.run(() -> {
+            RequestView view = new RequestView("r");
+            Label note = (Label) view.lookup("#r-variables");
+            view.show(registration);
+            assertTrue(note.isVisible());
+            assertTrue(
+                    note.getText().contains("Set PLUGIN_argument_1, PLUGIN_DB_PASS before"),
+                    note.getText());
+            view.show(Plans.ofAuths(Pace.CAREFUL, "corp"));
+            assertFalse(note.isVisible());
+        });
+    }
+}
