@@ -30,6 +30,7 @@ final class CopyReader {
     private String real = "";
     private Flavour server = Flavour.OPENBAO_2_7_2;
     private String namespace = "";
+    private int namespaceLine;
     private List<String> nodes = List.of();
     private List<Plugin> plugins = List.of();
     private List<CopiedMount> mounts = List.of();
@@ -69,7 +70,10 @@ final class CopyReader {
                     switch (name) {
                         case "real" -> real = name();
                         case "server" -> server = server();
-                        case "namespace" -> namespace = namespace();
+                        case "namespace" -> {
+                            namespace = namespace();
+                            namespaceLine = json.line();
+                        }
                         case "cluster" -> cluster();
                         default -> {}
                     }
@@ -85,7 +89,7 @@ final class CopyReader {
         if (!namespace.isEmpty()
                 && mounts.stream()
                         .noneMatch(m -> (m.namespace() + "/").startsWith(namespace + "/"))) {
-            throw new IOException("no mount is in its “namespace”");
+            throw new IOException("no mount is in the “namespace” of line " + namespaceLine);
         }
         return new CopyFile(
                 CopyFile.FORMAT,

@@ -222,6 +222,9 @@ final class JsonReader {
         if (before.matches("(?s).*\\\\(u\\p{XDigit}{0,3})?")) {
             return "write each backslash twice";
         }
+        if (before.matches("(?s).*(NaN|inity|INF|[-+.])")) {
+            return "a number is wrong, or a text lacks its double quotes";
+        }
         int c = source.codePointAt(offset);
         return switch (c) {
             case '\n', '\r' -> rest.isEmpty() ? "it ends too early" : "a closing quote is missing";

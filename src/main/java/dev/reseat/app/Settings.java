@@ -1,5 +1,6 @@
 package dev.reseat.app;
 
+import java.util.Locale;
 import java.util.Map;
 
 /// The user's settings of the program. They never contain secrets.
@@ -22,7 +23,7 @@ record Settings(String theme, int textPercent, int width, int height) {
     /// Parses the texts of a file. Uses the default for missing and invalid values.
     static Settings of(Map<String, String> texts) {
         return new Settings(
-                texts.getOrDefault("theme", USUAL.theme),
+                texts.getOrDefault("theme", USUAL.theme).strip().toUpperCase(Locale.ROOT),
                 number(texts, "textPercent", USUAL.textPercent),
                 number(texts, "width", USUAL.width),
                 number(texts, "height", USUAL.height));

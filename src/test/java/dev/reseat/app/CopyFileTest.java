@@ -168,7 +168,7 @@ class CopyFileTest {
                 "'pay/' | '../' | “path” in line 6 must be a path such as payments/ or auth/corp/",
                 "['bao-0'] | [] | “nodes” in line 4 must name at least one node, and each only once",
                 "['bao-0'] | 'bao-0' | “nodes” in line 4 must be a list in [ ]",
-                ":'team' | :'other' | no mount is in its “namespace”",
+                ":'team' | :'other' | no mount is in the “namespace” of line 3",
                 "'l'} | 'l'}, {'type': 'secret', 'name': 'ledger', 'version': 'v1.0.0', 'sha256': '', 'command': ''}"
                         + " | “plugins” has secret ledger v1.0.0 twice, the second time in line 5",
                 "'format': 'reseat-cluster-copy/1' | 'real': [], 'format': 'reseat-cluster-copy/2'"

@@ -143,4 +143,10 @@ class JsonFileTest {
     void valuesOutsideTheirBoundsAreMended() {
         assertEquals(new Settings("SYSTEM", 200, 900, 640), new Settings("PINK", 9000, 3, 3));
     }
+
+    @Test
+    void aThemeMayBeWrittenInLowerCase() throws IOException {
+        write("{\"theme\": \"dark \"}");
+        assertEquals("DARK", read().theme());
+    }
 }

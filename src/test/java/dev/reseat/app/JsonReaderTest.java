@@ -35,6 +35,8 @@ class JsonReaderTest {
                 "[{¶\"a\": 1] | 2 (a bracket or value is missing)",
                 "{¶'a': 1} | 2 (use straight double quotes)",
                 "{¶\"a\": “b”} | 2 (use straight double quotes)",
+                "{¶\"a\": NaN, \"b\": 1} | 2 (a number is wrong",
+                "{¶\"a\": -Infinity} | 2 (a number is wrong",
                 "{¶a: 1} | 2 (a text lacks its double quotes",
                 "{¶\"a\": True¶} | 2 (a text lacks its double quotes",
                 "{¶\"a\": \"C:\\certs\"} | 2 (write each backslash twice)",
