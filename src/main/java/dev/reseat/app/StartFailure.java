@@ -12,8 +12,8 @@ import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.SymbolLookup;
-import java.lang.invoke.MethodHandle;
 import java.util.List;
+import java.util.Locale;
 
 /// Tells the user why Reseat doesn't start. A start from a menu has no terminal, so the system shows a dialog too. JavaFX can't,
 /// because it may be the part that failed.
@@ -33,7 +33,12 @@ final class StartFailure {
         }
         String system = System.getProperty("os.name", "");
         if (system.startsWith("Windows")) {
-            messageBox(why);
+            // Scripts use reseat-console.exe, and nobody would close its box.
+            if (System.getProperty("jpackage.app-path", "")
+                    .toLowerCase(Locale.ROOT)
+                    .endsWith("reseat.exe")) {
+                messageBox(why);
+            }
         } else if (!hasTerminal() && Display.of(system, System.getenv()) != Display.NONE) {
             startFirst(dialogs(system, why));
         }
@@ -46,7 +51,7 @@ final class StartFailure {
     }
 
     /// Returns commands that show a text, the best first.
-    static List<List<String>> dialogs(String system, String why) {
+    private static List<List<String>> dialogs(String system, String why) {
         // With the title first, no program takes the text for an option, and KDE doesn't take it
         // for HTML.
         String text = TITLE + ".\n\n" + why;
@@ -84,17 +89,14 @@ final class StartFailure {
         }
     }
 
-    /// Shows a message box and waits for it, unless the process has a console, as `reseat-console.exe` always has.
+    /// Shows a message box of Windows and waits for it.
+    @SuppressWarnings("restricted")
     private static void messageBox(String why) {
         try (Arena arena = Arena.ofConfined()) {
-            MethodHandle codePage =
-                    function("kernel32", "GetConsoleCP", FunctionDescriptor.of(JAVA_INT), arena);
-            if ((int) codePage.invokeExact() != 0) {
-                return;
-            }
-            FunctionDescriptor box =
-                    FunctionDescriptor.of(JAVA_INT, ADDRESS, ADDRESS, ADDRESS, JAVA_INT);
-            function("user32", "MessageBoxW", box, arena)
+            Linker.nativeLinker()
+                    .downcallHandle(
+                            SymbolLookup.libraryLookup("user32", arena).findOrThrow("MessageBoxW"),
+                            FunctionDescriptor.of(JAVA_INT, ADDRESS, ADDRESS, ADDRESS, JAVA_INT))
                     .invoke(
                             MemorySegment.NULL,
                             arena.allocateFrom(why, UTF_16LE),
@@ -104,12 +106,5 @@ final class StartFailure {
             // A method handle declares every throwable.
             Terminal.err("No message box either: " + e);
         }
-    }
-
-    @SuppressWarnings("restricted")
-    private static MethodHandle function(
-            String library, String name, FunctionDescriptor type, Arena arena) {
-        return Linker.nativeLinker()
-                .downcallHandle(SymbolLookup.libraryLookup(library, arena).findOrThrow(name), type);
     }
 }
