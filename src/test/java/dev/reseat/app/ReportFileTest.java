@@ -72,7 +72,7 @@ class ReportFileTest {
     /// Without the mark, spreadsheets show "PrÃ¼fstand" after a double click.
     @Test
     void aSpreadsheetReadsUmlautsInACsvFile() throws IOException {
-        for (String name : List.of("mounts.csv", "MOUNTS.CSV")) {
+        for (String name : List.of("mounts.csv", "NODES.CSV")) {
             Path file = folder.resolve(name);
             assertEquals("", FILES.write(file, "Prüfstand München/\r\n", false));
             assertEquals("\uFEFFPrüfstand München/\r\n", Files.readString(file));

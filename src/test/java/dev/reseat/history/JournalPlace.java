@@ -25,6 +25,9 @@ record JournalPlace(Path file) {
     void sql(String statement) throws SQLException {
         try (Connection c = SqliteJournal.connect(file);
                 Statement s = c.createStatement()) {
+            // On Windows, the usual mode fails to delete the rollback file that an open journal
+            // holds.
+            s.execute("PRAGMA journal_mode = TRUNCATE");
             s.execute(statement);
         }
     }
