@@ -4,7 +4,7 @@
 
     <groupId>dev.reseat</groupId>
     <artifactId>reseat</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.4.0-SNAPSHOT</version>
     <name>Reseat</name>
     <description>Reload Vault and OpenBao plugins, and see per mount and per node whether it took effect.</description>
     <licenses>
@@ -24,13 +24,13 @@
         <atlantafx.version>2.1.0</atlantafx.version>
         <controlsfx.version>11.2.4</controlsfx.version>
         <okhttp.version>5.5.1</okhttp.version>
-        <jackson.version>3.2.4</jackson.version>
-        <sqlite.version>3.53.4.0</sqlite.version>
+        <jackson.version>3.3.0</jackson.version>
+        <sqlite.version>3.54.1.0</sqlite.version>
         <keychain.version>1.0.3</keychain.version>
-        <jna.version>5.18.1</jna.version>
+        <jna.version>5.19.1</jna.version>
         <picocli.version>4.7.7</picocli.version>
         <slf4j.version>2.0.20</slf4j.version>
-        <logback.version>1.6.6</logback.version>
+        <logback.version>1.6.8</logback.version>
         <jspecify.version>1.0.1</jspecify.version>
 
         <!-- libraries of the tests -->
@@ -378,16 +378,11 @@
                     </execution>
                 </executions>
             </plugin>
-            <!-- packaging/image.sh copies the jars for jlink with this plugin -->
+            <!-- packaging/ copies the jars with this plugin -->
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-dependency-plugin</artifactId>
                 <version>${dependency.plugin.version}</version>
-                <configuration>
-                    <includeScope>runtime</includeScope>
-                    <outputDirectory>${project.build.directory}/image-jars</outputDirectory>
-                    <excludeArtifactIds>annotations</excludeArtifactIds>
-                </configuration>
             </plugin>
             <!-- packaging/ creates the software bill of materials with this plugin -->
             <plugin>
@@ -397,6 +392,7 @@
                 <configuration>
                     <schemaVersion>1.6</schemaVersion>
                     <outputFormat>json</outputFormat>
+                    <outputDirectory>${project.build.directory}</outputDirectory>
                     <includeProvidedScope>false</includeProvidedScope>
                     <includeSystemScope>false</includeSystemScope>
                     <skipAttach>true</skipAttach>
@@ -411,6 +407,8 @@
                     <executable>java</executable>
                     <arguments>
                         <argument>--enable-native-access=javafx.graphics,org.xerial.sqlitejdbc,com.sun.jna,dev.reseat</argument>
+                        <!-- as in packaging/java.args -->
+                        <argument>--add-exports=com.microsoft.credentialstorage/com.microsoft.credentialstorage.implementation.windows=com.sun.jna</argument>
                         <argument>-Dreseat.args=${reseat.args}</argument>
                         <!-- output folder of the tour, which runs if there is no display -->
                         <argument>-Dreseat.tour=target/tour</argument>

@@ -10,6 +10,7 @@ image=$target/image
 work=$target/image-work
 rm -rf "$jars" "$image" "$work"
 mvn -q -B -DskipTests process-classes dependency:copy-dependencies \
+    -DincludeScope=runtime -DexcludeArtifactIds=annotations -DoutputDirectory=target/image-jars \
     org.cyclonedx:cyclonedx-maven-plugin:makeBom
 . packaging/java-25.sh
 . packaging/epoch.sh
@@ -81,8 +82,8 @@ cp LICENSE "$image/legal/LICENSE"
 cp packaging/notices/* "$image/legal/"
 cp src/main/resources/dev/reseat/ui/kit/fonts/OFL.txt "$image/legal/"
 cp -R "$target/manual" "$image/manual"
-"$JAVA_HOME/bin/java" -cp "$jars/*" packaging/Bill.java target/bom.json "$image/release" "$jars" \
-    "$image/legal/NOTICES.txt" > "$image/reseat.cdx.json"
+"$JAVA_HOME/bin/java" --module-path "$jars" --add-modules tools.jackson.databind packaging/Bill.java \
+    target/bom.json "$image/release" "$jars" "$image/legal/NOTICES.txt" > "$image/reseat.cdx.json"
 
 packaging/train.sh "$image"
 # output of --version and --help for the launcher; check-image.sh compares it with the program's
