@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # check-image.sh FOLDER: fails if an image contains tests, jlink's tools, libraries of other systems, paths of the build machine
-# or tokens.
+# or tokens, or if it needs a processor as new as this one.
 set -euo pipefail
 image=$(cd "$1" && pwd)
 cd "$(dirname "$0")/.."
@@ -8,12 +8,13 @@ cd "$(dirname "$0")/.."
 bad=0
 found() { if [ -n "$2" ]; then printf '%s:\n%s\n' "$1" "$(sed -n 1,5p <<< "$2")" >&2; bad=1; fi; }
 
-listed=$("$JAVA_HOME/bin/jimage" list "$image/lib/modules")
+listed=$("$JAVA_HOME/bin/jimage" list "$image/lib/modules" | tr -d '\r')
 found "test classes or libraries" "$(grep -E 'junit|testfx|archunit|mockwebserver|unboundid|dev/reseat/.*Test\.class' <<< "$listed" || true)"
 found "native libraries inside the modules" "$(grep -E '\.(so|dll|dylib|jnilib)$' <<< "$listed" || true)"
 found "sources" "$(grep -E '\.(java|kt)$' <<< "$listed" || true)"
 found "files of a JDK, or sources" \
-    "$(find "$image" -name '*.jmod' -o -name '*.jar' -o -name '*.java' -o -name '*.class' -o -name javac -o -name jlink)"
+    "$(find "$image" -name '*.jmod' -o -name '*.jar' -o -name '*.java' -o -name '*.class')"
+found "tools of a JDK" "$(find "$image/bin" -type f ! -name '*.dll' | grep -vE '/(javaw?(\.exe)?|reseat|.*\.jsa)$' || true)"
 case $(uname -s) in
     Linux) others='*.dll *.exe *.dylib' ;;
     Darwin) others='*.dll *.exe *.so' ;;
@@ -36,6 +37,18 @@ done
 
 found "core dumps, which would hold the token" "$("$image/bin/java" -XX:+PrintFlagsFinal -version 2> /dev/null \
     | grep 'CreateCoredumpOnCrash *= true' || true)"
+
+# Nehalem has no AVX, like the processors of many virtual machines
+if [ "$(uname -sm)" = "Linux x86_64" ]; then
+    if command -v qemu-x86_64 > /dev/null; then
+        said=$(ulimit -c 0 && qemu-x86_64 -cpu Nehalem "$image/bin/java" -XX:AOTCache="$image/lib/reseat.aot" \
+            -XX:ErrorFile=target/old-processor.log --module dev.reseat/dev.reseat.app.Main --version 2>&1) \
+            || found "machine code that an older processor lacks" "${said:-it crashed}"
+    else
+        echo "NOT CHECKED: the start on an older processor needs qemu-user." >&2
+        [ "${CI:-}" != true ] || bad=1
+    fi
+fi
 
 for answer in version help; do
     found "--$answer written down differs from the program's" "$(env -u JDK_JAVA_OPTIONS -u JAVA_TOOL_OPTIONS \
