@@ -23,8 +23,10 @@ fi
 mkdir -p "$walk/data"
 echo '[{"name": "a", "address": "https://127.0.0.1:9", "note": "b"}, {"name": "c", "address": "https://127.0.0.1:9", "environment": "PRODUCTION"}]' \
     > "$walk/data/connections.json"
-# a clean environment, so that no options, display or token end up in the cache
-if ! env -i PATH="$PATH" HOME="$walk" LANG=C.UTF-8 ${SYSTEMROOT:+SYSTEMROOT="$SYSTEMROOT"} ${screen[@]+"${screen[@]}"} \
+# a clean environment, so that no options, display or token end up in the cache; Windows needs some of its folders
+kept=(PATH="$PATH" HOME="$walk" LANG=C.UTF-8)
+for name in SYSTEMROOT TEMP TMP USERPROFILE; do [ -z "${!name:-}" ] || kept+=("$name=${!name}"); done
+if ! env -i "${kept[@]}" ${screen[@]+"${screen[@]}"} \
     "$java" -XX:AOTCacheOutput="$image/lib/reseat.aot" -XX:+UnlockDiagnosticVMOptions -XX:-AOTRecordTraining -Xlog:aot=off -Xlog:cds=off \
     ${platform[@]+"${platform[@]}"} --module dev.reseat/dev.reseat.app.Main --tour "$walk/tour" --data "$walk/data" > "$walk/out" 2>&1; then
     cat "$walk/out"
