@@ -2,7 +2,7 @@
 # check-deb.sh DEB: installs the package in a minimal Debian, and tests it there: version, tours on the practice cluster and a
 # real server, window, link, upgrade with existing data, removal.
 #
-# Needs Xvfb and what packaging/system.sh needs. If it can't create the system, it prints why and skips.
+# Needs Xvfb and what packaging/system.sh needs. If it can't create the system, it prints why and skips, or fails with CI=true.
 # BAO=/path selects the server's program; by default it is the one in the tests' cache folder.
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -10,10 +10,6 @@ cd "$(dirname "$0")/.."
 deb=$(readlink -f "$1")
 began=$SECONDS
 say() { printf '%4d s  %s\n' $((SECONDS - began)) "$*"; }
-skip() {
-    echo "SKIPPED, the deb was not installed anywhere: $*" >&2
-    exit 0
-}
 fail() { echo "FAILED: $*" >&2; exit 1; }
 work=$(mktemp -d)
 trap 'rm -rf --one-file-system "$work"' EXIT

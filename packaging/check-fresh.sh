@@ -10,7 +10,6 @@ cd "$(dirname "$0")/.."
 began=$SECONDS
 say() { printf '%4d s  %s\n' $((SECONDS - began)) "$*"; }
 fail() { echo "FAILED: $*" >&2; exit 1; }
-skip() { echo "SKIPPED, nothing was tried in a fresh system: $*" >&2; exit 0; }
 work=$(mktemp -d)
 trap 'rm -rf --one-file-system "$work"' EXIT
 why=$(cannot_make_system)

@@ -9,16 +9,29 @@ cannot_make_system() {
     unshare --mount --pid --fork true 2> /dev/null || echo "this machine allows no mounts of its own."
 }
 
-# make_system FOLDER: creates the system, or prints why it failed
+# skip WHY: ends a check that can't run here. With CI=true, that is a failure.
+skip() {
+    echo "NOT CHECKED, $(basename "$0"): $*" >&2
+    [ "${CI:-}" != true ] || exit 1
+    exit 0
+}
+
+# make_system FOLDER [RELEASE]: creates the system, or prints why it failed. The release is this machine's by default.
 make_system() {
-    local root=$1 lines mirror
+    local root=$1 own release lines list mirror
+    own=$(. /etc/os-release && echo "$VERSION_CODENAME")
+    release=${2:-$own}
     lines=$(. /etc/os-release && apt-get indextargets --format 'deb $(SITE) $(RELEASE) $(COMPONENT)' \
         'Created-By: Packages' "Origin: $(sed 's/.*/\u&/' <<< "$ID")" | sort -u)
-    mirror=$(. /etc/os-release && awk -v r="$VERSION_CODENAME" '$3 == r { print $2; exit }' <<< "$lines")
+    # GitHub's runners name a file with mirrors, which debootstrap can't use
+    for list in $(grep -o 'mirror+file:[^ ]*' <<< "$lines" | sort -u); do
+        lines=${lines//"$list"/$(awk '/^http/ { print $1; exit }' "${list#*:}")}
+    done
+    mirror=$(awk -v r="$own" '$3 == r { print $2; exit }' <<< "$lines")
     [ -n "$mirror" ] || { echo "apt has no list of packages here (apt-get update)."; return 1; }
-    debootstrap --variant=minbase "$(. /etc/os-release && echo "$VERSION_CODENAME")" "$root" "$mirror" > "$root.log" 2>&1 \
+    debootstrap --variant=minbase "$release" "$root" "$mirror" > "$root.log" 2>&1 \
         || { tail -5 "$root.log"; echo "debootstrap could not make a system."; return 1; }
-    echo "$lines" > "$root/etc/apt/sources.list"
+    echo "${lines//" $own"/" $release"}" > "$root/etc/apt/sources.list"
     apt-config dump | grep -E '^Acquire::(http|https)::Proxy' > "$root/etc/apt/apt.conf.d/10proxy" || true
     cp /etc/resolv.conf /etc/hosts "$root/etc/" 2> /dev/null || true
     inside useradd --create-home --uid 1000 admin
