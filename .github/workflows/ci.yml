@@ -10,21 +10,22 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 45
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-java@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: 25
           cache: maven
-      - uses: actions/setup-go@v5
+      - uses: actions/setup-go@v7
         with:
           go-version: stable
       # Brings HashiCorp Vault for the tests.
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
-      - run: sudo -E bash .ci/run
-      - uses: actions/upload-artifact@v4
+      # sudo would drop the folders of Go and micromamba from the PATH
+      - run: sudo -E env "PATH=$PATH" bash .ci/run
+      - uses: actions/upload-artifact@v7
         if: always()
         with:
           name: pictures
