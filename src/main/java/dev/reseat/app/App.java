@@ -145,7 +145,7 @@ final class App implements AutoCloseable {
     /// @param end receives the exit code, or the exception if the start failed
     Window open(Options options, CompletableFuture<Integer> end) {
         ended = end;
-        Window made = first.stage(settings.width(), settings.height());
+        Window made = first.stage(settings);
         made.whenPainted("painted", () -> furnish(made, options));
         show(first, made);
         return made;
@@ -280,8 +280,7 @@ final class App implements AutoCloseable {
                 windows.isEmpty() ? Optional.empty() : Optional.of(windows.getLast());
         AppWindow made = make();
         last.ifPresentOrElse(l -> made.model().lookLike(l.model()), () -> dress(made.model()));
-        Settings kept = Settings.of(settingsFile.all());
-        Window window = made.stage(kept.width(), kept.height());
+        Window window = made.stage(Settings.of(settingsFile.all()));
         made.furnish(window);
         last.ifPresent(l -> l.makeRoom(window));
         show(made, window);

@@ -66,6 +66,14 @@ final class AppWindow implements AutoCloseable {
         return made;
     }
 
+    /// Creates the stage in the saved size, as far as the screen has room.
+    Window stage(Settings saved) {
+        ScreenRoom room = ScreenRoom.primary();
+        Window made = stage(room.contentWidth(saved.width()), room.contentHeight(saved.height()));
+        made.keepOn(room);
+        return made;
+    }
+
     /// Places a new window so that this one can still be seen.
     void makeRoom(Window made) {
         if (visible()) {

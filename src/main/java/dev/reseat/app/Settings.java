@@ -12,12 +12,17 @@ import java.util.Map;
 record Settings(String theme, int textPercent, int width, int height) {
     static final Settings USUAL = new Settings("SYSTEM", 100, 1280, 800);
 
+    /// The smallest window. It fits on a screen of 1920 x 1080 at 200 % with a task bar.
+    static final int LEAST_WIDTH = 900;
+
+    static final int LEAST_HEIGHT = 460;
+
     /// Corrects invalid values, which can come from manual edits or older versions.
     Settings {
         theme = theme.matches("SYSTEM|LIGHT|DARK") ? theme : "SYSTEM";
         textPercent = Math.clamp(textPercent, 80, 200);
-        width = Math.clamp(width, 900, 10_000);
-        height = Math.clamp(height, 640, 10_000);
+        width = Math.clamp(width, LEAST_WIDTH, 10_000);
+        height = Math.clamp(height, LEAST_HEIGHT, 10_000);
     }
 
     /// Parses the texts of a file. Uses the default for missing and invalid values.

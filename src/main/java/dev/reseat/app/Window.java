@@ -1,5 +1,6 @@
 package dev.reseat.app;
 
+import javafx.beans.InvalidationListener;
 import dev.reseat.ui.connect.FirstPicture;
 import dev.reseat.ui.kit.Appearance;
 import dev.reseat.ui.kit.OpenLink;
@@ -24,8 +25,6 @@ import org.jspecify.annotations.Nullable;
 /// The program's window. It can be shown before its content exists. Use it only on the window's thread.
 final class Window {
     private static final System.Logger LOG = System.getLogger(Window.class.getName());
-    private static final int LEAST_WIDTH = 900;
-    private static final int LEAST_HEIGHT = 640;
     private static final double CASCADE = 32;
 
     /// JavaFX shows one icon: the first on Windows, the second elsewhere.
@@ -46,9 +45,48 @@ final class Window {
         model.connectionProperty()
                 .subscribe(c ->
                         stage.setTitle(c.map(now -> now.name() + " · Reseat").orElse("Reseat")));
-        stage.setMinWidth(LEAST_WIDTH);
-        stage.setMinHeight(LEAST_HEIGHT);
+        limitLeastSize(ScreenRoom.primary());
         stage.setScene(scene);
+    }
+
+    /// Lets the window get as small as the screen needs.
+    private void limitLeastSize(ScreenRoom room) {
+        stage.setMinWidth(room.contentWidth(Settings.LEAST_WIDTH));
+        stage.setMinHeight(room.contentHeight(Settings.LEAST_HEIGHT));
+    }
+
+    /// Places the window on a screen, and keeps it on one when a screen is unplugged or scaled. Call it before the window is
+    /// shown.
+    void keepOn(ScreenRoom room) {
+        Rectangle2D place = room.centered(scene.getWidth(), scene.getHeight());
+        stage.setX(place.getMinX());
+        stage.setY(place.getMinY());
+        InvalidationListener changed = _ -> Platform.runLater(this::fit);
+        stage.addEventHandler(
+                WindowEvent.WINDOW_SHOWN,
+                _ -> {
+                    Screen.getScreens().addListener(changed);
+                    fit();
+                });
+        stage.addEventHandler(
+                WindowEvent.WINDOW_HIDDEN, _ -> Screen.getScreens().removeListener(changed));
+    }
+
+    private void fit() {
+        ScreenRoom room = ScreenRoom.of(stage);
+        limitLeastSize(room);
+        if (stage.isMaximized() || stage.isFullScreen() || stage.isIconified()) {
+            return;
+        }
+        Rectangle2D now =
+                new Rectangle2D(stage.getX(), stage.getY(), stage.getWidth(), stage.getHeight());
+        Rectangle2D fitted = room.fit(now);
+        if (!fitted.equals(now)) {
+            stage.setX(fitted.getMinX());
+            stage.setY(fitted.getMinY());
+            stage.setWidth(fitted.getWidth());
+            stage.setHeight(fitted.getHeight());
+        }
     }
 
     /// Adds the content, then passes on keys that the user typed before it had the focus.
@@ -120,13 +158,7 @@ final class Window {
     /// Places the window beside another one, so that it doesn't cover it. Call it before the window is shown.
     void cascade(Window other) {
         Stage from = other.stage;
-        Rectangle2D there =
-                new Rectangle2D(from.getX(), from.getY(), from.getWidth(), from.getHeight());
-        Rectangle2D screen =
-                Screen.getScreensForRectangle(there).stream()
-                        .findFirst()
-                        .orElse(Screen.getPrimary())
-                        .getVisualBounds();
+        Rectangle2D screen = ScreenRoom.of(from).visible();
         // the frame is as wide as the other one's
         double width = scene.getWidth() + from.getWidth() - other.scene.getWidth();
         double height = scene.getHeight() + from.getHeight() - other.scene.getHeight();

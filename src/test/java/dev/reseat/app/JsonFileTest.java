@@ -141,7 +141,7 @@ class JsonFileTest {
 
     @Test
     void valuesOutsideTheirBoundsAreMended() {
-        assertEquals(new Settings("SYSTEM", 200, 900, 640), new Settings("PINK", 9000, 3, 3));
+        assertEquals(new Settings("SYSTEM", 200, 900, 460), new Settings("PINK", 9000, 3, 3));
     }
 
     @Test

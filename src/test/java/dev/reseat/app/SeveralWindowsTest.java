@@ -1,5 +1,7 @@
 package dev.reseat.app;
 
+import javafx.stage.Screen;
+import javafx.geometry.Rectangle2D;
 import static dev.reseat.app.OpenProgram.complete;
 import static dev.reseat.app.OpenProgram.stages;
 import static dev.reseat.ui.window.QuickRobot.until;
@@ -118,6 +120,19 @@ class SeveralWindowsTest {
         assertTrue(second.getX() != first.getX() || second.getY() != first.getY());
         assertEquals(132, dev.reseat.app.Window.step(100, 900, 0, 1920));
         assertEquals(0, dev.reseat.app.Window.step(1000, 900, 0, 1920), "it stays on the screen");
+    }
+
+    /// The headless screen is narrower than the usual window.
+    @Test
+    void aNewWindowFitsOnTheScreen() {
+        Stage second = another();
+        Toolkit.run(() -> {
+            Rectangle2D screen = Screen.getPrimary().getVisualBounds();
+            assertTrue(screen.getWidth() < Settings.USUAL.width());
+            assertTrue(
+                    screen.contains(
+                            second.getX(), second.getY(), second.getWidth(), second.getHeight()));
+        });
     }
 
     @Test

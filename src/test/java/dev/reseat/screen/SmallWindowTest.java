@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 @OnScreen
 class SmallWindowTest {
     private static final double WIDTH = 900;
-    private static final double HEIGHT = 640;
+    private static final double HEIGHT = 500;
 
     @AutoClose
     @SuppressWarnings("NullAway.Init")

@@ -1,5 +1,6 @@
 package dev.reseat.ui.practice;
 
+import dev.reseat.ui.kit.FittedScroll;
 import dev.reseat.ui.kit.FileQuestion;
 import dev.reseat.ui.kit.Fold;
 import dev.reseat.ui.kit.Overlay;
@@ -41,10 +42,13 @@ public final class CopyView extends Overlay {
         ask(
                 new VBox(
                         title,
-                        about,
-                        PanelWidgets.section(Messages.text("copy.faults")),
-                        PanelWidgets.scroll(nodes),
-                        saving(),
+                        new FittedScroll(
+                                PanelWidgets.column(
+                                        "overlay-body",
+                                        about,
+                                        PanelWidgets.section(Messages.text("copy.faults")),
+                                        nodes,
+                                        saving())),
                         PanelWidgets.row("reload-buttons", PanelWidgets.space(), cancel, start)));
         model.askedProperty().subscribe(this::show);
     }

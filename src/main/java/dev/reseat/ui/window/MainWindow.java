@@ -1,5 +1,6 @@
 package dev.reseat.ui.window;
 
+import javafx.css.PseudoClass;
 import dev.reseat.ui.connect.ConnectView;
 import dev.reseat.ui.kit.EnvironmentBadge;
 import dev.reseat.ui.kit.FileDialogs;
@@ -26,6 +27,11 @@ import javafx.util.Duration;
 /// The content of the window: the Connect screen until there is a connection, then the workspace. At first, only Connect is
 /// created. The workspace follows during sign-in, while the server is responding.
 public final class MainWindow extends BorderPane {
+    /// Below these heights, dialogs lose their margins, and then the sidebar its words. In pixels at the default text size.
+    private static final double LOW = 560;
+
+    private static final double VERY_LOW = 300;
+
     private final WindowModel model;
     private final ReloadFeature reload;
     private final Region edge = new Region();
@@ -48,10 +54,13 @@ public final class MainWindow extends BorderPane {
                         new BannerBar(
                                 new Banners(model, asked, reload.past()::open),
                                 this::focusContent)));
+        overlays.getStyleClass().add("layers");
         setCenter(overlays);
-        // large text must not make the content wider than the window, because dialogs would lie
+        // large text must not make the content larger than the window, because dialogs would lie
         // outside
-        overlays.setMinWidth(0);
+        overlays.setMinSize(0, 0);
+        overlays.heightProperty().subscribe(this::fitHeight);
+        model.textPercentProperty().addListener((_, _, _) -> fitHeight());
         model.connectionProperty().subscribe(this::show);
         model.connect().busyProperty().subscribe(this::prepare);
         new KeyBindings(commands).listen(this);
@@ -65,6 +74,15 @@ public final class MainWindow extends BorderPane {
                 .orElse(false)
                 .subscribe(this::tickWhile);
         Attention.follow(this, model.live()::attend);
+    }
+
+    private void fitHeight() {
+        if (overlays.getHeight() == 0) {
+            return;
+        }
+        double height = overlays.getHeight() * 100 / model.textPercentProperty().get();
+        overlays.pseudoClassStateChanged(PseudoClass.getPseudoClass("low"), height < LOW);
+        overlays.pseudoClassStateChanged(PseudoClass.getPseudoClass("very-low"), height < VERY_LOW);
     }
 
     /// Ctrl with a digit connects to the saved connection with this number. If there is none, the key must not reach the menu, which

@@ -18,7 +18,7 @@ final class NotificationView extends NotificationPane {
         super(screen);
         setShowFromTop(false);
         setFocusTraversable(false);
-        setMinWidth(0);
+        setMinSize(0, 0);
         // The pane's own label doesn't wrap, and file names are long.
         text.setWrapText(true);
         text.setId("notification");

@@ -1,5 +1,6 @@
 package dev.reseat.ui.window;
 
+import javafx.geometry.Pos;
 import dev.reseat.ui.board.BoardView;
 import dev.reseat.ui.kit.Lazy;
 import dev.reseat.ui.kit.Page;
@@ -32,7 +33,8 @@ final class Screens extends StackPane {
         this.plugins = new Lazy<>(() -> table(Screen.PLUGINS, model.plugins().table(), choice));
         this.nodes = new Lazy<>(() -> table(Screen.NODES, model.nodes().table(), Optional.empty()));
         this.allNamespaces = new AllNamespacesBar(model.whereabouts().all());
-        setMinWidth(0);
+        setMinSize(0, 0);
+        setAlignment(Pos.TOP_LEFT);
         model.placeProperty().subscribe(this::show);
         // The split pane adds the screens to the window only in its first layout.
         sceneProperty()

@@ -1,5 +1,6 @@
 package dev.reseat.ui.window;
 
+import javafx.scene.layout.Region;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.ui.kit.Icon;
 import dev.reseat.ui.kit.PanelWidgets;
@@ -107,7 +108,7 @@ public final class SidePanel extends StackPane {
         }
     }
 
-    Node split() {
+    Region split() {
         return split;
     }
 

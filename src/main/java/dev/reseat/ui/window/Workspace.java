@@ -59,9 +59,9 @@ final class Workspace extends StackPane {
         all.setBottom(new StatusLine(model, popovers.changes::open, popovers.shortcuts::open));
         getChildren().setAll(all);
         getChildren().addAll(popovers.nodes());
-        // large text must not make the content wider than the window, because dialogs would lie
+        // large text must not make the content larger than the window, because dialogs would lie
         // outside
-        List.of(this, all, work, content).forEach(r -> r.setMinWidth(0));
+        List.of(this, all, work, content, panel.split()).forEach(r -> r.setMinSize(0, 0));
         DetailsView details = new DetailsView(model.details());
         model.opening().whenWanted(details::focusContent);
         model.details().serve(new ShellDetailsHost(model, this, reload));

@@ -24,11 +24,13 @@ import javafx.scene.text.Text;
 import org.junit.jupiter.api.DynamicTest;
 
 /// Draws a situation into `target/pictures`, so that people can look at it. Fails if its words are missing, a button's text is
-/// cut, the side panel leaves the window or a style sheet is wrong.
+/// cut, a control or the side panel leaves the window or a style sheet is wrong.
 ///
-/// Small windows are dark and others light; with `CI=true` each is both.
+/// Small windows are dark and others light; with `CI=true` each is both. `PICTURE_SIZE=960x500` draws all in that size.
 final class Gallery {
     private static final boolean ALL = "true".equals(System.getenv("CI"));
+
+    private static final String SIZE = System.getenv().getOrDefault("PICTURE_SIZE", "");
 
     private Gallery() {}
 
@@ -45,12 +47,21 @@ final class Gallery {
         return test(name, 1280, 800, start, situation, words);
     }
 
-    /// In the smallest window.
+    /// In a window for a small screen.
     static DynamicTest small(String name, Consumer<SampleWindow> situation, String... words) {
         return small(name, SampleWindow::connected, situation, words);
     }
 
     static DynamicTest small(
+            String name,
+            Supplier<SampleWindow> start,
+            Consumer<SampleWindow> situation,
+            String... words) {
+        return test(name, 900, 500, start, situation, words);
+    }
+
+    /// As narrow as [#small], but higher.
+    static DynamicTest narrow(
             String name,
             Supplier<SampleWindow> start,
             Consumer<SampleWindow> situation,
@@ -65,11 +76,14 @@ final class Gallery {
 
     private static DynamicTest test(
             String name,
-            int width,
-            int height,
+            int usualWidth,
+            int usualHeight,
             Supplier<SampleWindow> start,
             Consumer<SampleWindow> situation,
             String... words) {
+        int cut = SIZE.indexOf('x');
+        int width = cut < 0 ? usualWidth : Integer.parseInt(SIZE.substring(0, cut));
+        int height = cut < 0 ? usualHeight : Integer.parseInt(SIZE.substring(cut + 1));
         return DynamicTest.dynamicTest(
                 name + " " + width + "x" + height,
                 () -> {
@@ -126,6 +140,7 @@ final class Gallery {
                 .map(w -> "not said: " + w)
                 .forEach(faults::add);
         seen.stream().filter(Gallery::cut).map(b -> "cut: " + b).forEach(faults::add);
+        faults.addAll(Reach.faults(window));
         if (window.hasWorkspace()) {
             Node panel = window.workspace().panel();
             double end = panel.localToScene(panel.getLayoutBounds()).getMaxX();

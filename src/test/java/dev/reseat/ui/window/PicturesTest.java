@@ -137,7 +137,7 @@ class PicturesTest {
                         w -> w.press("#banner-next"),
                         "Send your token to 3 more nodes?"),
                 small("addresses", PicturesTest::tunnel, _ -> {}, "treats it as production"),
-                small(
+                Gallery.narrow(
                         "addresses-large-text",
                         PicturesTest::tunnel,
                         w -> w.large().press("#banner-next"),

@@ -1,0 +1,90 @@
+package dev.reseat.ui.window;
+
+import dev.reseat.vault.Answer;
+import static dev.reseat.ui.window.SampleWindow.THREE;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.reseat.screen.Shown;
+import dev.reseat.ui.state.DetailsTarget;
+import dev.reseat.vault.EntrySource;
+import dev.reseat.vault.PluginType;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// Every screen and dialog can be used on a screen of 1920 x 1080 at 200 %, also below a title bar and above a task bar.
+@Headless
+class LowWindowTest {
+    @ParameterizedTest
+    @CsvSource({"960, 500", "900, 420"})
+    void noControlLeavesTheWindow(int width, int height) {
+        Toolkit.run(() -> {
+            SampleWindow w = SampleWindow.connected();
+            w.shown(width, height);
+            for (Screen screen : Screen.values()) {
+                assertUsable(w.go(screen), "#shell-go-evidence");
+            }
+            popovers(w);
+            dialogs(w);
+            reload(w);
+            w.shell.disconnect();
+            assertUsable(w, "#connect-sign-in");
+        });
+    }
+
+    private static void popovers(SampleWindow w) {
+        Popovers all = w.popovers();
+        all.search.open();
+        assertUsable(w, ".palette");
+        all.search.close();
+        all.shortcuts.open();
+        assertUsable(w, ".popover");
+        all.shortcuts.close();
+        all.changes.open();
+        assertUsable(w, ".popover");
+        all.changes.close();
+    }
+
+    private static void dialogs(SampleWindow w) {
+        w.show(DetailsActionsTest.declared(EntrySource.DECLARED_FILE));
+        assertUsable(
+                w.open(new DetailsTarget.OfPlugin(PluginType.AUTH, "corp-sso")), "#details-close");
+        w.press("#details-new-version")
+                .write("#version-number", "v0.9.3")
+                .write("#version-sum", "4f".repeat(32))
+                .write("#version-command", "sso")
+                .press("#version-more");
+        assertUsable(w, "#version-register");
+        w.press("#version-cancel").press("#details-close");
+        w.shell.copies().open(Optional.empty());
+        assertUsable(w.press("#copy-keep"), "#copy-start");
+        w.press("#copy-cancel");
+    }
+
+    private static void reload(SampleWindow w) {
+        w.choose(THREE).arrange();
+        assertUsable(w.press("#reload-change"), "#reload-review");
+        assertUsable(w.review(THREE), "#reload-confirm-send");
+        w.desk.reload().send("bao.eu.example.com");
+        w.runs.sent(0);
+        assertUsable(w, "#reload-events");
+        w.shell.disconnect();
+        assertUsable(w, "#reload-leave-finish");
+        w.press("#reload-leave-stay");
+        w.runs.answered(0, new Answer.Lost("the connection broke")).closed();
+        assertUsable(w, "#reload-done");
+    }
+
+    /// @param needed selects a control that shows that this is the situation
+    private static void assertUsable(SampleWindow window, String needed) {
+        // Panes add their content in the first layouts, and a low window gets its style after them.
+        for (int i = 0; i < 3; i++) {
+            window.arrange();
+        }
+        MainWindow root = window.laidOut();
+        assertTrue(root.lookupAll(needed).stream().anyMatch(Shown::visible), needed);
+        assertEquals(List.of(), Reach.faults(root), needed);
+    }
+}
