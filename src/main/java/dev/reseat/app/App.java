@@ -260,7 +260,7 @@ final class App implements AutoCloseable {
             AppWindow made = openAnother();
             made.model()
                     .connect()
-                    .startCopy(copy, () -> copy.plan().ifPresent(made.reload()::planLike));
+                    .startCopy(copy, () -> copy.plan().ifPresent(made.desk()::planLike));
         }
 
         @Override

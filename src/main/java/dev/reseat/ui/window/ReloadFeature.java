@@ -1,5 +1,6 @@
 package dev.reseat.ui.window;
 
+import dev.reseat.reload.ReloadPlan;
 import dev.reseat.ui.kit.Lazy;
 import dev.reseat.ui.kit.Page;
 import dev.reseat.ui.practice.CopyModel;
@@ -37,6 +38,7 @@ public final class ReloadFeature {
     private final Lazy<ReloadPanelView> panel;
     private final Lazy<EvidenceView> evidence;
     private Optional<Workspace> workspace = Optional.empty();
+    private boolean planAwaited;
 
     /// Connects the models to the window: a new read after each run, and the dialog before leaving.
     public ReloadFeature(WindowModel shell, RunService runs) {
@@ -88,7 +90,9 @@ public final class ReloadFeature {
     private void follow(WindowModel shell, ReloadState before, ReloadState now) {
         shell.live().hold(now.underWay());
         showOnBoard(shell);
-        if (before.underWay() != now.underWay()) {
+        boolean arrived = planAwaited && now instanceof ReloadState.Planning;
+        if (arrived || before.underWay() != now.underWay()) {
+            planAwaited = false;
             workspace.ifPresent(Workspace::showReload);
         }
         // a fast run may end at once, and an ended one may be shown again
@@ -185,6 +189,12 @@ public final class ReloadFeature {
 
     public ReloadModel reload() {
         return reload;
+    }
+
+    /// Plans the same as on another cluster, and then opens the panel, which a narrow window hides.
+    public void planLike(ReloadPlan plan) {
+        reload.planLike(plan);
+        planAwaited = true;
     }
 
     void showIn(Workspace made) {

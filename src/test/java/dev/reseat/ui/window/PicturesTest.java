@@ -40,7 +40,11 @@ class PicturesTest {
                 small("mounts", w -> w.go(Screen.MOUNTS), "3 mounts need a reload"),
                 small("plugins", w -> w.go(Screen.PLUGINS), "corp-sso"),
                 small("nodes", w -> w.go(Screen.NODES), "voter, 292 behind"),
-                small("nodes-large-text", w -> w.large().go(Screen.NODES), "unreachable"),
+                Gallery.narrow(
+                        "nodes-large-text",
+                        SampleWindow::connected,
+                        w -> w.large().go(Screen.NODES),
+                        "unreachable"),
                 small("evidence", w -> w.go(Screen.EVIDENCE), "5 reloads, stored on this computer"),
                 picture(
                         "mounts-awaited",
