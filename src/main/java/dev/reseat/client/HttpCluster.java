@@ -202,7 +202,9 @@ final class HttpCluster implements Cluster {
 
     @Override
     public MountReading readMount(NodeAddress node, MountPath mount) {
-        MountReading seen = new MountAtNode(connection.client(), namespace()).read(node, mount);
+        MountAtNode at = new MountAtNode(connection.client(), namespace());
+        MountReading seen =
+                nodes.health().at(node, () -> at.read(node, mount), MountReading.NotReadable::new);
         switch (seen) {
             case MountReading.NotReadable(VaultFailure.Unreachable why) -> nodes.heard(node, why);
             // After a timeout the node may only be reloading the mount.
@@ -214,7 +216,11 @@ final class HttpCluster implements Cluster {
 
     @Override
     public Probe probe(NodeAddress node, MountPath mount) {
-        return revived.probe(node, new MountLocation(namespace(), mount));
+        return nodes.health()
+                .at(
+                        node,
+                        () -> revived.probe(node, new MountLocation(namespace(), mount)),
+                        why -> new Probe.CannotTell(why.brief()));
     }
 
     @Override
@@ -256,7 +262,7 @@ final class HttpCluster implements Cluster {
     public Answer send(NodeAddress node, PlannedRequest request) {
         return connection.readOnly()
                 ? new Answer.Refused(0, "this connection is read-only", "nothing was sent")
-                : connection.reloads().send(node, request);
+                : connection.reloads().send(node, request, () -> nodes.health().doubt(node));
     }
 
     @Override
@@ -282,7 +288,10 @@ final class HttpCluster implements Cluster {
 
     @Override
     public Part<List<RunningReload>> readRunningReloads(NodeAddress node) {
-        return part(() -> RunningReloadReader.read(connection.client(), node));
+        return part(() -> {
+            nodes.health().requireAnswering(node);
+            return RunningReloadReader.read(connection.client(), node);
+        });
     }
 
     @Override

@@ -81,7 +81,32 @@ record MountAtNode(ReadClient client, Namespace namespace) {
                             .unforwarded();
             return probe(client.askOnce(q));
         } catch (RequestFailedException u) {
-            return new Probe.CannotTell(u.why().brief());
+            return u.why() instanceof VaultFailure.TimedOut late
+                            && answers(node, mount)
+                            && !reloads(node)
+                    ? new Probe.Down(
+                            0,
+                            "no answer within %s s, although the node answers other requests"
+                                    .formatted(late.limit().toSeconds()))
+                    : new Probe.CannotTell(u.why().brief());
+        }
+    }
+
+    /// Returns true if the node itself answers about the mount. Vault from 1.21 does that only after the mount's reload.
+    private boolean answers(NodeAddress node, MountPath mount) {
+        return switch (read(node, mount)) {
+            case MountReading.Own _, MountReading.NotTold _ -> true;
+            case MountReading.NotReadable(var why) -> why instanceof VaultFailure.Denied;
+            case MountReading.Forwarded _, MountReading.NoMount _ -> false;
+        };
+    }
+
+    /// Returns true if a probe may have waited for a reload. A token without the right can't find out.
+    private boolean reloads(NodeAddress node) {
+        try {
+            return !RunningReloadReader.read(client, node).isEmpty();
+        } catch (RequestFailedException u) {
+            return Nodes.isGone(u.why());
         }
     }
 

@@ -50,7 +50,7 @@ final class NodeList {
             denied = u.why() instanceof VaultFailure.Denied d ? d : null;
         }
         List<Node> all = withRemembered(listed);
-        return new Listed(distinct(all.isEmpty() ? byLeader() : all), denied);
+        return all.isEmpty() ? byLeader(denied) : new Listed(distinct(all), denied);
     }
 
     Collection<Node> remembered() {
@@ -131,7 +131,7 @@ final class NodeList {
 
     /// The connection's own node, and the active one if that is another. A standby that names the asked address as the leader's is
     /// behind a load balancer, which leads to the active node too.
-    private List<Node> byLeader() throws RequestFailedException {
+    private Listed byLeader(VaultFailure.@Nullable Denied denied) throws RequestFailedException {
         NodeAddress entry = addresses.entry();
         ReadResponse reply = client.leader(entry);
         JsonNode leader = reply.json();
@@ -142,16 +142,19 @@ final class NodeList {
             balancer = entry;
         }
         if (entry.equals(balancer)) {
-            return List.of(
-                    unnamed(entry, NodeRole.ACTIVE)
-                            .answered(entry, NodeRole.ACTIVE, SealStatus.UNSEALED, ""));
+            return new Listed(
+                    List.of(
+                            unnamed(entry, NodeRole.ACTIVE)
+                                    .answered(entry, NodeRole.ACTIVE, SealStatus.UNSEALED, "")),
+                    denied);
         }
         List<Node> named = new ArrayList<>();
         named.add(unnamed(entry, self || alone ? NodeRole.ACTIVE : NodeRole.UNKNOWN));
         if (!self && !address.isEmpty() && ServerJson.whole(address)) {
             named.add(unnamed(new NodeAddress(address), NodeRole.ACTIVE));
         }
-        return named;
+        // Without high availability there is no other node, so nothing is missing.
+        return new Listed(distinct(named), alone ? null : denied);
     }
 
     /// A node of which only the address is known.

@@ -26,6 +26,7 @@ final class Nodes {
     private final ReadClient client;
     private final Addresses addresses;
     private final NodeList list;
+    private final NodeHealth health;
     private final String clusterName;
     private volatile boolean listedOnce;
     private Part<List<Node>> newest = new Part.Awaited<>();
@@ -36,6 +37,11 @@ final class Nodes {
         this.client = client;
         this.addresses = addresses;
         this.list = new NodeList(client, addresses, namespace);
+        this.health = new NodeHealth(client::health);
+    }
+
+    NodeHealth health() {
+        return health;
     }
 
     /// Reads all nodes of the cluster, including those that are gone. If the token may not list them, returns a partial list
@@ -140,7 +146,7 @@ final class Nodes {
     /// Returns false if a mistyped address leads to another cluster, or if nothing answers there.
     private boolean isOfThisCluster(NodeAddress entered) {
         try {
-            String name = client.health(entered).path("cluster_name").asString("");
+            String name = health.of(entered).path("cluster_name").asString("");
             return !name.isEmpty() && name.equals(clusterName);
         } catch (RequestFailedException u) {
             return false;
@@ -148,6 +154,7 @@ final class Nodes {
     }
 
     private Listed read() throws RequestFailedException {
+        health.requireAnswering(addresses.entry());
         Listed listed = list.read();
         listedOnce = true;
         return new Listed(
@@ -188,7 +195,7 @@ final class Nodes {
             return n.failed(withheld.get());
         }
         try {
-            return answered(n, n.apiAddress(), client.health(n.apiAddress()));
+            return answered(n, n.apiAddress(), health.of(n.apiAddress()));
         } catch (RequestFailedException u) {
             return n.failed(u.why());
         }
@@ -214,9 +221,9 @@ final class Nodes {
             return node;
         }
         try {
-            JsonNode health = client.health(addresses.typed());
-            return ServerFacts.role(health) == NodeRole.ACTIVE
-                    ? answered(node, addresses.typed(), health)
+            JsonNode there = health.of(addresses.typed());
+            return ServerFacts.role(there) == NodeRole.ACTIVE
+                    ? answered(node, addresses.typed(), there)
                     : node;
         } catch (RequestFailedException u) {
             return node;

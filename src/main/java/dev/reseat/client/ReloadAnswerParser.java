@@ -77,6 +77,18 @@ final class ReloadAnswerParser {
             return new Answer.Lost(
                     "status " + status + " came from something other than the server");
         }
+        if (json.path("wrap_info").isObject()) {
+            // The wrapping token beside it is a secret. Only that token could run the request
+            // later.
+            String accessor = redactor.fit(json.path("wrap_info").path("accessor").asString(""));
+            return accessor.isEmpty()
+                    ? new Answer.Lost("the answer is wrapped, so it doesn’t tell what happened")
+                    : new Answer.Refused(
+                            200,
+                            "a control group holds the request for approval, with the accessor "
+                                    + accessor,
+                            "it is held for approval, with the accessor " + accessor);
+        }
         List<String> warnings =
                 ReadResponse.texts(json.path("warnings")).stream().map(redactor::fit).toList();
         return new Answer.Done(

@@ -10,11 +10,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import okhttp3.Call;
 import okhttp3.Headers;
 import okhttp3.Request;
@@ -24,8 +26,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Sends reloads, each exactly once and over its own connection. None is aborted, because [Holders] waits for their runs.
 ///
-/// A separate thread holds the connection, so interrupting the waiting thread does no harm. After a long silence the answer
-/// is *lost*, but the connection stays open until the server answers or closes it.
+/// A separate thread holds the connection, so interrupting the waiting thread does no harm. After a long silence, or once its
+/// node hangs, the answer is *lost*, but the connection stays open until the server answers or closes it.
 final class ReloadSender implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(ReloadSender.class.getName());
 
@@ -42,6 +44,10 @@ final class ReloadSender implements AutoCloseable {
     private volatile Token token;
     private final Limits limits;
     private final Map<Call, CompletableFuture<Void>> out = new ConcurrentHashMap<>();
+
+    /// Open connections to nodes that hang.
+    private final Set<Call> abandoned = ConcurrentHashMap.newKeySet();
+
     private volatile boolean closed;
 
     ReloadSender(HttpClients clients, Addresses addresses, Token token, Limits limits) {
@@ -55,7 +61,13 @@ final class ReloadSender implements AutoCloseable {
         token = next;
     }
 
+    /// Sends a request without watching its node.
     Answer send(NodeAddress node, PlannedRequest wire) {
+        return send(node, wire, () -> false);
+    }
+
+    /// @param hangs asked each second while the answer is slow; true if the node answers no other request either
+    Answer send(NodeAddress node, PlannedRequest wire, BooleanSupplier hangs) {
         Token now = token;
         Optional<String> objection = addresses.objection(node);
         if (objection.isPresent()) {
@@ -88,9 +100,10 @@ final class ReloadSender implements AutoCloseable {
                 .start(() -> {
                     hold(call, wire, sent, answer);
                     out.remove(call);
+                    abandoned.remove(call);
                     released.complete(null);
                 });
-        return await(answer, call, sent);
+        return await(answer, call, sent, hangs);
     }
 
     private static Request request(
@@ -148,7 +161,8 @@ final class ReloadSender implements AutoCloseable {
         return answer;
     }
 
-    private Answer await(CompletableFuture<Answer> answer, Call call, SendState sent) {
+    private Answer await(
+            CompletableFuture<Answer> answer, Call call, SendState sent, BooleanSupplier hangs) {
         boolean interrupted = false;
         try {
             while (true) {
@@ -168,7 +182,11 @@ final class ReloadSender implements AutoCloseable {
                 try {
                     return answer.get(Math.min(left, LOOK_NANOS), TimeUnit.NANOSECONDS);
                 } catch (TimeoutException e) {
-                    LOG.log(System.Logger.Level.TRACE, "still waiting");
+                    boolean slow = sent.silentNanos() >= NodeHealth.SLOW.toNanos();
+                    if (stands && slow && hangs.getAsBoolean() && !answer.isDone()) {
+                        abandoned.add(call);
+                        return new Answer.Lost("the node has stopped answering");
+                    }
                 } catch (InterruptedException e) {
                     interrupted = true;
                 }
@@ -201,9 +219,10 @@ final class ReloadSender implements AutoCloseable {
         return d.toMinutes() > 0 ? d.toMinutes() + " minutes" : d.toSeconds() + " s";
     }
 
-    /// Returns true while a connection is open, even if its answer already counts as lost.
+    /// Returns true while a connection is open, even if its answer already counts as lost. One to a node that hangs
+    /// doesn't count, because it delays no other node.
     boolean held() {
-        return !out.isEmpty();
+        return !abandoned.containsAll(out.keySet());
     }
 
     /// Blocks until no connection is open, with no time limit.

@@ -39,7 +39,12 @@ public sealed interface Answer {
     /// @param status the HTTP status; 0 if no request was accepted at all (connection refused)
     /// @param words the error text of the server or the operating system
     /// @param proof why this answer proves it, for the user
-    record Refused(int status, String words, String proof) implements Answer {}
+    record Refused(int status, String words, String proof) implements Answer {
+        /// Returns true if a control group holds the request for approval. No other refusal has a good status.
+        public boolean held() {
+            return status == 200;
+        }
+    }
 
     /// The result is unknown: the connection broke, timed out, or something other than the server answered.
     record Lost(String why) implements Answer {}

@@ -122,7 +122,7 @@ public interface Cluster extends AutoCloseable {
     /// that are set to the pinned version.
     Part<Map<MountPath, String>> readPins(Map<MountPath, String> plugins);
 
-    /// Sends a request that changes something, such as a reload, and waits for its answer without a time limit. Never sends
+    /// Sends a request that changes something, such as a reload, and waits for its answer as long as its node responds to other requests. Never sends
     /// it twice, and never aborts it.
     /// Never call this on a thread that may be interrupted.
     Answer send(NodeAddress node, PlannedRequest request);
@@ -146,7 +146,8 @@ public interface Cluster extends AutoCloseable {
     /// Revokes the token, also after [#close()]. Returns the reason if that failed.
     Optional<VaultFailure> revokeToken();
 
-    /// Returns true while a reload's connection is open, even if the run no longer waits for its answer.
+    /// Returns true while a reload's connection is open, even if the run no longer waits for its answer. One to a node
+    /// that hangs doesn't count.
     boolean holdsReload();
 
     /// Blocks until no reload's connection is open, with no time limit.

@@ -86,6 +86,11 @@ public record Node(
         return sharesAddress() ? asked : apiAddress;
     }
 
+    /// Returns true if nothing shows that it serves: it is sealed, or neither Reseat nor the active node hears from it.
+    public boolean absent() {
+        return seal.closed() || (trouble != null && !active() && lastEcho == null);
+    }
+
     public boolean active() {
         return role == NodeRole.ACTIVE;
     }

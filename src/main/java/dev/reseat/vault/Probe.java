@@ -12,8 +12,14 @@ public sealed interface Probe {
     /// The mount exists, but its plugin doesn't answer: 404 `backend is nil`, 500 or 403 with the cause (recorded as
     /// "broken-…-3-help").
     ///
+    /// @param status 0 if it is [#silent()]
     /// @param words the server's error text
     record Down(int status, String words) implements Probe {
+        /// Returns true if the mount gave no answer at all, while its node answered other requests and ran no reload.
+        public boolean silent() {
+            return status == 0;
+        }
+
         /// Returns true if the mount has no backend at all, and not one that fails to start.
         public boolean noBackend() {
             return status == 404 && words.contains("backend is nil");

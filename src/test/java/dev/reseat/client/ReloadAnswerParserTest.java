@@ -20,6 +20,22 @@ class ReloadAnswerParserTest {
     private static final PlannedRequest BY_MOUNTS = Reloads.wire("{\"mounts\":[\"kv/\"]}");
     private static final PlannedRequest BY_NAME = Reloads.wire("{\"plugin\":\"kv\"}");
 
+    @Test
+    void aControlGroupHoldsTheRequestAndOnlyTheAccessorIsKept() {
+        Answer.Refused held =
+                assertInstanceOf(
+                        Answer.Refused.class,
+                        answer(
+                                BY_MOUNTS,
+                                200,
+                                "{\"request_id\":\"\",\"data\":null,\"wrap_info\":{\"token\":\"wrapping-secret\",\"accessor\":\"lpqSrw\"}}"));
+        assertTrue(held.held() && held.words().contains("lpqSrw"), held::toString);
+        assertEquals(-1, held.toString().indexOf("wrapping-secret"));
+        assertInstanceOf(
+                Answer.Done.class,
+                answer(BY_MOUNTS, 200, "{\"request_id\":\"r\",\"wrap_info\":null}"));
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -216,11 +232,11 @@ class ReloadAnswerParserTest {
     }
 
     @Test
-    void aWrappedSuccessHasNoIds() {
+    void aWrappedAnswerWithoutAnAccessorProvesNothing() {
         String wrapped =
                 "{\"request_id\":\"\",\"data\":null,\"wrap_info\":{\"token\":\"s.x\"},\"warnings\":null}";
 
-        assertEquals(new Answer.Done(200, "", "", List.of()), answer(BY_MOUNTS, 200, wrapped));
+        assertInstanceOf(Answer.Lost.class, answer(BY_MOUNTS, 200, wrapped));
     }
 
     /// A tilde stands for the line break and tab of a server's list.
