@@ -111,7 +111,7 @@ class ManualTest {
     void everyVerdictAndResultIsExplained() {
         String page = read(PAGES.resolve("results.md"));
         for (Verdict.Word word : Verdict.Word.values()) {
-            assertExplained(page, word.shown(""), word.label());
+            assertExplained(page, word.shown(Verdict.Detail.NONE), word.label());
         }
         PluginBuild build = new PluginBuild("v1.0.0", "");
         for (CellState state :

@@ -35,6 +35,11 @@ record CellsFile(String run, String verdict, String sentence, String beside, Lis
                 run.placedCells().map(CellsFile::line).toList());
     }
 
+    /// Describes an end without a run.
+    static CellsFile without(Verdict.Word word, String why) {
+        return new CellsFile("", word.label(), why, "", List.of());
+    }
+
     private static Line line(ReloadRun.Placed placed) {
         return new Line(
                 placed.mount().path().value(),

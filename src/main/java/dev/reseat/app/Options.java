@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
             "0:Done.",
             "1:Reseat couldn't start, or an unattended reload got stuck.",
             "2:An option is wrong, or a mount of --tour-mount doesn't exist. Nothing was reloaded.",
-            "3:An unattended reload needs attention: it failed, its result is unknown, or a check prevented it."
+            "3:An unattended reload needs attention: it failed or is unfinished, a node that serves gave no answer, or a check prevented it."
         },
         description = {
             "Reload Vault and OpenBao plugins, and see on every node whether it worked.",

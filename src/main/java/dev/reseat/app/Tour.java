@@ -6,6 +6,7 @@ import dev.reseat.reload.Check;
 import dev.reseat.reload.Plurals;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadRun;
+import dev.reseat.reload.Verdict;
 import dev.reseat.ui.reload.ReloadModel;
 import dev.reseat.ui.reload.ReloadState;
 import dev.reseat.ui.reload.ReloadState.Confirming;
@@ -19,6 +20,7 @@ import dev.reseat.vault.ClusterSnapshot;
 import dev.reseat.vault.MountPath;
 import dev.reseat.vault.signin.EnvironmentDefaults;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -49,6 +51,9 @@ final class Tour {
     private @Nullable TourStage stage;
     private boolean complete = true;
 
+    /// True once a request may have left.
+    private boolean sending;
+
     @FunctionalInterface
     private interface Scene {
         void draw(TourStage stage) throws Stuck;
@@ -70,6 +75,8 @@ final class Tour {
     /// @return an exit code of [ExitCode]
     int walk() {
         try {
+            // A script must never find the verdict of an earlier tour.
+            Files.deleteIfExists(cells());
             tellTrouble();
             connect();
             tables();
@@ -82,16 +89,38 @@ final class Tour {
             }
             return code == ExitCode.DONE && !complete ? ExitCode.STUCK : code;
         } catch (Stuck | IOException e) {
-            out.accept("The tour got stuck: " + e.getMessage());
-            return ExitCode.STUCK;
+            return stuck("The tour got stuck: " + e.getMessage());
         } catch (RuntimeException e) {
             // The caller needs to know that the tour has ended.
             LOG.log(System.Logger.Level.ERROR, "a defect ended the tour", e);
-            out.accept("The tour got stuck in a defect: " + e);
-            return ExitCode.STUCK;
+            return stuck("The tour got stuck in a defect: " + e);
         } finally {
             finish();
         }
+    }
+
+    private Path cells() {
+        return folder.resolve("cells.json");
+    }
+
+    private int stuck(String why) {
+        out.accept(why);
+        try {
+            if (!Files.exists(cells())) {
+                CellsFile.without(sending ? Verdict.Word.UNKNOWN : Verdict.Word.REFUSED, why)
+                        .write(cells());
+            }
+        } catch (IOException e) {
+            LOG.log(System.Logger.Level.WARNING, "the tour’s end could not be written", e);
+        }
+        return ExitCode.STUCK;
+    }
+
+    /// Ends without a reload.
+    private int unsent(Verdict.Word word, String why, int code) throws IOException {
+        out.accept(why);
+        CellsFile.without(word, why).write(cells());
+        return code;
     }
 
     /// Draws a scene, unless an earlier one failed. A failure is reported once, and never affects the reload.
@@ -212,29 +241,36 @@ final class Tour {
     private int reloadWhatWasAsked() throws Stuck, IOException {
         List<MountPath> paths = options.tourServer ? options.tourPaths() : needingReload();
         if (paths.isEmpty()) {
-            out.accept(
+            return unsent(
+                    Verdict.Word.NOTHING_MATCHED,
                     options.tourServer
                             ? "Nothing is reloaded on a real server without --tour-mount."
-                            : "Nothing needs a reload.");
-            return ExitCode.DONE;
+                            : "Nothing needs a reload.",
+                    ExitCode.DONE);
         }
         Optional<String> unknown = unknown(paths, assessment());
         if (unknown.isPresent()) {
-            out.accept(unknown.get());
-            return ExitCode.USAGE;
+            return unsent(Verdict.Word.REFUSED, unknown.get(), ExitCode.USAGE);
         }
         ReloadPlan plan = choose(paths);
         draw(stage -> stage.pictureWithPanel("plan"));
         if (!plan.sendable()) {
-            out.accept("Nothing was reloaded. " + obstacles(plan));
-            return ExitCode.ATTENTION;
+            return prevented(plan);
         }
         Optional<ReloadRun> run = reload();
         if (run.isEmpty()) {
-            out.accept("Nothing was reloaded. " + obstacles(awaitPlan()));
-            return ExitCode.ATTENTION;
+            return prevented(awaitPlan());
         }
-        return AttentionNeeded.after(run.get()) ? ExitCode.ATTENTION : ExitCode.DONE;
+        return AttentionNeeded.after(run.get()) || !run.get().finished()
+                ? ExitCode.ATTENTION
+                : ExitCode.DONE;
+    }
+
+    private int prevented(ReloadPlan plan) throws IOException {
+        return unsent(
+                Verdict.Word.REFUSED,
+                "Nothing was reloaded. " + obstacles(plan),
+                ExitCode.ATTENTION);
     }
 
     /// The mounts of the first plugin that needs a reload.
@@ -308,6 +344,7 @@ final class Tour {
         models.run(() -> model.go(Screen.BOARD));
         models.run(app.reload()::review);
         draw(stage -> stage.picture("confirm"));
+        sending = true;
         if (!send(false)) {
             return Optional.empty();
         }
@@ -318,14 +355,13 @@ final class Tour {
             stage.press("shell-go-board");
             stage.widePicture("board-verdict");
         });
-        Path cells = folder.resolve("cells.json");
-        CellsFile.of(run).write(cells);
-        out.accept("Cells are in " + cells.toAbsolutePath() + ".");
+        CellsFile.of(run).write(cells());
+        out.accept("Cells are in " + cells().toAbsolutePath() + ".");
         return Optional.of(run);
     }
 
     /// Confirms the plan, and again if a newer snapshot changes it meanwhile. Who names the mounts on the command line has
-    /// confirmed them, so the connection's name is entered too.
+    /// confirmed them, so the connection's name is entered too, and nodes that can't be seen are accepted.
     ///
     /// @param anyway true to send also what is known to fail on a node
     /// @return false if nothing was sent for that reason
@@ -339,6 +375,7 @@ final class Tour {
             }
             models.run(() -> {
                 reload.review();
+                reload.unseenAcceptedProperty().set(true);
                 reload.send(model.connectionProperty().get().map(Connection::name).orElse(""));
             });
             now =

@@ -1,24 +1,32 @@
 package dev.reseat.app;
 
+import dev.reseat.app.ModelThread.Stuck;
 import dev.reseat.ui.kit.Png;
 import dev.reseat.ui.kit.Theme;
 import dev.reseat.ui.window.WindowModel;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import javafx.animation.AnimationTimer;
 import javafx.application.Platform;
 import javafx.scene.Node;
 import javafx.scene.control.ButtonBase;
+import javafx.scene.image.Image;
+import javafx.scene.image.PixelReader;
 import javafx.scene.image.WritableImage;
 
 /// Controls the window for a tour from another thread: presses buttons, waits for conditions, takes screenshots.
 final class TourStage extends ModelThread {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+    /// One smoothed letter has more.
+    private static final int FEWEST_COLORS = 16;
 
     private final Window window;
     private final WindowModel model;
@@ -111,11 +119,29 @@ final class TourStage extends ModelThread {
         WritableImage image = call(() -> window.scene().snapshot(null));
         String tone = model.themeProperty().get().name().toLowerCase(Locale.ROOT);
         String file = "%s-%s-%sx%s".formatted(name, tone, width, height);
+        if (isBlank(image)) {
+            throw new Stuck(
+                    "the picture "
+                            + file
+                            + " shows nothing, so this computer can’t draw the window.");
+        }
         try {
             Png.write(image, folder.resolve(file + ".png"));
         } catch (IOException e) {
             throw new Stuck("the picture " + file + " could not be written: " + e.getMessage());
         }
+    }
+
+    /// Returns true for a picture with hardly any colors. Without a working graphics library it is black, and nothing reports that.
+    static boolean isBlank(Image image) {
+        PixelReader pixels = image.getPixelReader();
+        Set<Integer> colors = new HashSet<>();
+        for (int y = 0; y < image.getHeight() && colors.size() < FEWEST_COLORS; y += 3) {
+            for (int x = 0; x < image.getWidth(); x++) {
+                colors.add(pixels.getArgb(x, y));
+            }
+        }
+        return colors.size() < FEWEST_COLORS;
     }
 
     private void resize(int width, int height) {

@@ -5,6 +5,7 @@ import dev.reseat.reload.Journal.Summary;
 import dev.reseat.reload.ReloadPlan.Origin;
 import dev.reseat.reload.RunId;
 import dev.reseat.reload.Touched;
+import dev.reseat.reload.Verdict;
 import dev.reseat.vault.Namespace;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -14,6 +15,7 @@ import java.sql.Statement;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -21,19 +23,28 @@ import org.sqlite.SQLiteErrorCode;
 
 /// Contains all SQL of the journal. Used only on the journal's own thread.
 final class JournalFile implements AutoCloseable {
-    static final String RECENT =
+    /// The detail of a run's verdict. Its event is among the last ones of the run.
+    private static final String DETAIL =
             """
-            SELECT id, begun_at, connection, address, s.namespace, what, verdict, sentence
-            FROM run JOIN summary AS s ON s.run = ordinal ORDER BY ordinal DESC LIMIT ?\
+            , CASE WHEN closed THEN (
+                SELECT json_extract(body, '$.verdict.detail') FROM event AS e
+                WHERE e.run = ordinal AND json_extract(body, '$.kind') = 'closed'
+                ORDER BY number DESC LIMIT 1) END
             """;
 
+    static final String RECENT =
+            "SELECT id, begun_at, connection, address, s.namespace, what, verdict, sentence"
+                    + DETAIL
+                    + "FROM run JOIN summary AS s ON s.run = ordinal ORDER BY ordinal DESC LIMIT ?";
+
     private static final String TOUCHING =
-            """
-            SELECT id, begun_at, s.connection, s.address, s.namespace, s.what, s.verdict, s.sentence
-            FROM touched AS t JOIN run ON ordinal = t.run JOIN summary AS s ON s.run = t.run
-            WHERE kind = ? AND t.address = ? AND t.namespace = ? AND name = ?
-            ORDER BY t.run DESC LIMIT ?\
-            """;
+            "SELECT id, begun_at, s.connection, s.address, s.namespace, what, verdict, sentence"
+                    + DETAIL
+                    + """
+                    FROM touched AS t JOIN run ON ordinal = t.run JOIN summary AS s ON s.run = t.run
+                    WHERE kind = ? AND t.address = ? AND t.namespace = ? AND name = ?
+                    ORDER BY t.run DESC LIMIT ?\
+                    """;
 
     private final Connection connection;
 
@@ -234,7 +245,17 @@ final class JournalFile implements AutoCloseable {
                         row.getString(3), row.getString(4), new Namespace(row.getString(5))),
                 row.getString(6),
                 row.getString(7),
-                row.getString(8));
+                row.getString(8),
+                detail(row));
+    }
+
+    private static Verdict.Detail detail(ResultSet row) throws SQLException {
+        String stored = row.getString(9);
+        Verdict.Detail old = OldVerdicts.detail(row.getString(7), row.getString(8));
+        return Arrays.stream(Verdict.Detail.values())
+                .filter(d -> d.name().equals(stored))
+                .findFirst()
+                .orElse(old);
     }
 
     /// Returns 1970 for a damaged time, so that the history stays readable.

@@ -16,6 +16,8 @@ final class JsonTypeNames {
     static final String FIELD = "kind";
 
     static final String TAKEN_OVER = "taken-over";
+    static final String CHECKED_AGAIN = "checked-again";
+    static final String CLOSED = "closed";
 
     static final List<NamedType> ALL =
             List.of(
@@ -30,12 +32,13 @@ final class JsonTypeNames {
                     new NamedType(ReloadEvent.Surveyed.class, "surveyed"),
                     new NamedType(ReloadEvent.Reported.class, "reported"),
                     new NamedType(ReloadEvent.TakenOver.class, TAKEN_OVER),
-                    new NamedType(ReloadEvent.CheckedAgain.class, "checked-again"),
+                    new NamedType(ReloadEvent.CheckedAgain.class, CHECKED_AGAIN),
+                    new NamedType(ReloadEvent.Inspected.class, "inspected"),
                     new NamedType(ReloadEvent.Requested.class, "requested"),
                     new NamedType(ReloadEvent.Tried.class, "tried"),
                     new NamedType(ReloadEvent.Listed.class, "listed"),
                     new NamedType(ReloadEvent.Stopped.class, "stopped"),
-                    new NamedType(ReloadEvent.Closed.class, "closed"),
+                    new NamedType(ReloadEvent.Closed.class, CLOSED),
                     new NamedType(Answer.Done.class, "done"),
                     new NamedType(Answer.Failed.class, "failed"),
                     new NamedType(Answer.Refused.class, "refused"),

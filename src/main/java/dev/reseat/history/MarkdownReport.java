@@ -10,6 +10,7 @@ import dev.reseat.reload.Check;
 import dev.reseat.reload.Damage;
 import dev.reseat.reload.EventWords;
 import dev.reseat.reload.Journal;
+import dev.reseat.reload.Leftovers;
 import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.Plurals;
@@ -74,6 +75,7 @@ final class MarkdownReport {
             report.unseen();
         }
         report.outside();
+        report.leftovers();
         report.explained();
         report.requests();
         report.participants();
@@ -224,7 +226,15 @@ final class MarkdownReport {
             out.item(words("Other nodes, if there are any: " + unlisted));
         }
         reasons.forEach((why, count) -> out.item(words(Plurals.of(count, "mount") + " on " + why)));
-        if (reasons.isEmpty() && unlisted.isEmpty()) {
+        List<Check> others =
+                Stream.concat(plan.unseen().stream(), plan.lasting().stream()).toList();
+        others.forEach(check -> out.item(words(check.text())));
+        boolean confirmed =
+                run.verdict().filter(v -> v.detail() == Verdict.Detail.UNCONFIRMED).isEmpty();
+        if (!confirmed && reasons.isEmpty()) {
+            out.item(words(run.verdict().orElseThrow().sentence()));
+        }
+        if (confirmed && reasons.isEmpty() && unlisted.isEmpty() && others.isEmpty()) {
             List<String> nodes = run.nodes().stream().map(PlannedNode::name).toList();
             String where =
                     plan.followsActive()
@@ -256,6 +266,15 @@ final class MarkdownReport {
                                             + part(d.part())
                                             + ": "
                                             + words(d.words())));
+        }
+    }
+
+    private void leftovers() {
+        Leftovers left = Leftovers.of(run);
+        if (!left.none()) {
+            out.heading(2, "Left set");
+            out.paragraph(words(left.sentences()));
+            left.entries().forEach(e -> out.item(words(e.mount() + ": " + e.version())));
         }
     }
 
@@ -350,6 +369,7 @@ final class MarkdownReport {
                                     : ". Warnings: " + words(String.join("; ", d.warnings())));
             case Answer.Failed f ->
                     "failed with status " + f.status() + ": " + words(f.words()) + ". " + NO_ID;
+            case Answer.Refused r when r.held() -> words(r.words()) + ". " + NO_ID;
             case Answer.Refused r ->
                     "refused: " + words(r.words()) + " (" + words(r.proof()) + "). " + NO_ID;
             case Answer.Lost l -> "lost: " + words(l.why()) + ". " + FIND;

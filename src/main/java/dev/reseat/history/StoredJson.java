@@ -12,6 +12,7 @@ import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.RunId;
 import dev.reseat.reload.Step;
+import dev.reseat.reload.Verdict;
 import dev.reseat.vault.Answer;
 import dev.reseat.vault.MountPath;
 import dev.reseat.vault.Namespace;
@@ -22,6 +23,7 @@ import dev.reseat.vault.TestRead;
 import dev.reseat.vault.TestResult;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.MapperFeature;
@@ -54,6 +56,9 @@ final class StoredJson {
     /// continue such a run wrongly. Without the field they refuse it, and ask for a newer Reseat.
     private static final String MOVE = "move";
 
+    private static final List<String> GROWN =
+            List.of(JsonTypeNames.TAKEN_OVER, JsonTypeNames.CHECKED_AGAIN, JsonTypeNames.CLOSED);
+
     private static final JsonMapper MAPPER = mapper();
 
     /// Fields of a plan's parts that older plans lack, with the values that this means. A field with that value is omitted.
@@ -62,10 +67,10 @@ final class StoredJson {
                     """
                     {
                       "origin": {"cluster": "", "unlisted": "", "by": "", "note": ""},
-                      "choice": {"nodes": [], "version": null, "byBatch": false, "pinning": "KEEP"},
+                      "choice": {"nodes": [], "version": null, "byBatch": false, "pinning": "KEEP", "earlier": []},
                       "mounts": {"accessor": "", "pinned": "", "overridesPin": false, "testRead": null},
                       "steps": {"pin": false},
-                      "checks": {"fails": false, "rehearsal": null, "command": ""}
+                      "checks": {"fails": false, "rehearsal": null, "command": "", "code": "OTHER", "nodes": []}
                     }
                     """);
 
@@ -99,6 +104,29 @@ final class StoredJson {
         NodeAddress asked();
     }
 
+    /// Omits what older journals lack too, as long as it says nothing. The report of an old run then stays as it was.
+    @SuppressWarnings("UnusedMethod")
+    private interface IfAny {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        List<String> impaired();
+
+        @JsonInclude(value = JsonInclude.Include.CUSTOM, valueFilter = NoDetail.class)
+        Verdict.Detail detail();
+    }
+
+    /// Jackson omits the values that equal this.
+    static final class NoDetail {
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other == Verdict.Detail.NONE || other instanceof NoDetail;
+        }
+
+        @Override
+        public int hashCode() {
+            return 0;
+        }
+    }
+
     private static JsonMapper mapper() {
         JsonMapper.Builder builder =
                 JsonMapper.builder()
@@ -119,6 +147,8 @@ final class StoredJson {
                 .addMixIn(Namespace.class, PathText.class)
                 .addMixIn(TestRead.class, PathText.class)
                 .addMixIn(ReloadEvent.TakenOver.class, IfActive.class)
+                .addMixIn(ReloadEvent.CheckedAgain.class, IfAny.class)
+                .addMixIn(Verdict.class, IfAny.class)
                 .build();
     }
 
@@ -231,15 +261,34 @@ final class StoredJson {
     ///
     /// @throws tools.jackson.core.JacksonException if it is invalid
     static ReloadEvent event(String json) {
-        // Only this event has a field that older journals lack. Reading all others as a tree first
+        // Only these events have fields that older journals lack. Reading all others as a tree
+        // first
         // would take longer.
-        if (json.contains(JsonTypeNames.TAKEN_OVER)) {
-            JsonNode event = MAPPER.readTree(json);
-            if (event instanceof ObjectNode object && !object.has("asked")) {
-                object.putNull("asked");
-            }
-            return MAPPER.treeToValue(event, ReloadEvent.class);
+        if (GROWN.stream().noneMatch(json::contains)) {
+            return MAPPER.readValue(json, ReloadEvent.class);
         }
-        return MAPPER.readValue(json, ReloadEvent.class);
+        JsonNode event = MAPPER.readTree(json);
+        if (event instanceof ObjectNode object) {
+            complete(object);
+        }
+        return MAPPER.treeToValue(event, ReloadEvent.class);
+    }
+
+    private static void complete(ObjectNode event) {
+        switch (event.path(JsonTypeNames.FIELD).asString("")) {
+            case JsonTypeNames.TAKEN_OVER -> event.putIfAbsent("asked", event.nullNode());
+            case JsonTypeNames.CHECKED_AGAIN -> event.putIfAbsent("impaired", event.arrayNode());
+            case JsonTypeNames.CLOSED -> {
+                if (event.path("verdict") instanceof ObjectNode verdict && !verdict.has("detail")) {
+                    verdict.put(
+                            "detail",
+                            OldVerdicts.detail(
+                                            verdict.path("word").asString(""),
+                                            verdict.path("sentence").asString(""))
+                                    .name());
+                }
+            }
+            default -> {}
+        }
     }
 }

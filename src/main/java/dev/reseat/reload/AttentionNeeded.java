@@ -1,34 +1,27 @@
 package dev.reseat.reload;
 
-import java.util.stream.IntStream;
-
 /// Decides if the user has to see how a run ended, even if they wanted to leave after it. Pure.
 public final class AttentionNeeded {
     private AttentionNeeded() {}
 
-    /// Returns false only after a success that left nothing out. Being unverified is a normal end.
+    /// Returns false after a green verdict, after a reload that the server has passed on to its cluster, and after a stop by the
+    /// user that left nothing behind.
     public static boolean after(ReloadRun run) {
-        Step last = run.plan().steps().getLast();
-        return run.verdict().filter(v -> normal(v.word())).isEmpty()
-                || run.stopped().filter(s -> s.cause() != ReloadEvent.Cause.PERSON).isPresent()
-                || StopConditions.after(run, last.number()).isPresent()
-                || IntStream.range(0, run.plan().nodes().size())
-                        .anyMatch(n -> fellSilent(run, last, n));
+        return run.verdict()
+                .filter(v -> v.confirmed() || dispatched(run, v) || harmlessStop(run, v))
+                .isEmpty();
     }
 
-    private static boolean normal(Verdict.Word word) {
-        return switch (word) {
-            case VERIFIED, ACCEPTED, DISPATCHED -> true;
-            case UNKNOWN, REFUSED, NOTHING_MATCHED, FAILED, PARTIAL, LOCAL_ONLY -> false;
-        };
+    private static boolean dispatched(ReloadRun run, Verdict verdict) {
+        return verdict.word() == Verdict.Word.DISPATCHED
+                && StopConditions.after(run, run.steps().size() - 1).isEmpty();
     }
 
-    /// A node that answered before the last request but not since may have ended with it.
-    private static boolean fellSilent(ReloadRun run, Step last, int node) {
-        return run.steps().get(last.number()).touched()
-                && run.away(node, last.number())
-                && last.mounts().stream()
-                        .noneMatch(
-                                m -> run.cells().at(m, node).trouble().equals(Watcher.UNWATCHED));
+    private static boolean harmlessStop(ReloadRun run, Verdict verdict) {
+        return verdict.detail() == Verdict.Detail.UNFINISHED
+                && run.stopped().filter(s -> s.cause() == ReloadEvent.Cause.PERSON).isPresent()
+                && Leftovers.of(run).entries().stream()
+                        .allMatch(e -> e.by() == Leftovers.By.EARLIER)
+                && !Unconfirmed.any(run);
     }
 }

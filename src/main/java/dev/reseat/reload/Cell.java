@@ -29,6 +29,12 @@ public record Cell(
     /// Trouble text of a mount that its node doesn't have, or no longer has.
     static final String NO_MOUNT = "this node has no such mount";
 
+    /// Trouble text of a server that never reports what a mount runs.
+    static final String NOT_TOLD = "this server doesn’t report what a mount runs";
+
+    /// Trouble text of a standby that doesn't answer for itself.
+    static final String FORWARDED = "passes questions on to the active node";
+
     /// Beginning of the trouble text of a node that refused to tell. See [dev.reseat.vault.VaultFailure#brief()].
     private static final String DENIED = "the token lacks ";
 
@@ -135,6 +141,28 @@ public record Cell(
     /// Returns true if the node answered, but the token may not read the mount there.
     boolean denied() {
         return trouble.startsWith(DENIED);
+    }
+
+    /// Returns true if the mount has answered a probe since its step ended.
+    boolean responds() {
+        return probe instanceof Probe.Serves;
+    }
+
+    /// Returns true if the mount responds, and this token or server could never tell what it runs.
+    boolean respondsUnread() {
+        return responds()
+                && before == null
+                && seen == null
+                && (denied() || trouble.equals(NOT_TOLD));
+    }
+
+    /// Returns true if the node passed every question on, before the step and since. Such a standby runs no plugins.
+    boolean alwaysForwarded() {
+        return before == null
+                && seen == null
+                && trouble.equals(FORWARDED)
+                && probeBefore instanceof Probe.CannotTell
+                && probe instanceof Probe.CannotTell;
     }
 
     /// Returns true if version or sha256 differ from those before the step.

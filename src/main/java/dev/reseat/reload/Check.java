@@ -1,5 +1,6 @@
 package dev.reseat.reload;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// A result that the user should read before a reload.
@@ -8,8 +9,15 @@ import org.jspecify.annotations.Nullable;
 /// @param fails true if a node was found that can't start a new version. The plan is sent only if the user overrides this.
 /// @param rehearsal the run that found it; null if it was found in another way
 /// @param command shell commands that help; empty if there are none
+/// @param nodes names of the nodes that it is about, if its code needs them
 public record Check(
-        Level level, String text, boolean fails, @Nullable RunId rehearsal, String command) {
+        Level level,
+        String text,
+        boolean fails,
+        @Nullable RunId rehearsal,
+        String command,
+        Code code,
+        List<String> nodes) {
     /// Begins the check that names the versions to go back to.
     public static final String WAY_BACK = "You can go back to ";
 
@@ -24,6 +32,36 @@ public record Check(
         WARNING,
         /// Certain to fail, so the plan can't be sent.
         STOP
+    }
+
+    /// Identifies the checks that other rules depend on. Journals contain these names: never change them.
+    public enum Code {
+        OTHER,
+        /// The reload reaches nodes that serve, but that Reseat can't see. It is sent only if the user accepts that.
+        UNSEEN_NODES,
+        /// Nodes run no plugins now, but need a new program before they do.
+        NEEDS_FILE,
+        /// Nodes are sealed or stopped.
+        ABSENT_NODES
+    }
+
+    public Check {
+        nodes = List.copyOf(nodes);
+    }
+
+    public Check(
+            Level level, String text, boolean fails, @Nullable RunId rehearsal, String command) {
+        this(level, text, fails, rehearsal, command, Code.OTHER, List.of());
+    }
+
+    /// Creates a check about nodes.
+    public Check(Level level, Code code, List<String> nodes, String text, String command) {
+        this(level, text, false, null, command, code, nodes);
+    }
+
+    /// Returns true if it still holds after a good reload, so that the verdict and the report repeat it.
+    public boolean lasts() {
+        return code == Code.NEEDS_FILE || code == Code.ABSENT_NODES;
     }
 
     public Check(Level level, String text) {

@@ -5,22 +5,27 @@ import dev.reseat.reload.ReloadEvent.DownMount;
 import dev.reseat.vault.Cluster;
 import dev.reseat.vault.MountLocation;
 import dev.reseat.vault.MountReading;
-import dev.reseat.vault.Namespace;
 import dev.reseat.vault.Node;
 import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.Probe;
-import java.time.Duration;
+import dev.reseat.vault.TestRead;
+import dev.reseat.vault.TestResult;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
 
 /// Reads and probes once more what a run touched, at each node. The verdict doesn't change. Sends nothing that changes the
 /// server.
@@ -33,10 +38,13 @@ public final class CheckAgain {
     private final Map<DownMount.Key, DownMount> down = new ConcurrentHashMap<>();
 
     private final Queue<String> untold = new ConcurrentLinkedQueue<>();
-    private final AtomicInteger looked = new AtomicInteger();
+    private final Queue<String> impaired = new ConcurrentLinkedQueue<>();
 
-    /// Names of nodes that are asked no more, because each further mount would wait as long.
-    private final Set<String> hanging = ConcurrentHashMap.newKeySet();
+    /// Mounts whose probes told nothing, by node and reason.
+    private final Map<String, Set<String>> silent = new ConcurrentHashMap<>();
+
+    /// Number of probes that told something.
+    private final AtomicInteger looked = new AtomicInteger();
 
     CheckAgain(Cluster cluster, Recorder recorder, RunClock clock) {
         this.cluster = cluster;
@@ -74,12 +82,18 @@ public final class CheckAgain {
             int column = i;
             PlannedNode node = nodes.get(i);
             if (node.unseen() == null) {
-                tasks.add(() -> node(column, node));
+                tasks.add(() -> node(column, node, threads));
+            } else {
+                tasks.add(() -> unseen(node, threads));
             }
+        }
+        String unlisted = recorder.run().plan().origin().unlisted();
+        if (!unlisted.isEmpty()) {
+            untold.add("other nodes: " + unlisted);
         }
         List<DownMount> outside = recorder.run().outside().down();
         if (!outside.isEmpty() && !nodes.isEmpty()) {
-            tasks.add(() -> outside(outside, nodes.getFirst()));
+            tasks.add(() -> outside(outside, nodes.getFirst(), threads));
         }
         recorder.perform(threads, tasks);
         if (activeOnly() && !nodes.isEmpty()) {
@@ -87,8 +101,22 @@ public final class CheckAgain {
             down.values().removeIf(d -> !d.node().equals(nodes.getFirst().name()));
         }
         List<DownMount> found = down.values().stream().sorted(DownMount.BY_NODE).toList();
-        List<String> gaps = untold.stream().sorted().toList();
-        recorder.record((n, at) -> new ReloadEvent.CheckedAgain(n, at, looked.get(), found, gaps));
+        silent.forEach((why, mounts) ->
+                untold.add(
+                        (mounts.size() == 1
+                                        ? mounts.iterator().next()
+                                        : Plurals.of(mounts.size(), "mount"))
+                                + why));
+        List<String> gaps = untold.stream().distinct().sorted().toList();
+        List<String> faults = impaired.stream().distinct().sorted().toList();
+        List<ReloadEvent.Setting> settings =
+                new SettingsReader(cluster, recorder.run(), threads)
+                        .read(cluster.readNodes().known().orElse(List.of()));
+        if (!settings.isEmpty()) {
+            recorder.record((n, at) -> new ReloadEvent.Inspected(n, at, settings, List.of()));
+        }
+        recorder.record(
+                (n, at) -> new ReloadEvent.CheckedAgain(n, at, looked.get(), found, gaps, faults));
     }
 
     /// Returns true if only the active node knows what is down, because standbys run no plugins.
@@ -120,17 +148,43 @@ public final class CheckAgain {
         return counts.unseen() + counts.down() > 0;
     }
 
-    private void node(int column, PlannedNode node) {
+    /// Checks what was reloaded at a node, and what was only set: the node may have started that by itself since.
+    private void node(int column, PlannedNode node, Executor threads) {
         ReloadRun run = recorder.run();
-        for (int mount = 0; mount < run.plan().mounts().size(); mount++) {
-            CellRef place = new CellRef(mount, column);
-            if (run.touched(place) && !hanging.contains(node.name())) {
-                cell(run, place, node);
-            }
-        }
+        BitSet set = run.mountsSet(StepState::touched);
+        set.or(run.mountsTouchedAt(column));
+        Map<MountLocation, Integer> mounts = new LinkedHashMap<>();
+        set.stream().forEach(m -> mounts.put(run.plan().locate(run.plan().mounts().get(m)), m));
+        new ProbeRound(cluster, clock, threads)
+                .each(
+                        List.copyOf(mounts.keySet()),
+                        node.name(),
+                        untold,
+                        (_, mount) ->
+                                cell(
+                                        run,
+                                        new CellRef(
+                                                Objects.requireNonNull(mounts.get(mount)), column),
+                                        node));
     }
 
-    private void cell(ReloadRun run, CellRef place, PlannedNode node) {
+    /// Asks only about what was found down at this address, because no other answer says anything about the node.
+    private void unseen(PlannedNode node, Executor threads) {
+        untold.add(node.name() + ": " + node.unseen());
+        List<MountLocation> mounts =
+                down.keySet().stream()
+                        .filter(k -> k.node().equals(node.name()))
+                        .map(DownMount.Key::mount)
+                        .toList();
+        new ProbeRound(cluster, clock, threads)
+                .each(
+                        mounts,
+                        node.name(),
+                        untold,
+                        (there, mount) -> probe(there, mount, node.name(), node.asked()));
+    }
+
+    private Probe cell(ReloadRun run, CellRef place, PlannedNode node) {
         PlannedMount mount = run.plan().mounts().get(place.mount());
         MountReading seen = cluster.readMount(node.asked(), mount.path());
         boolean open = open(run, place, seen);
@@ -141,12 +195,24 @@ public final class CheckAgain {
         MountLocation here = run.plan().locate(mount);
         if (another || seen instanceof MountReading.NoMount) {
             forget(here, node.name());
-            return;
+            return new Probe.CannotTell(Cell.NO_MOUNT);
         }
         Probe probe = probe(cluster, here, node.name(), node.asked());
         if (open) {
             recorder.record((n, at) -> new ReloadEvent.Probed(n, at, place, probe, 0));
         }
+        TestRead read = mount.testRead();
+        if (read != null
+                && probe instanceof Probe.Serves
+                && run.cells().at(place).tests().before() instanceof TestResult.Works) {
+            switch (cluster.test(node.asked(), read)) {
+                case TestResult.Works _ -> {}
+                case TestResult.Fails _ -> impaired.add(read + " fails on " + node.name());
+                case TestResult.Unclear u ->
+                        untold.add(read + " on " + node.name() + ": " + u.why());
+            }
+        }
+        return probe;
     }
 
     private void forget(MountLocation mount, String node) {
@@ -179,27 +245,26 @@ public final class CheckAgain {
         return !run.outside().down().isEmpty()
                 || run.plan().steps().stream()
                         .anyMatch(s ->
-                                !s.mounts().isEmpty() && run.steps().get(s.number()).touched());
+                                !s.checked().isEmpty() && run.steps().get(s.number()).touched());
     }
 
     private Probe probe(Cluster at, MountLocation mount, String node, NodeAddress address) {
-        looked.incrementAndGet();
-        Duration begun = clock.elapsed();
         Probe probe = at.probe(address, mount.path());
+        String name = mount.seenFrom(recorder.run().plan().origin().namespace());
         if (!(probe instanceof Probe.CannotTell)) {
+            looked.incrementAndGet();
             forget(mount, node);
         }
         switch (probe) {
-            case Probe.Serves _, Probe.CannotSave _ -> {}
+            case Probe.Serves _ -> {}
+            case Probe.CannotSave _ -> impaired.add(name + " can’t save on " + node);
             case Probe.Down d ->
                     down.put(new DownMount.Key(mount, node), new DownMount(mount, node, d.words()));
-            case Probe.CannotTell c -> {
-                boolean hangs =
-                        clock.elapsed().minus(begun).compareTo(DamageSurvey.HANGS) > 0
-                                && hanging.add(node);
-                Namespace here = recorder.run().plan().origin().namespace();
-                untold.add((hangs ? node : mount.seenFrom(here) + " on " + node) + ": " + c.why());
-            }
+            case Probe.CannotTell c ->
+                    silent.computeIfAbsent(
+                                    " on " + node + ": " + c.why(),
+                                    _ -> new ConcurrentSkipListSet<>())
+                            .add(name);
         }
         return probe;
     }
@@ -207,7 +272,7 @@ public final class CheckAgain {
     /// Mounts outside the plan, which can lie on nodes that the plan doesn't list.
     ///
     /// @param active asked for all of them where standbys run no plugins
-    private void outside(List<DownMount> mounts, PlannedNode active) {
+    private void outside(List<DownMount> mounts, PlannedNode active, Executor threads) {
         Map<String, NodeAddress> addresses = new HashMap<>();
         if (!activeOnly()) {
             cluster.readNodes()
@@ -215,24 +280,29 @@ public final class CheckAgain {
                     .orElse(List.of())
                     .forEach((Node n) -> addresses.put(n.name(), n.asked()));
         }
-        for (DownMount d : mounts) {
-            String node = activeOnly() ? active.name() : d.node();
+        Map<String, List<MountLocation>> byNode =
+                mounts.stream()
+                        .collect(
+                                Collectors.groupingBy(
+                                        d -> activeOnly() ? active.name() : d.node(),
+                                        Collectors.mapping(DownMount::mount, Collectors.toList())));
+        byNode.forEach((node, there) -> {
             NodeAddress address = activeOnly() ? active.asked() : addresses.get(node);
             if (address == null) {
                 untold.add(node + ": no longer listed");
-                continue;
+                return;
             }
-            if (hanging.contains(node)) {
-                continue;
-            }
-            Cluster there =
-                    d.mount().namespace().equals(cluster.namespace())
-                            ? cluster
-                            : cluster.in(d.mount().namespace());
-            if (probe(there, d.mount(), node, address) instanceof Probe.CannotTell
-                    && there.readMount(address, d.mount().path()) instanceof MountReading.NoMount) {
-                forget(d.mount(), node);
-            }
+            new ProbeRound(cluster, clock, threads)
+                    .each(there, node, untold, (at, mount) -> outside(at, mount, node, address));
+        });
+    }
+
+    private Probe outside(Cluster at, MountLocation mount, String node, NodeAddress address) {
+        Probe probe = probe(at, mount, node, address);
+        if (probe instanceof Probe.CannotTell
+                && at.readMount(address, mount.path()) instanceof MountReading.NoMount) {
+            forget(mount, node);
         }
+        return probe;
     }
 }

@@ -2,13 +2,13 @@ package dev.reseat.reload;
 
 import static dev.reseat.reload.Verdict.Word.ACCEPTED;
 import static dev.reseat.reload.Verdict.Word.FAILED;
-import static dev.reseat.reload.Verdict.Word.NOTHING_MATCHED;
 import static dev.reseat.reload.Verdict.Word.PARTIAL;
 import static dev.reseat.reload.Verdict.Word.REFUSED;
 import static dev.reseat.reload.Verdict.Word.UNKNOWN;
 import static dev.reseat.reload.Verdict.Word.VERIFIED;
 
 import dev.reseat.reload.ReloadEvent.TakenOver;
+import dev.reseat.reload.Verdict.Detail;
 import dev.reseat.vault.Answer;
 import dev.reseat.vault.Namespace;
 import dev.reseat.vault.PluginErrorGuide;
@@ -65,7 +65,12 @@ final class CureVerdict {
             case Answer.Done _ -> Optional.empty();
             case Answer.Refused r -> {
                 String why = r.status() == 403 ? "your token lacks " + right(step) : r.words();
-                yield Optional.of(new Verdict(REFUSED, not + ": " + why + ".", ""));
+                yield Optional.of(
+                        new Verdict(
+                                REFUSED,
+                                r.held() ? Detail.HELD : Detail.NONE,
+                                not + ": " + why + ".",
+                                ""));
             }
             case Answer.Failed f -> {
                 String cure =
@@ -95,7 +100,11 @@ final class CureVerdict {
                 trouble(plan.steps().getFirst(), not, "It’s unknown whether " + done);
         if (run.listed().isEmpty() || trouble.filter(t -> t.word() != UNKNOWN).isPresent()) {
             return trouble.orElse(
-                    new Verdict(ACCEPTED, "The server reports success for " + label + ".", ""));
+                    new Verdict(
+                            ACCEPTED,
+                            Detail.UNCONFIRMED,
+                            "The server reports success for " + label + ".",
+                            ""));
         }
         return run.listed().get().sha256().equals(adds ? entry.build().sha256() : "")
                 ? new Verdict(VERIFIED, done + ".", "")
@@ -131,9 +140,26 @@ final class CureVerdict {
         return trouble.map(t ->
                         new Verdict(
                                 done > 0 && t.word() != UNKNOWN ? PARTIAL : t.word(),
+                                t.detail(),
                                 t.sentence(),
                                 joined(List.of(t.beside(), done == 0 ? "" : now, rest))))
-                .orElseGet(() -> new Verdict(ACCEPTED, now, joined(List.of(rest, stopped()))));
+                .orElseGet(() ->
+                        left > 0
+                                ? new Verdict(
+                                        PARTIAL,
+                                        Detail.UNFINISHED,
+                                        "Stopped after %s of %s. %s"
+                                                .formatted(
+                                                        done,
+                                                        Plurals.of(done + left, "connection"),
+                                                        now),
+                                        joined(List.of(rest, stopped())))
+                                : new Verdict(
+                                        ACCEPTED,
+                                        Detail.UNCONFIRMED,
+                                        now,
+                                        "Only the server says so: Reseat hasn’t tried "
+                                                + (done == 1 ? "it." : "them.")));
     }
 
     private String stopped() {
@@ -169,11 +195,17 @@ final class CureVerdict {
             String sentence =
                     active + ", but " + Damage.of(run).sentence(plan.origin().namespace()) + ".";
             return new Verdict(
-                    PARTIAL, sentence, new VerdictSentences(run, List.of()).beside(sentence));
+                    PARTIAL,
+                    sentence,
+                    new VerdictSentences(run, List.of()).beside(PARTIAL, sentence));
         }
         return outside.now() != null && outside.now().untold().isEmpty()
                 ? new Verdict(VERIFIED, active + ", and all external plugins answer.", "")
-                : new Verdict(ACCEPTED, active + ".", "Not all plugins could be checked.");
+                : new Verdict(
+                        ACCEPTED,
+                        Detail.UNCONFIRMED,
+                        active + ".",
+                        "Not all plugins could be checked.");
     }
 
     private Optional<Verdict> notReloaded() {
@@ -191,9 +223,12 @@ final class CureVerdict {
                     Verdict t = trouble.get();
                     return Optional.of(
                             new Verdict(
-                                    t.word() == UNKNOWN ? UNKNOWN : REFUSED,
+                                    t.word() == UNKNOWN
+                                            ? UNKNOWN
+                                            : set.isEmpty() ? REFUSED : PARTIAL,
+                                    t.detail(),
                                     t.sentence(),
-                                    joined(List.of(t.beside(), already(set)))));
+                                    t.beside()));
                 }
                 set.add(s);
             }
@@ -205,13 +240,12 @@ final class CureVerdict {
         beside.add(stopped());
         return Optional.of(
                 new Verdict(
-                        NOTHING_MATCHED,
+                        PARTIAL,
+                        run.steps().stream().anyMatch(StepState::held)
+                                ? Detail.HELD
+                                : Detail.UNFINISHED,
                         changed(set) + ", but nothing was reloaded.",
                         joined(beside)));
-    }
-
-    private String already(List<Step.SetVersion> set) {
-        return set.isEmpty() ? "" : changed(set) + " already.";
     }
 
     /// Formats `docs/, kv/ were set to v1.0.0`.
@@ -225,15 +259,17 @@ final class CureVerdict {
     private Verdict withDamage(Verdict verdict) {
         Damage damage = Damage.of(run);
         Namespace here = plan.origin().namespace();
-        List<String> beside = new ArrayList<>(List.of(verdict.beside()));
+        List<String> beside =
+                new ArrayList<>(List.of(verdict.beside(), Leftovers.of(run).sentences()));
         run.takenOver()
-                .filter(t -> run.activeChanged() && t.asked() != null)
+                .filter(t -> t.asked() != null)
                 .ifPresent(t ->
                         beside.add(
                                 t.node()
                                         + " has become the active node, which starts every mount as it is set."));
         if (damage.none()) {
-            return new Verdict(verdict.word(), verdict.sentence(), joined(beside));
+            return new Verdict(
+                    verdict.word(), verdict.detail(), verdict.sentence(), joined(beside));
         }
         beside.addFirst(verdict.sentence());
         beside.add(damage.mounts().size() > 1 ? damage.list(here) : "");

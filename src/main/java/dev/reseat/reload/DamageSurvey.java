@@ -23,17 +23,33 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /// Looks for damage beyond the mounts that a step names: neighbors in the same process, and nodes that restarted their
 /// core.
-record DamageSurvey(Cluster cluster, Recorder recorder, RunClock clock, Executor threads) {
+final class DamageSurvey {
     /// Neighbors start from the same file and fail alike, so a sample is enough.
     private static final int NEIGHBOURS = 200;
 
     private static final Duration LOOK_AGAIN = Duration.ofMillis(500);
 
-    /// A node that needs longer for one probe isn't asked about further mounts.
-    static final Duration HANGS = Duration.ofSeconds(5);
+    private final Cluster cluster;
+    private final Recorder recorder;
+    private final RunClock clock;
+    private final Executor threads;
+    private final Set<String> mute = ConcurrentHashMap.newKeySet();
+
+    DamageSurvey(Cluster cluster, Recorder recorder, RunClock clock, Executor threads) {
+        this.cluster = cluster;
+        this.recorder = recorder;
+        this.clock = clock;
+        this.threads = threads;
+    }
+
+    /// Names the nodes that told nothing about a reloaded mount when they were last asked again.
+    Set<String> mute() {
+        return Set.copyOf(mute);
+    }
 
     /// Checks the mounts that a step may have affected. After a bad sign or a change of the active node, these are all
     /// external mounts of all nodes.
@@ -72,6 +88,17 @@ record DamageSurvey(Cluster cluster, Recorder recorder, RunClock clock, Executor
             nodes = at.stream().filter(n -> n.unseen() == null).toList();
         }
         look(nodes, mounts.stream().limit(NEIGHBOURS).toList(), List.of(), false);
+    }
+
+    /// Reads and probes the mounts of the earlier steps again. They were seen before the later ones were sent.
+    void before(Step last) {
+        List<PlannedNode> nodes = recorder.run().nodes();
+        recorder.perform(
+                threads,
+                IntStream.range(0, nodes.size())
+                        .filter(n -> nodes.get(n).unseen() == null)
+                        .<Runnable>mapToObj(n -> () -> lookAgain(n, last.number()))
+                        .toList());
     }
 
     /// Probes all external mounts at all nodes that run plugins.
@@ -122,19 +149,33 @@ record DamageSurvey(Cluster cluster, Recorder recorder, RunClock clock, Executor
             int column = column(node);
             Set<MountLocation> reloaded = column < 0 ? Set.of() : reloadedAt(column);
             List<MountLocation> outside =
-                    mounts.stream().filter(m -> !reloaded.contains(m)).toList();
+                    mounts.stream()
+                            .filter(m ->
+                                    !reloaded.contains(m)
+                                            && (again
+                                                    || !recorder.run()
+                                                            .outside()
+                                                            .wasDown(m, node.name())))
+                            .toList();
             tasks.add(() -> {
                 if (again) {
                     awaitOwnWord(node, mounts);
-                    lookAgain(column);
                 }
-                probe(node, outside, looked, down, untold);
+                if (again && column >= 0) {
+                    lookAgain(column, Integer.MAX_VALUE);
+                }
+                new ProbeRound(cluster, clock, threads)
+                        .each(
+                                outside,
+                                node.name(),
+                                untold,
+                                (there, mount) -> probe(node, there, mount, looked, down, untold));
             });
         }
         recorder.perform(threads, tasks);
         if (looked.get() > 0 || !untold.isEmpty()) {
             List<DownMount> found = down.values().stream().sorted(DownMount.BY_NODE).toList();
-            List<String> unknown = untold.stream().distinct().toList();
+            List<String> unknown = untold.stream().distinct().sorted().toList();
             recorder.record(
                     (n, at) -> new ReloadEvent.Surveyed(n, at, looked.get(), found, unknown));
         }
@@ -173,53 +214,52 @@ record DamageSurvey(Cluster cluster, Recorder recorder, RunClock clock, Executor
         }
     }
 
-    private void lookAgain(int column) {
+    /// @param until number of the first step that is left out
+    private void lookAgain(int column, int until) {
         ReloadRun run = recorder.run();
+        String name = run.nodes().get(column).name();
+        mute.remove(name);
+        Duration end = clock.elapsed().plus(Watcher.LATE_AFTER_TROUBLE);
         for (Step step : run.plan().steps()) {
-            if (step.nodes().contains(column) && run.steps().get(step.number()).touched()) {
-                new Watcher(cluster, recorder, clock, step, column).again();
+            if (step.number() < until
+                    && step.nodes().contains(column)
+                    && run.steps().get(step.number()).touched()
+                    && !new Watcher(cluster, recorder, clock, threads, step, column).again(end)) {
+                mute.add(name);
+                if (clock.elapsed().compareTo(end.plus(Watcher.LATE)) > 0) {
+                    // Each further step would wait as long.
+                    return;
+                }
             }
         }
     }
 
-    private void probe(
+    private Probe probe(
             PlannedNode node,
-            List<MountLocation> mounts,
+            Cluster there,
+            MountLocation mount,
             AtomicInteger looked,
             Map<DownMount.Key, DownMount> down,
             Queue<String> untold) {
-        for (MountLocation m : mounts) {
-            Duration begun = clock.elapsed();
-            Cluster there =
-                    m.namespace().equals(cluster.namespace()) ? cluster : cluster.in(m.namespace());
-            Probe probe = there.probe(node.asked(), m.path());
-            DownMount found = new DownMount(m, node.name(), "");
-            if (!(probe instanceof Probe.CannotTell)) {
-                down.remove(found.key());
-            }
-            switch (probe) {
-                case Probe.Serves _, Probe.CannotSave _ -> {}
-                case Probe.Down d -> {
-                    // A plugin whose initialization failed refuses one request and serves the
-                    // next.
-                    if (!d.noBackend()
-                            && there.probe(node.asked(), m.path()) instanceof Probe.Serves) {
-                        untold.add(halfStarted(m, node.name(), d.words()));
-                    } else {
-                        down.put(found.key(), new DownMount(m, node.name(), d.words()));
-                    }
-                }
-                case Probe.CannotTell c -> {
-                    untold.add(node.name() + ": " + c.why());
-                    if (clock.elapsed().minus(begun).compareTo(HANGS) > 0) {
-                        // Each further mount would wait as long.
-                        return;
-                    }
-                    continue;
-                }
-            }
-            looked.incrementAndGet();
+        Probe probe = there.probe(node.asked(), mount.path());
+        if (probe instanceof Probe.CannotTell c) {
+            untold.add(node.name() + ": " + c.why());
+            return probe;
         }
+        looked.incrementAndGet();
+        DownMount.Key key = new DownMount.Key(mount, node.name());
+        down.remove(key);
+        if (probe instanceof Probe.Down d) {
+            // A plugin whose initialization failed refuses one request and serves the next.
+            if (!d.noBackend()
+                    && !d.silent()
+                    && there.probe(node.asked(), mount.path()) instanceof Probe.Serves) {
+                untold.add(halfStarted(mount, node.name(), d.words()));
+            } else {
+                down.put(key, new DownMount(mount, node.name(), d.words()));
+            }
+        }
+        return probe;
     }
 
     private String halfStarted(MountLocation mount, String node, String words) {

@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 /// also lists the plugin's mounts again.
 ///
 /// Compares only the asked node with the plan, and what runs only at the plan's first node. Other nodes may run something
-/// else, and each cell starts from its own reading.
+/// else, and each cell starts from its own reading. But each of them has to answer.
 final class DriftCheck {
     private final Cluster cluster;
     private final Recorder recorder;
@@ -54,9 +54,9 @@ final class DriftCheck {
                 threads,
                 atEachNode.apply((watcher, node) -> {
                     Watcher.Before found = watcher.before();
+                    unread.addAll(found.unread());
                     if (node == asked) {
                         differences.addAll(found.differences());
-                        unread.addAll(found.unread());
                         looked.set(true);
                     }
                 }));

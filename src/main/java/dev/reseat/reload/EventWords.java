@@ -56,10 +56,24 @@ public final class EventWords {
                     e.sha256().isEmpty()
                             ? "The catalog has no such entry"
                             : "The catalog has it with sha256 " + e.sha256();
+            case ReloadEvent.Inspected e -> inspected(e);
             case ReloadEvent.Stopped e -> e.why();
             case ReloadEvent.Closed e ->
                     "Verdict: " + e.verdict().shown() + ". " + e.verdict().sentence();
         };
+    }
+
+    private static String inspected(ReloadEvent.Inspected e) {
+        String read =
+                e.settings().isEmpty()
+                        ? "Looked at the nodes again"
+                        : "Read again what "
+                                + Plurals.of(e.settings().size(), "mount")
+                                + (e.settings().size() == 1 ? " is" : " are")
+                                + " set to";
+        return e.unconfirmed().isEmpty()
+                ? read
+                : read + ". Not confirmed on " + Plurals.some(e.unconfirmed());
     }
 
     private static String surveyed(ReloadEvent.Surveyed e, ReloadPlan plan) {
@@ -96,11 +110,15 @@ public final class EventWords {
     /// Describes a check after the verdict, without a period.
     public static String checkedAgain(ReloadEvent.CheckedAgain e, ReloadPlan plan) {
         String down =
-                e.down().isEmpty()
-                        ? (e.untold().isEmpty()
-                                ? "everything answers"
-                                : "nothing is known to be down")
-                        : "down: " + places(e.down(), plan);
+                !e.down().isEmpty()
+                        ? "down: " + places(e.down(), plan)
+                        : !e.impaired().isEmpty()
+                                ? Plurals.some(e.impaired())
+                                : e.allWell()
+                                        ? "everything answers"
+                                        : e.looked() == 0
+                                                ? "no mount could be checked"
+                                                : "nothing is known to be down";
         return e.untold().isEmpty() ? down : down + ". Couldn’t check " + Plurals.some(e.untold());
     }
 
@@ -127,6 +145,8 @@ public final class EventWords {
                             + d.status()
                             + (d.requestId().isEmpty() ? "" : " · request_id " + d.requestId());
             case Answer.Failed f -> from + " answered " + f.status() + ": " + f.words();
+            case Answer.Refused r when r.held() ->
+                    from + " answered " + r.status() + ": " + r.words();
             case Answer.Refused r ->
                     "%s refused%s: %s"
                             .formatted(
@@ -148,6 +168,7 @@ public final class EventWords {
         return switch (e.probe()) {
             case Probe.CannotSave _ -> " responds, but can’t save anything";
             case Probe.Serves _ -> " responds (" + e.tookMillis() + " ms)";
+            case Probe.Down d when d.silent() -> " is down: " + d.words();
             case Probe.Down d -> " is down, probe " + d.status() + ": " + d.words();
             case Probe.CannotTell c -> " couldn’t be probed: " + c.why();
         };
@@ -197,11 +218,17 @@ public final class EventWords {
             case ReloadEvent.Reported e -> e.status().errors() > 0 ? Weight.BAD : Weight.PLAIN;
             case ReloadEvent.TakenOver e when e.node().isEmpty() -> Weight.BAD;
             case ReloadEvent.TakenOver _ -> plan.stepsDown() ? Weight.GOOD : Weight.NOTABLE;
-            case ReloadEvent.CheckedAgain e -> e.down().isEmpty() ? Weight.GOOD : Weight.BAD;
+            case ReloadEvent.CheckedAgain e when e.allWell() -> Weight.GOOD;
+            case ReloadEvent.CheckedAgain e ->
+                    e.down().isEmpty() && e.impaired().isEmpty() ? Weight.UNKNOWN : Weight.BAD;
+            case ReloadEvent.Inspected e ->
+                    e.unconfirmed().isEmpty() ? Weight.PLAIN : Weight.UNKNOWN;
             case ReloadEvent.Stopped _ -> Weight.NOTABLE;
             case ReloadEvent.Closed e ->
                     switch (e.verdict().word()) {
-                        case VERIFIED, ACCEPTED, DISPATCHED -> Weight.GOOD;
+                        case VERIFIED, ACCEPTED ->
+                                e.verdict().confirmed() ? Weight.GOOD : Weight.NOTABLE;
+                        case DISPATCHED -> Weight.PLAIN;
                         case LOCAL_ONLY, NOTHING_MATCHED, PARTIAL -> Weight.NOTABLE;
                         case FAILED, REFUSED -> Weight.BAD;
                         case UNKNOWN -> Weight.UNKNOWN;

@@ -78,5 +78,6 @@ public interface Journal extends AutoCloseable {
             Where where,
             String what,
             String verdict,
-            String sentence) {}
+            String sentence,
+            Verdict.Detail detail) {}
 }

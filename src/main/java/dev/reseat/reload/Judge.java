@@ -15,10 +15,12 @@ final class Judge {
 
     private final ReloadPlan plan;
     private final boolean activeChanged;
+    private final int rules;
 
     Judge(ReloadRun run) {
         this.plan = run.plan();
         this.activeChanged = run.activeChanged();
+        this.rules = run.rules();
     }
 
     /// Decides the state of a cell whose step has begun.
@@ -26,21 +28,34 @@ final class Judge {
     /// @param step the step that touches it
     /// @param how the state of that step
     CellState of(int mount, int node, Cell cell, Step step, StepState how) {
-        if (plan.nodes().get(node).unseen() != null) {
-            return cell.state();
+        String unseen = plan.nodes().get(node).unseen();
+        if (unseen != null) {
+            // Whichever node has answered, the mount is down there.
+            return cell.probe() instanceof Probe.Down d
+                    ? new CellState.Down(d.words())
+                    : new CellState.NotSeen(unseen);
         }
         if (how instanceof StepState.Ended e && e.answer() instanceof Answer.Refused) {
             return new CellState.Waiting();
         }
         PlannedMount planned = plan.mounts().get(mount);
-        if (cell.probe() instanceof Probe.Down d) {
-            boolean asked = !activeChanged && node == plan.askedNode(step);
+        boolean asked = !activeChanged && node == plan.askedNode(step);
+        if (cell.probe() instanceof Probe.Down d
+                && !(d.silent() && mayStillReload(planned, cell, how, asked))) {
             return new CellState.Down(
                     (asked && d.noBackend() ? cause(planned, how) : Optional.<String>empty())
                             .orElse(d.words()));
         }
         CellState state = byAnswer(planned, node, cell, step, how);
         return state.bad() ? state : cell.tests().failure(planned).orElse(state);
+    }
+
+    /// Returns true if a probe may have waited for the reload. No answer tells when that ends at a standby, but the build does.
+    private static boolean mayStillReload(
+            PlannedMount planned, Cell cell, StepState how, boolean asked) {
+        return (!asked || how.unanswered())
+                && !cell.changed()
+                && cell.runsAnotherThan(planned.expectation());
     }
 
     /// OpenBao from 2.7.2 tells the cause only in its answer to the reload. Later the mount just has no backend.
@@ -69,7 +84,6 @@ final class Judge {
         };
     }
 
-    /// @param asked false at other nodes: one that hasn't received the reload yet looks done until a probe answers
     private CellState afterDone(PlannedMount planned, Cell cell, boolean asked) {
         if (cannotSave(cell)) {
             return cell.probe() == null
@@ -80,15 +94,21 @@ final class Judge {
         if (state instanceof CellState.DoneWithoutProof && cell.seen() != null && revived(cell)) {
             return new CellState.Proved(cell.seen());
         }
-        boolean serves = cell.probe() instanceof Probe.Serves;
-        return switch (state) {
-            // A dead mount can show the new build too: after a change of the active node, and
-            // where another node couldn't initialize it.
-            case CellState.Proved _ when !serves && (!asked || plan.followsActive()) ->
-                    new CellState.Reloading();
-            case CellState.DoneWithoutProof _ when !serves && !asked -> new CellState.Reloading();
-            default -> state;
-        };
+        // A mount that is dead or hangs can show the new build too, and a node that hasn't received
+        // the
+        // reload yet looks done.
+        boolean good = state.settled() && !state.bad();
+        return good && !cell.responds() && neededProbe(state, asked)
+                ? new CellState.Reloading()
+                : state;
+    }
+
+    /// Returns false where the rules of an earlier release trusted a reading alone.
+    private boolean neededProbe(CellState state, boolean asked) {
+        return rules >= 7
+                || (state instanceof CellState.Proved
+                        ? rules >= 5 && (!asked || plan.followsActive())
+                        : rules >= 3 && !asked);
     }
 
     /// Returns true if the mount answers again where only a successful reload revives it.
@@ -275,14 +295,22 @@ final class Judge {
                                     + why);
             case Expectation.Changes(var to) when cell.changed() && isDone(how) ->
                     another(seen, to);
-            case Expectation.Changes(var to) -> still(seen, to, asked, why);
+            case Expectation.Changes(var to) ->
+                    still(
+                            seen,
+                            to,
+                            asked,
+                            cell.probe() instanceof Probe.Down
+                                    ? why + ", and it doesn’t respond"
+                                    : why);
             case Expectation.SameBinary(var same)
                     when !seen.equals(same) && cell.changed() && isDone(how) ->
                     another(seen, same);
             case Expectation.SameBinary(var same) when !seen.equals(same) ->
                     still(seen, same, asked, why);
             case Expectation.SameBinary _, Expectation.Builtin _, Expectation.Unknown _ ->
-                    new CellState.NotSeen(why);
+                    new CellState.NotSeen(
+                            cell.probe() instanceof Probe.CannotTell c ? c.why() : why);
         };
     }
 

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// @param takenOver each change of the active node, oldest first
 /// @param checkedAgain the newest check after the verdict
 /// @param listed the newest reading of a catalog entry
+/// @param inspected the newest reading of what the mounts are set to
 /// @param newest the newest event of any kind
 record LatestEvents(
         Outside outside,
@@ -21,10 +22,11 @@ record LatestEvents(
         ReloadEvent.@Nullable Closed closed,
         ReloadEvent.@Nullable CheckedAgain checkedAgain,
         ReloadEvent.@Nullable Listed listed,
+        ReloadEvent.@Nullable Inspected inspected,
         @Nullable ReloadEvent newest) {
     static LatestEvents none(ReloadPlan plan) {
         Outside outside = new Outside(null, null, plan.followsActive());
-        return new LatestEvents(outside, null, null, List.of(), null, null, null, null);
+        return new LatestEvents(outside, null, null, List.of(), null, null, null, null, null);
     }
 
     /// @param sent true once a request was sent
@@ -39,6 +41,7 @@ record LatestEvents(
                 event instanceof ReloadEvent.Closed e ? e : closed,
                 event instanceof ReloadEvent.CheckedAgain e ? e : checkedAgain,
                 event instanceof ReloadEvent.Listed e ? e : listed,
+                event instanceof ReloadEvent.Inspected e ? e : inspected,
                 event);
     }
 }

@@ -40,6 +40,8 @@ import org.jspecify.annotations.Nullable;
 /// @param version the version to set; null to reload what is configured
 /// @param byBatch as in [ReloadChoice]: true if it goes on with a move to a version that hasn't run yet
 /// @param pinning how it changes the pin of the mounts' plugin
+/// @param together true to reload all mounts in one request, because all are down and a canary would protect none
+/// @param earlier as in [ReloadChoice]
 public record NextStep(
         Kind kind,
         List<MountPath> mounts,
@@ -47,7 +49,9 @@ public record NextStep(
         List<PlannedNode> nodes,
         @Nullable String version,
         boolean byBatch,
-        Pinning pinning) {
+        Pinning pinning,
+        boolean together,
+        List<PlannedMount> earlier) {
     public enum Kind {
         /// Reloads what is down, at the nodes where it is, and nothing else.
         HEAL,
@@ -64,6 +68,33 @@ public record NextStep(
     public NextStep {
         mounts = List.copyOf(mounts);
         nodes = List.copyOf(nodes);
+        earlier = List.copyOf(earlier);
+    }
+
+    /// Creates a step that follows no other run.
+    public NextStep(
+            Kind kind,
+            List<MountPath> mounts,
+            ReloadScope scope,
+            List<PlannedNode> nodes,
+            @Nullable String version,
+            boolean byBatch,
+            Pinning pinning) {
+        this(kind, mounts, scope, nodes, version, byBatch, pinning, false, List.of());
+    }
+
+    private NextStep following(List<PlannedMount> moved, Set<MountPath> down) {
+        boolean allDown = kind == Kind.GO_BACK && mounts.size() > 1 && down.containsAll(mounts);
+        return new NextStep(
+                kind,
+                mounts,
+                scope,
+                nodes,
+                version,
+                byBatch,
+                pinning,
+                allDown,
+                kind == Kind.STEP_DOWN ? List.of() : moved);
     }
 
     /// Creates a step that sets a version on all mounts first, or none.
@@ -174,7 +205,9 @@ public record NextStep(
         addAll(steps, Kind.RETRY, run, failed(run, place -> !run.cannotSave(place)));
         now.ifPresent(a -> goBack(steps, run, a));
         addAll(steps, Kind.CONTINUE, run, pending(run));
-        return List.copyOf(steps);
+        List<PlannedMount> moved = steps.isEmpty() ? List.of() : WayBack.moved(run);
+        Set<MountPath> down = Set.copyOf(down(run, _ -> true));
+        return steps.stream().map(s -> s.following(moved, down)).toList();
     }
 
     /// The node that is active by the cluster's own list. Empty if the run has seen a newer change.
@@ -283,8 +316,12 @@ public record NextStep(
 
     /// Mounts of the plan and others of its namespace.
     private static List<MountPath> down(ReloadRun run, String node) {
+        return down(run, p -> run.plan().followsActive() || p.node().equals(node));
+    }
+
+    private static List<MountPath> down(ReloadRun run, Predicate<Damage.Place> where) {
         return Damage.of(run).places().stream()
-                .filter(p -> run.plan().followsActive() || p.node().equals(node))
+                .filter(where)
                 .map(Damage.Place::mount)
                 .filter(m -> m.namespace().equals(run.plan().origin().namespace()))
                 .map(MountLocation::path)

@@ -8,13 +8,13 @@ import dev.reseat.vault.TestRead;
 import dev.reseat.vault.TestResult;
 import dev.reseat.vault.VaultFailure;
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/// Reads and probes the mounts of a step at one node. Journals only new results.
+/// Reads and probes the mounts of a step at one node. Journals only new results. Several threads can use it, each
+/// for other mounts.
 final class NodeReader {
     private final Cluster cluster;
     private final Recorder recorder;
@@ -22,10 +22,10 @@ final class NodeReader {
     private final Step step;
     private final int node;
     private final PlannedNode planned;
-    private final Map<Integer, MountReading> posted = new HashMap<>();
-    private final Set<Integer> readSinceTheEnd = new HashSet<>();
-    private MountReading.@Nullable NotReadable silent;
-    private boolean speechless;
+    private final Map<Integer, MountReading> posted = new ConcurrentHashMap<>();
+    private final Set<Integer> readSinceTheEnd = ConcurrentHashMap.newKeySet();
+    private volatile MountReading.@Nullable NotReadable silent;
+    private volatile boolean speechless;
 
     NodeReader(Cluster cluster, Recorder recorder, RunClock clock, Step step, int node) {
         this.cluster = cluster;
@@ -42,6 +42,11 @@ final class NodeReader {
         speechless = false;
     }
 
+    /// Returns true if the node gave no answer at all in this round.
+    boolean silent() {
+        return silent != null;
+    }
+
     /// Returns true if the results are about the active node, and this one told nothing in this round. Another may be active
     /// by now.
     boolean mayBeFormer() {
@@ -55,25 +60,29 @@ final class NodeReader {
     /// Reads a mount. Journals only new results; the first reading after the answer always counts as new.
     MountReading read(int mount) {
         Duration start = clock.elapsed();
+        MountReading.NotReadable gone = silent;
         MountReading seen =
-                silent == null
+                gone == null
                         ? new RateLimit(clock)
                                 .mount(() ->
                                         cluster.readMount(planned.asked(), planned(mount).path()))
-                        : silent;
+                        : gone;
         if (seen instanceof MountReading.NotReadable n
                 && (n.why() instanceof VaultFailure.Unreachable
                         || n.why() instanceof VaultFailure.TimedOut)) {
             // Each further mount would wait as long for a node that is gone.
             silent = n;
         }
-        speechless |=
+        boolean toldNothing =
                 switch (seen) {
                     case MountReading.Forwarded _ -> true;
                     case MountReading.NotReadable(var why) -> !lasting(why);
                     case MountReading.Own _, MountReading.NoMount _, MountReading.NotTold _ ->
                             false;
                 };
+        if (toldNothing) {
+            speechless = true;
+        }
         long took = clock.elapsed().minus(start).toMillis();
         CellRef place = new CellRef(mount, node);
         boolean ended = recorder.run().steps().get(step.number()) instanceof StepState.Ended;
@@ -99,11 +108,9 @@ final class NodeReader {
             case MountReading.Own own when mount.isNot(own) -> notRead(place, Watcher.ANOTHER);
             case MountReading.Own own ->
                     (n, at) -> new ReloadEvent.Read(n, at, place, own.running(), tookMillis);
-            case MountReading.Forwarded _ ->
-                    notRead(place, "passes questions on to the active node");
+            case MountReading.Forwarded _ -> notRead(place, Cell.FORWARDED);
             case MountReading.NoMount _ -> notRead(place, Cell.NO_MOUNT);
-            case MountReading.NotTold _ ->
-                    notRead(place, "this server doesn’t report what a mount runs");
+            case MountReading.NotTold _ -> notRead(place, Cell.NOT_TOLD);
             case MountReading.NotReadable(var why) -> notRead(place, why.brief());
         };
     }
@@ -144,14 +151,17 @@ final class NodeReader {
     }
 
     /// Probes a mount, unless the node was silent in this round.
-    void probe(int mount) {
+    ///
+    /// @return false if that told nothing about the mount
+    boolean probe(int mount) {
         if (silent != null) {
-            return;
+            return false;
         }
         Duration start = clock.elapsed();
         Probe probe = cluster.probe(planned.asked(), planned(mount).path());
         long took = clock.elapsed().minus(start).toMillis();
         recorder.record(
                 (n, at) -> new ReloadEvent.Probed(n, at, new CellRef(mount, node), probe, took));
+        return !(probe instanceof Probe.CannotTell);
     }
 }

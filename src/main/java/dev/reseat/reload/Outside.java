@@ -2,6 +2,7 @@ package dev.reseat.reload;
 
 import dev.reseat.reload.ReloadEvent.DownMount;
 import dev.reseat.reload.ReloadEvent.Surveyed;
+import dev.reseat.vault.MountLocation;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -20,14 +21,13 @@ public record Outside(@Nullable Surveyed before, @Nullable Surveyed now, boolean
         if (now == null) {
             return List.of();
         }
-        return now.down().stream().filter(d -> !wasDown(d)).toList();
+        return now.down().stream().filter(d -> !wasDown(d.mount(), d.node())).toList();
     }
 
-    private boolean wasDown(DownMount mount) {
+    boolean wasDown(MountLocation mount, String node) {
         return before != null
                 && before.down().stream()
                         .anyMatch(b ->
-                                b.mount().equals(mount.mount())
-                                        && (activeOnly || b.node().equals(mount.node())));
+                                b.mount().equals(mount) && (activeOnly || b.node().equals(node)));
     }
 }

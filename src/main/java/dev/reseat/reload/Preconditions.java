@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// Checks before each request that the planned node is still active, the cluster answers and the token is valid.
+/// Checks before each request that the planned node is still active, all planned nodes answer and the token is valid.
 record Preconditions(Cluster cluster, RateLimit limit, ReloadPlan plan) {
     /// Returns why the step must not be sent now, as a sentence. Empty if it may be sent.
     Optional<String> closed(Step step) {
@@ -37,7 +37,8 @@ record Preconditions(Cluster cluster, RateLimit limit, ReloadPlan plan) {
 
     private Optional<String> nodes(Step step) {
         return switch (limit.part(cluster::readNodes)) {
-            case Part.Known<List<Node>>(var nodes, _) -> asked(nodes, step).or(() -> joined(nodes));
+            case Part.Known<List<Node>>(var nodes, _) ->
+                    asked(nodes, step).or(() -> left(nodes)).or(() -> joined(nodes));
             case Part.Partial<List<Node>> p -> asked(p.value(), step);
             // Without the right to list nodes nothing can be compared. The plan's checks have
             // said so.
@@ -88,16 +89,43 @@ record Preconditions(Cluster cluster, RateLimit limit, ReloadPlan plan) {
         return Optional.empty();
     }
 
-    /// A node that joined after the review would be reloaded too, and it has no cells.
+    /// A node that could be seen when the plan was made would be reloaded unseen, which the user hasn't accepted.
+    private Optional<String> left(List<Node> nodes) {
+        return left(plan, nodes).stream()
+                .findFirst()
+                .map(name -> name + " no longer answers. Review the new plan and try again.");
+    }
+
+    /// Names the nodes whose results the plan counts on, and that are sealed or out of reach now.
+    static List<String> left(ReloadPlan plan, List<Node> nodes) {
+        Set<NodeAddress> gone =
+                nodes.stream()
+                        .filter(n -> n.troubled().isPresent() || n.seal().closed())
+                        .map(Node::asked)
+                        .collect(Collectors.toSet());
+        return plan.nodes().stream()
+                .filter(n ->
+                        !plan.followsActive() && n.unseen() == null && gone.contains(n.asked()))
+                .map(PlannedNode::name)
+                .toList();
+    }
+
+    /// A node that joined or returned after the review would be reloaded too, and it has no cells.
     private Optional<String> joined(List<Node> nodes) {
+        return joined(plan, nodes).stream()
+                .findFirst()
+                .map(name ->
+                        name
+                                + " wasn’t serving when this plan was made, and would be reloaded too. Review the new plan and try again.");
+    }
+
+    /// Names the nodes that serve and that the plan reaches, although it doesn't list them.
+    static List<String> joined(ReloadPlan plan, List<Node> nodes) {
         Set<NodeAddress> planned =
                 plan.nodes().stream().map(PlannedNode::asked).collect(Collectors.toSet());
         return nodes.stream()
-                .filter(n -> plan.everywhere() && !planned.contains(n.asked()))
-                .findFirst()
-                .map(n ->
-                        n.name()
-                                + " wasn’t in the list of nodes when this plan was made, and would be reloaded"
-                                + " too. Review the new plan and try again.");
+                .filter(n -> plan.everywhere() && !n.absent() && !planned.contains(n.asked()))
+                .map(Node::name)
+                .toList();
     }
 }

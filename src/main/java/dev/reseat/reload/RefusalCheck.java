@@ -30,6 +30,13 @@ record RefusalCheck(Cluster cluster, ReloadRun run) {
         if (!(answer instanceof Answer.Refused refused)) {
             return answer;
         }
+        if (refused.held()) {
+            // A proxy that asks the server to wrap its answers causes the same answer after a
+            // reload that ran.
+            return changed(step)
+                    ? new Answer.Lost("the answer is wrapped, although a mount has changed")
+                    : refused;
+        }
         if (refused.status() == 307 || refused.status() == 500) {
             return withoutLead(step, refused, took);
         }
@@ -46,6 +53,13 @@ record RefusalCheck(Cluster cluster, ReloadRun run) {
                 : new Answer.Lost(
                         "the node lost its lead, and may have reloaded mounts before that (status %s)"
                                 .formatted(refused.status()));
+    }
+
+    private boolean changed(Step step) {
+        return step.mounts().stream()
+                .filter(m -> run.plan().mounts().get(m).changes())
+                .limit(1)
+                .anyMatch(m -> look(step, m) == Found.HIT);
     }
 
     private boolean unchanged(Step step) {

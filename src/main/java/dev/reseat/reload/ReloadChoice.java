@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// @param byBatch true to set a version that hasn't run yet only on the mounts of the next request. Another active node, or a
 ///     restarting standby, would start it on every mount that is set to it. False to return to a version that has run: that is
 ///     set on all mounts first.
+/// @param earlier the mounts that earlier runs of the same move have changed, as they were before the move
 public record ReloadChoice(
         ReloadTarget target,
         ReloadScope scope,
@@ -20,7 +21,8 @@ public record ReloadChoice(
         List<NodeAddress> nodes,
         @Nullable String version,
         boolean byBatch,
-        Pinning pinning) {
+        Pinning pinning,
+        List<PlannedMount> earlier) {
     /// What happens to the pins of the chosen plugins. A pin decides for all mounts of its plugin, in all namespaces.
     public enum Pinning {
         /// A pin stays, unless a version is chosen: then it moves, because servers refuse to set a version beside a pin.
@@ -32,6 +34,19 @@ public record ReloadChoice(
 
     public ReloadChoice {
         nodes = List.copyOf(nodes);
+        earlier = List.copyOf(earlier);
+    }
+
+    /// Creates a choice that follows no other run.
+    public ReloadChoice(
+            ReloadTarget target,
+            ReloadScope scope,
+            Pace pace,
+            List<NodeAddress> nodes,
+            @Nullable String version,
+            boolean byBatch,
+            Pinning pinning) {
+        this(target, scope, pace, nodes, version, byBatch, pinning, List.of());
     }
 
     /// Creates a choice that sets a version on all mounts first.

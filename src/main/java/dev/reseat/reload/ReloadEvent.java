@@ -109,14 +109,49 @@ public sealed interface ReloadEvent {
     /// @param looked number of probes, one for each mount and node
     /// @param down those that serve no requests
     /// @param untold a clause for each thing that could not be checked
+    /// @param impaired a clause for each mount that answers, but can't save or fails its test read
     record CheckedAgain(
-            long number, Instant at, int looked, List<DownMount> down, List<String> untold)
+            long number,
+            Instant at,
+            int looked,
+            List<DownMount> down,
+            List<String> untold,
+            List<String> impaired)
             implements ReloadEvent {
+        public CheckedAgain(
+                long number, Instant at, int looked, List<DownMount> down, List<String> untold) {
+            this(number, at, looked, down, untold, List.of());
+        }
+
+        /// Returns true if something was probed, and all of it works.
+        public boolean allWell() {
+            return looked > 0 && down.isEmpty() && untold.isEmpty() && impaired.isEmpty();
+        }
+
         public CheckedAgain {
             down = List.copyOf(down);
+            impaired = List.copyOf(impaired);
             untold = List.copyOf(untold);
         }
     }
+
+    /// The cluster as it was at the end of a run, or at a later check.
+    ///
+    /// @param settings one for each external mount of the plan that could be read
+    /// @param unconfirmed names of the nodes that should run the mounts now, and haven't shown it
+    record Inspected(long number, Instant at, List<Setting> settings, List<String> unconfirmed)
+            implements ReloadEvent {
+        public Inspected {
+            settings = List.copyOf(settings);
+            unconfirmed = List.copyOf(unconfirmed);
+        }
+    }
+
+    /// The version that a mount starts next, by its own setting or a pin.
+    ///
+    /// @param mount index into [ReloadPlan#mounts()]
+    /// @param running the build at the active node; null if the plan doesn't reload that node
+    record Setting(int mount, String version, @Nullable PluginBuild running) {}
 
     /// A request of a rehearsal, with its answer. Its body isn't recorded, because a plugin's arguments can be secret.
     ///

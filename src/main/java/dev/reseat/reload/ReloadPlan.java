@@ -7,6 +7,7 @@ import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.ServerTraits;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.IntStream;
 
 /// An immutable plan as the user reviewed it: requests in order, affected mounts, and left-out mounts with the reason.
@@ -135,6 +136,23 @@ public record ReloadPlan(
         return checks.stream().anyMatch(Check::fails);
     }
 
+    /// The checks that name nodes which the reload reaches and Reseat can't see. The user has to accept them.
+    public List<Check> unseen() {
+        return checks.stream().filter(c -> c.code() == Check.Code.UNSEEN_NODES).toList();
+    }
+
+    /// The checks that still hold after a good reload.
+    public List<Check> lasting() {
+        return checks.stream().filter(Check::lasts).toList();
+    }
+
+    /// Returns true if its requests restart plugins on all nodes, whether the user asked for that or not.
+    public boolean reachesAll() {
+        return traits().othersRunPlugins()
+                && (traits().hazards().localSpreads()
+                        || (choice.scope() == ReloadScope.GLOBAL && traits().offersGlobal()));
+    }
+
     /// The indexes of all mounts.
     List<Integer> allMounts() {
         return IntStream.range(0, mounts.size()).boxed().toList();
@@ -156,6 +174,22 @@ public record ReloadPlan(
     /// The version that a mount's plugin must be pinned to when a step begins; empty for none.
     String pinAt(Step step, PlannedMount mount) {
         return step instanceof Step.Reload ? choice.pinAfter(mount.pinned()) : mount.pinned();
+    }
+
+    /// The version that a mount starts next, before the plan changes anything.
+    static String startsBefore(PlannedMount mount) {
+        return mount.pinned().isEmpty() || mount.overridesPin()
+                ? mount.configuredVersion()
+                : mount.pinned();
+    }
+
+    /// The version that a mount starts next, once the plan has set it.
+    String startsAfter(PlannedMount mount) {
+        if (choice.changesPin(mount.pinned())) {
+            String pin = choice.pinAfter(mount.pinned());
+            return pin.isEmpty() ? mount.configuredVersion() : pin;
+        }
+        return Objects.requireNonNullElse(choice.version(), startsBefore(mount));
     }
 
     /// Index of the node that gets the step's request; -1 if that node has no column.

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 /// and after a crash.
 public final class ReloadRun {
     private final ReloadPlan plan;
+    private final int rules;
     private final int[][] stepOf;
     private final List<StepState> steps;
     private final Cells cells;
@@ -27,11 +28,13 @@ public final class ReloadRun {
 
     private ReloadRun(
             ReloadPlan plan,
+            int rules,
             int[][] stepOf,
             List<StepState> steps,
             Cells cells,
             LatestEvents latest) {
         this.plan = plan;
+        this.rules = rules;
         this.stepOf = stepOf;
         this.steps = steps;
         this.cells = cells;
@@ -40,16 +43,27 @@ public final class ReloadRun {
     }
 
     public static ReloadRun of(ReloadPlan plan) {
+        return of(plan, Verdicts.RULES);
+    }
+
+    private static ReloadRun of(ReloadPlan plan, int rules) {
         int[][] stepOf = new int[plan.nodes().size()][plan.mounts().size()];
         for (Step s : plan.steps()) {
             s.nodes().forEach(n -> s.mounts().forEach(m -> stepOf[n][m] = s.number()));
         }
         List<StepState> pending = Collections.nCopies(plan.steps().size(), new StepState.Pending());
-        return new ReloadRun(plan, stepOf, pending, Cells.of(plan), LatestEvents.none(plan));
+        return new ReloadRun(plan, rules, stepOf, pending, Cells.of(plan), LatestEvents.none(plan));
     }
 
+    /// Folds recorded events. An ended run is judged by the rules of its verdict, so that it reads as it did.
     public static ReloadRun of(ReloadPlan plan, List<ReloadEvent> events) {
-        ReloadRun run = of(plan);
+        int rules =
+                events.reversed().stream()
+                        .filter(ReloadEvent.Closed.class::isInstance)
+                        .mapToInt(e -> ((ReloadEvent.Closed) e).rules())
+                        .findFirst()
+                        .orElse(Verdicts.RULES);
+        ReloadRun run = of(plan, rules);
         for (ReloadEvent e : events) {
             run = run.after(e);
         }
@@ -64,7 +78,7 @@ public final class ReloadRun {
         boolean sent =
                 event instanceof ReloadEvent.Surveyed
                         && steps.stream().anyMatch(s -> !(s instanceof StepState.Pending));
-        return new ReloadRun(plan, stepOf, newSteps, newCells, latest.after(event, sent));
+        return new ReloadRun(plan, rules, stepOf, newSteps, newCells, latest.after(event, sent));
     }
 
     ReloadRun unchangedBy(ReloadEvent event) {
@@ -73,6 +87,11 @@ public final class ReloadRun {
 
     public ReloadPlan plan() {
         return plan;
+    }
+
+    /// The version of the rules that judge its cells. See [Verdicts#RULES].
+    int rules() {
+        return rules;
     }
 
     public Cells cells() {
@@ -174,6 +193,16 @@ public final class ReloadRun {
         return Optional.ofNullable(latest.listed());
     }
 
+    /// The newest reading of what the mounts are set to. Empty if there is none.
+    public Optional<ReloadEvent.Inspected> inspected() {
+        return Optional.ofNullable(latest.inspected());
+    }
+
+    /// Returns true if every request of the plan was sent, and none was refused.
+    public boolean finished() {
+        return steps.stream().allMatch(StepState::touched);
+    }
+
     /// The verdict, once the run has ended.
     public Optional<Verdict> verdict() {
         return Optional.ofNullable(latest.closed()).map(ReloadEvent.Closed::verdict);
@@ -204,6 +233,28 @@ public final class ReloadRun {
                                 c.state() instanceof CellState.NotSeen
                                         && !c.trouble().isEmpty()
                                         && !c.unmounted());
+    }
+
+    /// Returns true if a node has shown that a mount works as planned since its reload, as far as this token and server can
+    /// tell. Every next step and every green verdict rests on this.
+    boolean confirmed(CellRef place) {
+        Cell cell = cells.at(place);
+        if (cell.tests().unanswered() || nodes.get(place.node()).unseen() != null) {
+            return false;
+        }
+        return switch (cell.state()) {
+            case CellState.Proved _, CellState.DoneWithoutProof _ ->
+                    cell.responds()
+                            && !cell.runsAnotherThan(
+                                    plan.mounts().get(place.mount()).expectation());
+            case CellState.NotSeen _ ->
+                    cell.respondsUnread()
+                            || (cell.alwaysForwarded()
+                                    && place.node()
+                                            != plan.askedNode(plan.steps().get(stepOf(place))));
+            case CellState.Waiting _, CellState.Reloading _, CellState.Failed _, CellState.Down _ ->
+                    false;
+        };
     }
 
     /// Returns true if a node still ran another build than expected at its time limit. It may only be slow.
@@ -240,10 +291,10 @@ public final class ReloadRun {
         return plan.mounts().size() - mountsTouched(plan.steps()).cardinality();
     }
 
-    /// Mounts that were set to another version and not reloaded since.
+    /// Mounts whose version or pin a step has set.
     ///
     /// @param by selects the steps that count
-    BitSet mountsOnlySet(Predicate<StepState> by) {
+    BitSet mountsSet(Predicate<StepState> by) {
         BitSet set = new BitSet();
         for (Step s : plan.steps()) {
             if (s instanceof Step.SetVersion v && by.test(steps.get(s.number()))) {
@@ -255,7 +306,7 @@ public final class ReloadRun {
                 }
             }
         }
-        set.andNot(mountsTouched(plan.steps()));
+
         return set;
     }
 

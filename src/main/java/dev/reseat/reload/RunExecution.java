@@ -22,7 +22,9 @@ import java.util.concurrent.atomic.AtomicReference;
 /// 2. Write the intent to disk.
 /// 3. Send the request once.
 /// 4. Watch every node until each cell is decided.
-/// 5. Look for bad signs.
+/// 5. Look for bad signs. The next step follows only if the nodes have shown that this one worked.
+///
+/// However it ends, [FinalLook] comes before the verdict.
 public final class RunExecution {
     private static final System.Logger LOG = System.getLogger(RunExecution.class.getName());
     private static final Duration FOLLOW_STATUS = Duration.ofMinutes(5);
@@ -68,8 +70,8 @@ public final class RunExecution {
     /// Stops watching the nodes, so undecided cells become *not seen*. The reload itself continues, and its answer is still
     /// awaited.
     public void stopWatching() {
-        watching = false;
         stopAsked = true;
+        watching = false;
     }
 
     /// Goes on though no window shows the run any more. If the end needs attention, it stays open until somebody is told.
@@ -111,10 +113,7 @@ public final class RunExecution {
                 }
                 send(step);
             }
-            // The node that is active at the end decides, also if the last step was sent long ago.
-            if (new Succession(cluster, recorder, clock).followToTheEnd(threads, () -> watching)) {
-                survey.everything();
-            }
+            new FinalLook(cluster, recorder, clock, threads, survey).take(() -> watching);
         } catch (RuntimeException | Error e) {
             // After a bug of ours the run still needs a verdict. A request without an end becomes
             // unknown.
@@ -131,7 +130,11 @@ public final class RunExecution {
             return false;
         }
         if (step.number() > 0) {
-            Optional<String> sign = StopConditions.after(recorder.run(), step.number() - 1);
+            // Who stops the watching needn't be told that nothing was seen.
+            Optional<String> sign =
+                    watching
+                            ? StopConditions.after(recorder.run(), step.number() - 1)
+                            : StopConditions.badSign(recorder.run(), step.number() - 1);
             if (sign.isPresent()) {
                 return stop(ReloadEvent.Cause.BAD_SIGN, sign.get());
             }
@@ -204,6 +207,10 @@ public final class RunExecution {
         NodeTask follow = (watcher, _) -> watcher.follow(() -> watching, answered::get);
         tasks.addAll(atEachNode(step, NOBODY, follow));
         recorder.perform(threads, tasks);
+        int asked = plan().askedNode(step);
+        if (watching && asked >= 0 && plan().nodes().get(asked).unseen() != null) {
+            new Watcher(cluster, recorder, clock, threads, step, asked).probeBlindly();
+        }
         if (step instanceof Step.ChangeCatalog
                 && plan().choice().target() instanceof ReloadTarget.CatalogEntry entry
                 && recorder.run().steps().get(number).touched()) {
@@ -305,7 +312,8 @@ public final class RunExecution {
         for (int node : step.nodes()) {
             int at = node;
             if (nodes.get(node).unseen() == null || node == always) {
-                tasks.add(() -> task.run(new Watcher(cluster, recorder, clock, step, at), at));
+                tasks.add(() ->
+                        task.run(new Watcher(cluster, recorder, clock, threads, step, at), at));
             }
         }
         return tasks;

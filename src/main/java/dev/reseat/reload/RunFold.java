@@ -59,6 +59,7 @@ final class RunFold {
                     ReloadEvent.CheckedAgain _,
                     ReloadEvent.Requested _,
                     ReloadEvent.Listed _,
+                    ReloadEvent.Inspected _,
                     ReloadEvent.Tried _ ->
                     run.unchangedBy(event);
             case ReloadEvent.TakenOver e ->

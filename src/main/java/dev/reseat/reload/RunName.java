@@ -1,8 +1,6 @@
 package dev.reseat.reload;
 
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /// Names a run by what it reloads: `corp-sso v0.9.2: 3 mounts`, `kv: kv/` or `Step-down of bao-0`.
@@ -10,7 +8,6 @@ public final class RunName {
     private static final int NAMED = 2;
 
     /// The first words beside a verdict ([NotReloaded]).
-    private static final Pattern REST = Pattern.compile("(\\S+) mounts? not reloaded\\.");
 
     private RunName() {}
 
@@ -36,15 +33,6 @@ public final class RunName {
                                     : Plurals.of(c.connections().size(), "connection"));
             case ReloadTarget.ActiveNode _ -> "Step-down of " + plan.nodes().getFirst().name();
         };
-    }
-
-    /// Adds the mounts that a good verdict isn't about: `corp-sso v0.9.2: 3 mounts, 2 not reloaded`.
-    public static String of(ReloadPlan plan, Verdict verdict) {
-        Matcher rest = REST.matcher(verdict.beside());
-        return of(plan)
-                + (verdict.good() && rest.lookingAt()
-                        ? ", " + rest.group(1) + " not reloaded"
-                        : "");
     }
 
     private static String plugins(ReloadPlan plan) {

@@ -17,6 +17,11 @@ public sealed interface StepState {
         return this instanceof Ended(_, Answer.Refused r) && r.status() == 0;
     }
 
+    /// Returns true if a control group holds its request for approval.
+    default boolean held() {
+        return this instanceof Ended(_, Answer.Refused r) && r.held();
+    }
+
     /// Returns true if it was sent, but no answer tells how it ended.
     default boolean unanswered() {
         return this instanceof Out || this instanceof Ended(_, Answer.Lost _);

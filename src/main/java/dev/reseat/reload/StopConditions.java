@@ -2,7 +2,9 @@ package dev.reseat.reload;
 
 import dev.reseat.reload.ReloadEvent.CellRef;
 import dev.reseat.vault.Answer;
+import dev.reseat.vault.Probe;
 import java.util.Optional;
+import java.util.function.Function;
 
 /// Decides if the result of a step forbids the next one. Pure.
 final class StopConditions {
@@ -10,17 +12,24 @@ final class StopConditions {
 
     private StopConditions() {}
 
-    /// Returns the first bad sign of a step as a sentence. Empty if there is none.
+    /// Returns why no step may follow this one, as a sentence. Empty only if the nodes have shown that it worked.
     static Optional<String> after(ReloadRun run, int number) {
-        return inCells(run, number)
+        return badSign(run, number)
+                .or(() ->
+                        first(run, number, place -> unconfirmed(run, place)).map(STOPPED::concat));
+    }
+
+    /// Returns the first bad sign of a step as a sentence. Empty if there is none.
+    static Optional<String> badSign(ReloadRun run, int number) {
+        return first(run, number, place -> inCell(run, place))
                 .or(() -> activeChanged(run))
-                .or(() -> away(run, number))
                 .or(() ->
                         run.reportedErrors() > 0
                                 ? Optional.of("a participant reported an error.")
                                 : Optional.empty())
                 .or(() -> run.answer(number).flatMap(StopConditions::inAnswer))
                 .or(() -> outside(run))
+                .or(() -> earlier(run))
                 .map(STOPPED::concat);
     }
 
@@ -33,14 +42,33 @@ final class StopConditions {
                                 : t.node() + " has become the active node.");
     }
 
-    /// One node after the other is only safe if each has answered for itself before the next one is reloaded.
-    private static Optional<String> away(ReloadRun run, int number) {
-        int node = run.plan().askedNode(run.plan().steps().get(number));
-        return run.plan().choice().nodeByNode() && run.away(node, number)
-                ? Optional.of(
-                        run.plan().nodes().get(node).name()
-                                + " hasn’t shown what it runs since its reload.")
-                : Optional.empty();
+    /// A mount of an earlier step can go down later, for example when its node restarts its core.
+    private static Optional<String> earlier(ReloadRun run) {
+        return run.cells().counts().down() == 0
+                ? Optional.empty()
+                : Optional.of(Damage.atEnd(run).sentence(run.plan().origin().namespace()) + ".");
+    }
+
+    /// The user has accepted the nodes that can't be seen. The one that got the request is probed all the same.
+    private static Optional<String> unconfirmed(ReloadRun run, CellRef place) {
+        ReloadPlan plan = run.plan();
+        boolean fine =
+                plan.nodes().get(place.node()).unseen() == null
+                        ? run.confirmed(place) || revivedAsPredicted(run, place)
+                        : place.node() != plan.askedNode(plan.steps().get(run.stepOf(place)))
+                                || run.cells().at(place).probe() != null;
+        return fine ? Optional.empty() : Optional.of("couldn’t be checked on");
+    }
+
+    /// Returns true if a dead mount answers again with the planned build. That it can't save yet says nothing against the rest,
+    /// because the plan has warned of it.
+    private static boolean revivedAsPredicted(ReloadRun run, CellRef place) {
+        Cell cell = run.cells().at(place);
+        return run.cannotSave(place)
+                && cell.hadNoBackend()
+                && cell.seen() != null
+                && (cell.responds() || cell.probe() instanceof Probe.CannotSave)
+                && !cell.runsAnotherThan(run.plan().mounts().get(place.mount()).expectation());
     }
 
     private static Optional<String> outside(ReloadRun run) {
@@ -53,11 +81,13 @@ final class StopConditions {
                                         d.node()));
     }
 
-    private static Optional<String> inCells(ReloadRun run, int number) {
+    /// @param signs says what a mount does on a node, without their names
+    private static Optional<String> first(
+            ReloadRun run, int number, Function<CellRef, Optional<String>> signs) {
         ReloadPlan plan = run.plan();
         for (int m : plan.steps().get(number).mounts()) {
             for (int n : plan.steps().get(number).nodes()) {
-                Optional<String> sign = inCell(run, new CellRef(m, n));
+                Optional<String> sign = signs.apply(new CellRef(m, n));
                 if (sign.isPresent()) {
                     return Optional.of(
                             plan.mounts().get(m).path()
@@ -77,7 +107,8 @@ final class StopConditions {
         Expectation expected = run.plan().mounts().get(place.mount()).expectation();
         return switch (cell.state()) {
             case CellState.Down _ -> Optional.of("is down on");
-            case CellState.Failed _ -> Optional.of("failed on");
+            case CellState.Failed _ ->
+                    revivedAsPredicted(run, place) ? Optional.empty() : Optional.of("failed on");
             // The catalog has changed since the plan was made.
             case CellState.DoneWithoutProof _
                     when cell.changed() && cell.runsAnotherThan(expected) ->
@@ -97,7 +128,11 @@ final class StopConditions {
         return switch (answer) {
             case Answer.Done _ -> Optional.empty();
             case Answer.Failed _ -> Optional.of("the server reported a failure.");
-            case Answer.Refused _ -> Optional.of("a request was refused.");
+            case Answer.Refused r ->
+                    Optional.of(
+                            r.held()
+                                    ? "a request is held for approval."
+                                    : "a request was refused.");
             case Answer.Lost _ -> Optional.of("the answer was lost.");
         };
     }

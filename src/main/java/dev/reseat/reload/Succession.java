@@ -2,6 +2,7 @@ package dev.reseat.reload;
 
 import dev.reseat.vault.Cluster;
 import dev.reseat.vault.Node;
+import dev.reseat.vault.NodeRole;
 import dev.reseat.vault.Part;
 import dev.reseat.vault.VaultFailure;
 import java.time.Duration;
@@ -64,6 +65,24 @@ record Succession(Cluster cluster, Recorder recorder, RunClock clock) {
         return changed;
     }
 
+    /// Records a change of the active node where standbys run plugins too. The new one has restarted them all. Returns true if
+    /// there was one.
+    boolean noticeChange(BooleanSupplier watching) {
+        Optional<PlannedNode> planned =
+                recorder.run().plan().nodes().stream()
+                        .filter(n -> n.role() == NodeRole.ACTIVE)
+                        .findFirst();
+        if (planned.isEmpty() || new RateLimit(clock).part(cluster::readNodes).known().isEmpty()) {
+            return false;
+        }
+        Optional<Node> active = await(_ -> true, watching);
+        if (active.filter(n -> is(n, planned.get())).isPresent()) {
+            return false;
+        }
+        record(active);
+        return true;
+    }
+
     /// A refused token says nothing about which node is active, and waiting doesn't help.
     private boolean isTokenRefused() {
         return cluster.readNodes()
@@ -80,7 +99,10 @@ record Succession(Cluster cluster, Recorder recorder, RunClock clock) {
         if (recorder.run().takenOver().filter(t -> t.asked() == null).isPresent()) {
             return false;
         }
-        PlannedNode shown = recorder.run().nodes().getFirst();
+        return is(active, recorder.run().nodes().getFirst());
+    }
+
+    private static boolean is(Node active, PlannedNode shown) {
         // Behind a load balancer, every active node has the same address.
         return active.asked().equals(shown.asked())
                 && (!active.stoodIn() || active.name().equals(shown.name()));
@@ -102,7 +124,7 @@ record Succession(Cluster cluster, Recorder recorder, RunClock clock) {
         Runnable task =
                 () ->
                         steps.forEach(s ->
-                                new Watcher(cluster, recorder, clock, s, 0)
+                                new Watcher(cluster, recorder, clock, threads, s, 0)
                                         .follow(watching, () -> since));
         recorder.perform(threads, List.of(task));
     }
@@ -123,7 +145,7 @@ record Succession(Cluster cluster, Recorder recorder, RunClock clock) {
                 .findFirst();
     }
 
-    private static boolean isGone(VaultFailure why) {
+    static boolean isGone(VaultFailure why) {
         return why instanceof VaultFailure.Unreachable || why instanceof VaultFailure.TimedOut;
     }
 

@@ -5,12 +5,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/// Decides the verdict where another node has become active and started the mounts by itself. It says what runs, not that the
-/// reload did it. Pure.
+/// Finds what is wrong where another node has become active and started the mounts by itself. Pure.
 ///
 /// @param touched the cells of all requests that were sent
 record TakeoverVerdict(ReloadRun run, List<CellRef> touched, VerdictSentences sentences) {
-    /// Returns the word and the sentence. Empty if the active node is the same as before.
+    /// Returns the word and the sentence. Empty if the active node is the same as before, or all is well on the new one.
     Optional<Verdict> say() {
         if (!run.activeChanged() || touched.isEmpty()) {
             return Optional.empty();
@@ -33,7 +32,12 @@ record TakeoverVerdict(ReloadRun run, List<CellRef> touched, VerdictSentences se
                                     : (down ? " are down" : " don’t run as planned"))
                             + active);
         }
-        List<CellRef> unseen = which(s -> s instanceof CellState.NotSeen);
+        List<CellRef> unseen =
+                touched.stream()
+                        .filter(p ->
+                                run.cells().at(p).state() instanceof CellState.NotSeen
+                                        && !run.confirmed(p))
+                        .toList();
         if (!unseen.isEmpty()) {
             return said(
                     Verdict.Word.UNKNOWN,
@@ -45,11 +49,7 @@ record TakeoverVerdict(ReloadRun run, List<CellRef> touched, VerdictSentences se
                     Verdict.Word.PARTIAL,
                     node + " has become the active node, and other mounts are down there.");
         }
-        return which(s -> s instanceof CellState.Proved).size() == touched.size()
-                ? said(Verdict.Word.VERIFIED, sentences.builds(touched) + active)
-                : said(
-                        Verdict.Word.ACCEPTED,
-                        node + " has become the active node, and all mounts respond there.");
+        return Optional.empty();
     }
 
     private static Optional<Verdict> said(Verdict.Word word, String sentence) {

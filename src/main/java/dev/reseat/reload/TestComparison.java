@@ -25,6 +25,12 @@ public record TestComparison(@Nullable TestResult before, @Nullable TestResult a
         return before instanceof TestResult.Works && after instanceof TestResult.Works;
     }
 
+    /// Returns true if the read worked before, and gave no result since.
+    boolean unanswered() {
+        return before instanceof TestResult.Works
+                && (after == null || after instanceof TestResult.Unclear);
+    }
+
     /// The state of a mount whose read worked before and now fails. Empty otherwise.
     Optional<CellState> failure(PlannedMount mount) {
         return before instanceof TestResult.Works && after instanceof TestResult.Fails(_, var words)

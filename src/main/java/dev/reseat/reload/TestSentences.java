@@ -33,12 +33,7 @@ public final class TestSentences {
                 lines,
                 "Still works, but with other fields or another number of names: ",
                 t -> t.stillWorks() && !sameForm(t));
-        all.add(
-                lines,
-                "Worked before, but couldn’t be tried again: ",
-                t ->
-                        t.before() instanceof TestResult.Works
-                                && (t.after() == null || t.after() instanceof TestResult.Unclear));
+        all.add(lines, "Worked before, but couldn’t be tried again: ", TestComparison::unanswered);
         all.add(
                 lines,
                 "Already failed before: ",

@@ -8,7 +8,9 @@ import java.util.List;
 /// @param sentence the result as a sentence for the user
 /// @param beside additional facts, such as steps not sent; empty if there are none
 /// @param carriedBy the cells that decide it; at most the first hundred
-public record Verdict(Word word, String sentence, String beside, List<CellRef> carriedBy) {
+/// @param detail tells apart ends that have the same word
+public record Verdict(
+        Word word, String sentence, String beside, List<CellRef> carriedBy, Detail detail) {
     /// The nine words, in the order in which they are checked.
     public enum Word {
         /// A request was sent and has no end.
@@ -19,7 +21,7 @@ public record Verdict(Word word, String sentence, String beside, List<CellRef> c
         NOTHING_MATCHED("nothing matched", "nothing reloaded"),
         /// Every touched cell failed.
         FAILED("failed", "failed"),
-        /// Some cells failed.
+        /// Some cells failed, or the plan was not finished.
         PARTIAL("partial", "partial"),
         /// The user requested a cluster-wide reload, but only one node did it, and others run plugins too.
         LOCAL_ONLY("local only", "one node only"),
@@ -27,7 +29,7 @@ public record Verdict(Word word, String sentence, String beside, List<CellRef> c
         DISPATCHED("dispatched", "sent to cluster"),
         /// The server reported success, but at least one cell has no proof.
         ACCEPTED("accepted", "done, unverified"),
-        /// Every cell in scope is proved.
+        /// The whole plan was done, and every cell is proved.
         VERIFIED("verified", "verified");
 
         private final String label;
@@ -44,28 +46,44 @@ public record Verdict(Word word, String sentence, String beside, List<CellRef> c
         }
 
         /// Returns the word for the screen.
-        ///
-        /// @param sentence the verdict's: nobody refused a reload that was never sent, and some mounts may be verified
-        public String shown(String sentence) {
-            if (this == REFUSED && sentence.startsWith(NOT_SENT)) {
-                return "not started";
-            }
-            return this == ACCEPTED && sentence.contains(RUNS) ? "done, partly verified" : shown;
+        public String shown(Detail detail) {
+            return switch (detail) {
+                case NOT_SENT -> "not started";
+                case HELD -> this == REFUSED ? "held for approval" : shown;
+                case PARTLY_VERIFIED -> "done, partly verified";
+                case UNCONFIRMED -> "unconfirmed";
+                case NONE, UNFINISHED -> shown;
+            };
         }
     }
 
-    static final String NOT_SENT = "Nothing was sent";
-
-    /// Only said of mounts that a node has shown.
-    private static final String RUNS = " now run";
+    /// Journals contain these names: never change them.
+    public enum Detail {
+        NONE,
+        /// *Refused*, but by nobody: no request left this computer.
+        NOT_SENT,
+        /// A control group holds a request for approval.
+        HELD,
+        /// *Partial* only because the plan was not finished.
+        UNFINISHED,
+        /// *Accepted*, and some mounts are proved.
+        PARTLY_VERIFIED,
+        /// *Accepted*, but not every node has answered for its mounts.
+        UNCONFIRMED
+    }
 
     public String shown() {
-        return word.shown(sentence);
+        return word.shown(detail);
     }
 
     /// Returns true if the server did all that was asked, as far as anybody can tell.
     public boolean good() {
         return word == Word.VERIFIED || word == Word.ACCEPTED;
+    }
+
+    /// Returns true if the whole plan was done, and every node has answered for its mounts since. Only this is shown in green.
+    public boolean confirmed() {
+        return good() && detail != Detail.UNCONFIRMED;
     }
 
     public Verdict {
@@ -74,6 +92,10 @@ public record Verdict(Word word, String sentence, String beside, List<CellRef> c
 
     /// Creates a verdict that no cell decides.
     public Verdict(Word word, String sentence, String beside) {
-        this(word, sentence, beside, List.of());
+        this(word, Detail.NONE, sentence, beside);
+    }
+
+    public Verdict(Word word, Detail detail, String sentence, String beside) {
+        this(word, sentence, beside, List.of(), detail);
     }
 }

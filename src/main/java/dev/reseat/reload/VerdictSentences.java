@@ -13,7 +13,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /// Builds the sentences of a verdict: the result, and additional facts.
 final class VerdictSentences {
@@ -88,11 +87,11 @@ final class VerdictSentences {
         for (StepState step : run.steps()) {
             if (step instanceof StepState.Ended(_, Answer.Refused r)) {
                 return step.neverLeft()
-                        ? Verdict.NOT_SENT + ": " + sentence(r.words())
+                        ? "Nothing was sent: " + sentence(r.words())
                         : "Nothing was reloaded: " + sentence(r.proof());
             }
         }
-        return Verdict.NOT_SENT + ".";
+        return "Nothing was sent.";
     }
 
     /// Says that nobody lost a service, if each mount has shown that it went on with what it ran before.
@@ -203,63 +202,131 @@ final class VerdictSentences {
                 .formatted(Plurals.of(s.reports().size(), "participant"), s.errors());
     }
 
-    /// What can't be verified is said below it, with the reason.
-    String accepted(long proved) {
-        if (proved == touched.size()) {
-            return "%s Other nodes may have been reloaded too, but can’t be checked: %s."
-                    .formatted(verified(), plan.origin().unlisted());
-        }
-        List<CellRef> sure = touched.stream().filter(p -> provedEverywhere(p.mount())).toList();
-        if (!sure.isEmpty()) {
-            List<CellRef> others =
-                    touched.stream().filter(p -> !provedEverywhere(p.mount())).toList();
-            return running(sure) + " " + sameBinary(others).orElseGet(() -> reported(others));
-        }
-        return proved == 0
-                ? sameBinary(touched).orElse("The server reports success.")
-                : "The server reports success, and %s of %s %s verified."
-                        .formatted(
-                                proved,
-                                Plurals.of(touched.size(), "result"),
-                                proved == 1 ? "is" : "are");
+    /// Says how far a plan came in which nothing failed.
+    String unfinished() {
+        int all = plan.mounts().size();
+        long nodes = touched.stream().map(CellRef::node).distinct().count();
+        int done = all - run.mountsNotTouched();
+        String far =
+                done < all
+                        ? done + " of " + Plurals.of(all, "mount")
+                        : nodes + " of " + Plurals.of(plan.nodes().size(), "node");
+        boolean each = done < all || nodes < plan.nodes().size();
+        return ((each
+                                ? "Stopped after " + far + ". "
+                                : "Stopped before the last node had every mount. ")
+                        + seen())
+                .strip();
     }
 
-    private String reported(List<CellRef> others) {
-        long mounts = others.stream().map(CellRef::mount).distinct().count();
-        return "The server reports success for " + mounts + " more.";
+    /// Says first what wasn't seen.
+    String unconfirmed() {
+        List<String> nodes = Unconfirmed.nodes(run);
+        String unlisted = plan.origin().unlisted();
+        String first =
+                !nodes.isEmpty()
+                        ? Plurals.some(nodes) + " couldn’t be checked."
+                        : unlisted.isEmpty()
+                                ? "The cluster has no active node."
+                                : "Other nodes may have been reloaded too, but can’t be checked: "
+                                        + unlisted
+                                        + ".";
+        String seen = seen();
+        return first + " " + (seen.isEmpty() ? "The server reports success." : seen);
     }
 
-    /// Says why nothing shows that these mounts restarted, if all run the same binary as before.
-    private Optional<String> sameBinary(List<CellRef> places) {
-        boolean same =
-                places.stream()
-                        .allMatch(p ->
-                                plan.mounts().get(p.mount()).expectation()
-                                                instanceof Expectation.SameBinary
-                                        && run.cells().at(p).state()
-                                                instanceof CellState.DoneWithoutProof);
+    /// Says what the nodes have shown that answered for all their mounts. Empty if none has.
+    private String seen() {
+        Set<Integer> unsure =
+                touched.stream()
+                        .filter(p -> !run.confirmed(p))
+                        .map(CellRef::node)
+                        .collect(Collectors.toSet());
+        List<CellRef> sure =
+                touched.stream()
+                        .filter(p -> !unsure.contains(p.node()) && run.cells().at(p).responds())
+                        .toList();
+        return sure.isEmpty()
+                ? ""
+                : sure.stream().allMatch(this::proved) ? running(sure) : respond(sure);
+    }
+
+    private boolean proved(CellRef place) {
+        return run.cells().at(place).state() instanceof CellState.Proved;
+    }
+
+    /// Says first that all mounts respond, then what can't be verified.
+    String responding() {
+        if (run.activeChanged()) {
+            return run.nodes().getFirst().name()
+                    + " has become the active node, and all mounts respond there.";
+        }
+        List<CellRef> all = touched.stream().filter(p -> run.cells().at(p).responds()).toList();
+        Set<Integer> open =
+                all.stream()
+                        .filter(p -> !proved(p))
+                        .map(CellRef::mount)
+                        .collect(Collectors.toSet());
+        List<CellRef> sure = all.stream().filter(p -> !open.contains(p.mount())).toList();
+        List<CellRef> others = all.stream().filter(p -> open.contains(p.mount())).toList();
+        boolean one = open.size() == 1;
+        if (others.isEmpty()) {
+            return running(sure);
+        }
+        if (sure.isEmpty()) {
+            return respond(others) + noTrace(others, one ? " It" : " They", one).orElse("");
+        }
+        return running(sure)
+                + " "
+                + noTrace(others, mounts(others) + (one ? " responds, but" : " respond, but"), one)
+                        .orElse(respond(others));
+    }
+
+    private String respond(List<CellRef> places) {
         boolean one = places.stream().map(CellRef::mount).distinct().count() == 1;
-        return same
-                ? Optional.of(
-                        "%s the same binary as before, so %s can’t be checked."
-                                .formatted(
-                                        mounts(places) + (one ? " runs" : " run"),
-                                        one ? "its restart" : "their restart"))
-                : Optional.empty();
+        return mounts(places) + (one ? " responds on " : " respond on ") + nodes(places) + ".";
     }
 
-    private boolean provedEverywhere(int mount) {
-        Cells.Counts c = run.cells().countsOfMount(mount);
-        return c.proved() == c.all();
+    /// Says why nothing shows that these mounts restarted, if all run the same binary as before or are builtin.
+    ///
+    /// @param subject begins the sentence
+    private Optional<String> noTrace(List<CellRef> places, String subject, boolean one) {
+        String why =
+                all(places, Expectation.SameBinary.class)
+                        ? (one ? "runs" : "run") + " the same binary as before"
+                        : all(places, Expectation.Builtin.class)
+                                ? (one ? "is" : "are") + " builtin"
+                                : "";
+        return why.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        "%s %s, so %s restart can’t be checked."
+                                .formatted(subject, why, one ? "its" : "their"));
     }
 
+    private boolean all(List<CellRef> places, Class<? extends Expectation> kind) {
+        return places.stream()
+                .allMatch(p ->
+                        kind.isInstance(plan.mounts().get(p.mount()).expectation())
+                                && run.cells().at(p).state() instanceof CellState.DoneWithoutProof);
+    }
+
+    /// After a change of the active node it says what runs, not that the reload did it.
     String verified() {
-        return running(touched);
+        return run.activeChanged()
+                ? builds(touched)
+                        + " on "
+                        + run.nodes().getFirst().name()
+                        + ", which has become the active node."
+                : running(touched);
+    }
+
+    private static String nodes(List<CellRef> places) {
+        return Plurals.of(places.stream().map(CellRef::node).distinct().count(), "node");
     }
 
     private String running(List<CellRef> places) {
-        long nodes = places.stream().map(CellRef::node).distinct().count();
-        return builds(places) + " on " + Plurals.of(nodes, "node") + ".";
+        return builds(places) + " on " + nodes(places) + ".";
     }
 
     /// Names what mounts run now, without a period.
@@ -279,10 +346,10 @@ final class VerdictSentences {
     }
 
     /// @param sentence what the verdict already says
-    String beside(String sentence) {
+    String beside(Verdict.Word word, String sentence) {
         List<String> lines = new ArrayList<>();
         lines.addAll(NotReloaded.of(run));
-        onlySet().ifPresent(lines::add);
+        lines.add(Leftovers.of(run).sentences());
         // If every step was refused, the verdict already says so.
         if (run.steps().stream().anyMatch(StepState::touched)) {
             lines.addAll(refusals());
@@ -291,23 +358,28 @@ final class VerdictSentences {
         downMounts(sentence).ifPresent(lines::add);
         failedBeside().ifPresent(lines::add);
         unmounted().ifPresent(lines::add);
-        away().ifPresent(lines::add);
+        if (word == Verdict.Word.PARTIAL || word == Verdict.Word.FAILED) {
+            away().ifPresent(lines::add);
+        }
         run.stopped().filter(s -> !told(s, sentence)).ifPresent(s -> lines.add(s.why()));
+        newActive(sentence).ifPresent(lines::add);
+        if (!touched.isEmpty()) {
+            plan.lasting().forEach(check -> lines.add(check.text()));
+        }
+        lines.removeIf(String::isEmpty);
         return String.join(" ", lines);
     }
 
-    /// Counts the mounts that move to another version by themselves when their node restarts. All versions that a plan sets are the
-    /// same.
-    private Optional<String> onlySet() {
-        int only = run.mountsOnlySet(s -> s.touched() && !s.unanswered()).cardinality();
-        return plan.steps().stream()
-                .filter(s -> only > 0 && s instanceof Step.SetVersion)
-                .findFirst()
-                .map(s ->
-                        Plurals.of(only, "mount")
-                                + (only == 1 ? " was " : " were ")
-                                + ((Step.SetVersion) s).change()
-                                + " without a reload.");
+    /// Where standbys run no plugins, other sentences name a new active node.
+    private Optional<String> newActive(String sentence) {
+        return run.takenOver()
+                .filter(t -> !plan.stepsDown() && !plan.followsActive())
+                .map(t ->
+                        t.asked() == null
+                                ? "The cluster has no active node."
+                                : t.node()
+                                        + " has become the active node, and has restarted its plugins.")
+                .filter(line -> !sentence.startsWith(line));
     }
 
     /// Returns true if the sentence already says why the run stopped.
@@ -355,32 +427,17 @@ final class VerdictSentences {
                 : Optional.of("No longer mounted: " + where(gone) + ".");
     }
 
-    /// Names nodes that answered nothing about the last step that was sent.
+    /// Names the nodes that told nothing, where the verdict is about something graver.
     private Optional<String> away() {
-        String names =
-                IntStream.range(0, plan.nodes().size())
-                        .filter(n -> lastTouched() >= 0 && run.away(n, lastTouched()))
-                        .filter(n -> !deniedAt(n))
-                        .mapToObj(n -> run.nodes().get(n).name())
-                        .collect(Collectors.joining(", "));
-        return names.isEmpty()
+        Set<String> unseen = new LinkedHashSet<>();
+        touched.stream()
+                .filter(p -> run.cells().at(p).seen() == null && !run.confirmed(p) && !bad(p))
+                .map(p -> run.nodes().get(p.node()))
+                .filter(n -> !n.needsRestart())
+                .forEach(n -> unseen.add(n.name()));
+        return unseen.isEmpty() || run.takenOver().filter(t -> t.asked() == null).isPresent()
                 ? Optional.empty()
-                : Optional.of("No answer from " + names + ", so what runs there is unknown.");
-    }
-
-    /// Returns true if the node did answer, but refused to tell what it runs. Its results name the missing right.
-    private boolean deniedAt(int node) {
-        return plan.steps().get(lastTouched()).mounts().stream()
-                .anyMatch(m -> run.cells().at(m, node).denied());
-    }
-
-    private int lastTouched() {
-        for (int i = run.steps().size() - 1; i >= 0; i--) {
-            if (run.steps().get(i).touched()) {
-                return i;
-            }
-        }
-        return -1;
+                : Optional.of(Plurals.some(unseen) + " couldn’t be checked.");
     }
 
     List<String> refusals() {
@@ -391,7 +448,9 @@ final class VerdictSentences {
                 lines.add(
                         "Step "
                                 + (i + 1)
-                                + (step.neverLeft() ? " was not sent: " : " was refused: ")
+                                + (step.neverLeft()
+                                        ? " was not sent: "
+                                        : r.held() ? " didn’t run: " : " was refused: ")
                                 + sentence(
                                         r.status() == 403 || r.words().isEmpty()
                                                 ? r.proof()

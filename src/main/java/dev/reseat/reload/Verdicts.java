@@ -11,6 +11,7 @@ import static dev.reseat.reload.Verdict.Word.UNKNOWN;
 import static dev.reseat.reload.Verdict.Word.VERIFIED;
 
 import dev.reseat.reload.ReloadEvent.CellRef;
+import dev.reseat.reload.Verdict.Detail;
 import dev.reseat.vault.Answer;
 import dev.reseat.vault.ServerTraits;
 import java.util.ArrayList;
@@ -21,7 +22,7 @@ import java.util.function.Predicate;
 /// Decides the verdict of a run. Pure. The rules are checked in the order of the words.
 public final class Verdicts {
     /// Version of these rules, stored with each verdict.
-    public static final int RULES = 6;
+    public static final int RULES = 7;
 
     private static final int CARRIERS = 100;
 
@@ -59,7 +60,11 @@ public final class Verdicts {
             return verdict(UNKNOWN, sentences.unknown());
         }
         if (run.steps().stream().noneMatch(StepState::touched)) {
-            return verdict(REFUSED, sentences.refused());
+            boolean left =
+                    run.steps().stream()
+                            .anyMatch(s -> s instanceof StepState.Ended && !s.neverLeft());
+            return verdict(
+                    REFUSED, left ? held(Detail.NONE) : Detail.NOT_SENT, sentences.refused());
         }
         Optional<Verdict> takeover = new TakeoverVerdict(run, touched, sentences).say();
         if (takeover.isPresent()) {
@@ -74,10 +79,16 @@ public final class Verdicts {
         }
         if (bad > 0
                 || run.reportedErrors() > 0
-                || anyAnswer(a -> a instanceof Answer.Failed)
+                || (anyAnswer(a -> a instanceof Answer.Failed) && !run.activeChanged())
                 || touched.stream().anyMatch(run::behind)
                 || !run.outside().down().isEmpty()) {
             return verdict(PARTIAL, sentences.trouble());
+        }
+        if (!run.finished()) {
+            return verdict(PARTIAL, held(Detail.UNFINISHED), sentences.unfinished());
+        }
+        if (Leftovers.of(run).any(Leftovers.By.SOMEBODY_ELSE)) {
+            return verdict(PARTIAL, "Somebody else has changed a version during this reload.");
         }
         if (localOnly()) {
             return verdict(LOCAL_ONLY, sentences.localOnly());
@@ -85,11 +96,20 @@ public final class Verdicts {
         if (dispatched()) {
             return verdict(DISPATCHED, sentences.dispatched());
         }
-        long proved = count(s -> s instanceof CellState.Proved);
-        if (proved < touched.size() || !plan.origin().unlisted().isEmpty()) {
-            return verdict(ACCEPTED, sentences.accepted(proved));
+        if (Unconfirmed.any(run)) {
+            return verdict(ACCEPTED, Detail.UNCONFIRMED, sentences.unconfirmed());
         }
-        return verdict(VERIFIED, sentences.verified());
+        long proved = count(s -> s instanceof CellState.Proved);
+        return proved == touched.size()
+                ? verdict(VERIFIED, sentences.verified())
+                : verdict(
+                        ACCEPTED,
+                        proved > 0 ? Detail.PARTLY_VERIFIED : Detail.NONE,
+                        sentences.responding());
+    }
+
+    private Detail held(Detail otherwise) {
+        return run.steps().stream().anyMatch(StepState::held) ? Detail.HELD : otherwise;
     }
 
     private boolean onlyCannotSave() {
@@ -140,12 +160,16 @@ public final class Verdicts {
     }
 
     private Verdict verdict(Verdict.Word word, String sentence) {
+        return verdict(word, Detail.NONE, sentence);
+    }
+
+    private Verdict verdict(Verdict.Word word, Detail detail, String sentence) {
         List<CellRef> carriers =
                 touched.stream()
                         .filter(p -> carries(run.cells().at(p).state(), word))
                         .limit(CARRIERS)
                         .toList();
-        return new Verdict(word, sentence, sentences.beside(sentence), carriers);
+        return new Verdict(word, sentence, sentences.beside(word, sentence), carriers, detail);
     }
 
     /// Returns true for the cells that decide a verdict.

@@ -9,10 +9,12 @@ import dev.reseat.vault.Probe;
 import dev.reseat.vault.VaultFailure;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +41,7 @@ final class Watcher {
     private static final Answer STARTED = new Answer.Done(0, "", "", List.of());
 
     private static final Duration SHORTEST = Duration.ofMillis(100);
+    private static final Duration AGAIN = Duration.ofMillis(500);
     private static final Duration LONGEST = Duration.ofSeconds(1);
 
     private final Recorder recorder;
@@ -46,17 +49,23 @@ final class Watcher {
     private final Step step;
     private final int node;
     private final NodeReader reader;
-    private final boolean away;
-    private final Set<Integer> probedSinceTheEnd = new HashSet<>();
-    private final Set<Integer> probedAgain = new HashSet<>();
+    private final Sweep sweep;
+    private final Set<Integer> probedSinceTheEnd = ConcurrentHashMap.newKeySet();
+    private final Set<Integer> probedAgain = ConcurrentHashMap.newKeySet();
 
-    Watcher(Cluster cluster, Recorder recorder, RunClock clock, Step step, int node) {
+    Watcher(
+            Cluster cluster,
+            Recorder recorder,
+            RunClock clock,
+            Executor threads,
+            Step step,
+            int node) {
         this.recorder = recorder;
         this.clock = clock;
         this.step = step;
         this.node = node;
         this.reader = new NodeReader(cluster, recorder, clock, step, node);
-        this.away = step.number() > 0 && recorder.run().away(node, step.number() - 1);
+        this.sweep = new Sweep(threads);
     }
 
     /// Findings before a step is sent, as clauses for the user.
@@ -70,23 +79,69 @@ final class Watcher {
     Before before() {
         List<String> differences = new ArrayList<>();
         List<String> unread = new ArrayList<>();
-        Duration heard = clock.elapsed().plus(HEARD);
+        Duration begun = clock.elapsed();
         for (int mount : step.checked()) {
             MountReading seen = reader.read(mount);
-            while (difference(mount, seen).isPresent() && clock.elapsed().compareTo(heard) < 0) {
+            while (clock.elapsed().minus(begun).compareTo(patience(mount, seen)) < 0) {
                 clock.pause(SHORTEST);
                 seen = reader.read(mount);
             }
             difference(mount, seen).ifPresent(differences::add);
-            // Without the right there was nothing to compare from the start.
-            if (seen instanceof MountReading.NotReadable(VaultFailure why)
-                    && !(why instanceof VaultFailure.Denied)) {
-                unread.add(planned(mount).path() + ": " + why.brief());
-            }
-            reader.probe(mount);
-            reader.test(mount);
+            unread(seen).ifPresent(why -> unread.add(planned(mount).path() + ": " + why));
         }
+        sweep.each(
+                toProbe(),
+                mount -> {
+                    reader.probe(mount);
+                    reader.test(mount);
+                });
         return new Before(differences, unread);
+    }
+
+    /// Time for which a reading is repeated. A standby that restarts its core forwards requests meanwhile.
+    private Duration patience(int mount, MountReading seen) {
+        if (difference(mount, seen).isPresent()) {
+            return HEARD;
+        }
+        return unread(seen).isEmpty() || reader.silent()
+                ? Duration.ZERO
+                : seen instanceof MountReading.Forwarded ? LATE : HEARD;
+    }
+
+    /// Returns why a node that could be read can't any more. Without the right there was nothing to compare from the start.
+    private Optional<String> unread(MountReading seen) {
+        Cells.Counts earlier = recorder.run().cells().countsOf(node);
+        return switch (seen) {
+            case MountReading.NotReadable(var why) when !(why instanceof VaultFailure.Denied) ->
+                    Optional.of(why.brief());
+            case MountReading.Forwarded _ when earlier.proved() + earlier.done() > 0 ->
+                    Optional.of(recorder.run().nodes().get(node).name() + " " + Cell.FORWARDED);
+            default -> Optional.empty();
+        };
+    }
+
+    /// The mounts to probe before the step. Where versions are set, only the first probe of a mount counts. So all mounts that
+    /// are set in a row are probed together, and one that hangs is waited for only once.
+    private List<Integer> toProbe() {
+        ReloadPlan plan = recorder.run().plan();
+        if (plan.choice().version() == null) {
+            return step.checked();
+        }
+        Cells cells = recorder.run().cells();
+        if (step instanceof Step.SetVersion set) {
+            return cells.at(set.mount(), node).probeBefore() != null
+                    ? List.of()
+                    : plan.steps().stream()
+                            .skip(step.number())
+                            .takeWhile(Step.SetVersion.class::isInstance)
+                            .flatMap(s -> s.checked().stream())
+                            .distinct()
+                            .toList();
+        }
+        return step.checked().stream()
+                .filter(m ->
+                        !(cells.at(m, node).probeBefore() instanceof Probe.Down d && d.silent()))
+                .toList();
     }
 
     private Optional<String> difference(int mount, MountReading seen) {
@@ -115,12 +170,45 @@ final class Watcher {
     }
 
     /// Reads and probes each external mount again, for example after its node restarted.
-    void again() {
-        for (int mount : step.mounts()) {
-            if (planned(mount).external()) {
-                reader.read(mount);
-                reader.probe(mount);
+    ///
+    /// @param end the time until which a mount that tells nothing is asked again, by [RunClock#elapsed()]
+    /// @return false if one of them told nothing
+    boolean again(Duration end) {
+        AtomicBoolean told = new AtomicBoolean(true);
+        sweep.each(
+                step.mounts().stream().filter(m -> planned(m).external()).toList(),
+                mount -> {
+                    if (!again(mount, end)) {
+                        told.set(false);
+                    }
+                });
+        return told.get();
+    }
+
+    /// A mount that responded a moment ago may only be restarting, so it gets some time.
+    private boolean again(int mount, Duration end) {
+        while (true) {
+            MountReading seen = reader.read(mount);
+            if (seen instanceof MountReading.Own own && planned(mount).isNot(own)) {
+                return false;
             }
+            boolean told = reader.probe(mount);
+            Cell cell = recorder.run().cells().at(mount, node);
+            if (told && cell.tests().unanswered()) {
+                reader.test(mount);
+            }
+            if (told || !cell.responds() || reader.silent() || clock.elapsed().compareTo(end) > 0) {
+                return told || cell.alwaysForwarded();
+            }
+            clock.pause(AGAIN);
+        }
+    }
+
+    /// Probes the mounts once the step has ended, at an address where any node may answer. That proves nothing, but finds what is
+    /// down.
+    void probeBlindly() {
+        if (recorder.run().steps().get(step.number()).touched()) {
+            sweep.each(step.mounts(), reader::probe);
         }
     }
 
@@ -145,13 +233,20 @@ final class Watcher {
                 return;
             }
             reader.nextRound();
-            open.removeIf(mount -> {
-                boolean decided = decide(mount, how, answered);
-                if (decided) {
-                    reader.test(mount);
-                }
-                return decided;
-            });
+            if (how instanceof StepState.Ended ended) {
+                Set<Integer> decided = ConcurrentHashMap.newKeySet();
+                sweep.each(
+                        open,
+                        mount -> {
+                            if (decide(mount, ended, answered)) {
+                                reader.test(mount);
+                                decided.add(mount);
+                            }
+                        });
+                open.removeIf(decided::contains);
+            } else {
+                open.stream().filter(mount -> planned(mount).changes()).forEach(reader::read);
+            }
             if (how instanceof StepState.Ended && reader.mayBeFormer()) {
                 return;
             }
@@ -163,14 +258,8 @@ final class Watcher {
         }
     }
 
-    /// Reads one mount if that can show something now. Returns true once nothing more is awaited for it here.
-    private boolean decide(int mount, StepState how, Supplier<Duration> answered) {
-        if (!(how instanceof StepState.Ended ended)) {
-            if (planned(mount).changes()) {
-                reader.read(mount);
-            }
-            return false;
-        }
+    /// Reads one mount, and probes it if that can decide it. Returns true once nothing more is awaited for it here.
+    private boolean decide(int mount, StepState.Ended ended, Supplier<Duration> answered) {
         MountReading seen = reader.read(mount);
         if (seen instanceof MountReading.Own own && planned(mount).isNot(own)) {
             giveUp(mount, ANOTHER);
@@ -179,8 +268,7 @@ final class Watcher {
         Duration since = clock.elapsed().minus(answered.get());
         Answer answer = recorder.run().activeChanged() ? STARTED : ended.answer();
         Duration grace = grace(answer);
-        boolean late =
-                since.compareTo(grace) > 0 || (away && seen instanceof MountReading.NotReadable);
+        boolean late = since.compareTo(grace) > 0;
         boolean conclusive = conclusive(mount, seen, answer) && heard(mount, since);
         if (!late && !(conclusive && probedSinceTheEnd.add(mount))) {
             return false;
@@ -199,14 +287,14 @@ final class Watcher {
             return true;
         }
         if (late || !(seen instanceof MountReading.Own)) {
-            giveUp(mount, late ? overdue(grace) : "it reports nothing of its own");
+            giveUp(
+                    mount,
+                    late
+                            ? grace.toSeconds() + " s after the answer"
+                            : "it reports nothing of its own");
             return true;
         }
         return false;
-    }
-
-    private String overdue(Duration grace) {
-        return away ? "it didn’t answer before either" : grace.toSeconds() + " s after the answer";
     }
 
     private boolean untold(int mount) {

@@ -10,6 +10,8 @@ import dev.reseat.vault.PluginBuild;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -31,27 +33,63 @@ public final class WayBack {
     /// @param version null if the pin is removed, so that each mount starts its own version again
     record To(@Nullable String version, Pinning pinning) {}
 
-    /// Returns the mounts that can go back after a run: those that it set or changed, and those that are down since. Empty if the
+    /// Returns the mounts that a move has set or changed so far, as they were before it. A move is one errand, however many runs
+    /// continue or repair it.
+    static List<PlannedMount> moved(ReloadRun run) {
+        ReloadPlan plan = run.plan();
+        Map<MountPath, PlannedMount> moved = new LinkedHashMap<>();
+        plan.choice().earlier().forEach(m -> moved.put(m.path(), m));
+        BitSet set = run.mountsSet(StepState::touched);
+        for (int m = 0; m < plan.mounts().size() && !goesBack(plan.choice()); m++) {
+            PlannedMount mount = plan.mounts().get(m);
+            if (mount.before() != null && mount.changes() && (run.touched(m) || set.get(m))) {
+                moved.putIfAbsent(mount.path(), mount);
+            }
+        }
+        return List.copyOf(moved.values());
+    }
+
+    private static boolean goesBack(ReloadChoice choice) {
+        return choice.changesVersions() && !choice.byBatch();
+    }
+
+    /// Returns the mounts of a plan that somebody else has set to another version since the earlier runs of its move.
+    public static List<PlannedMount> overwritten(ReloadPlan plan) {
+        Map<MountPath, PlannedMount> earlier = new HashMap<>();
+        plan.choice().earlier().forEach(m -> earlier.put(m.path(), m));
+        return plan.mounts().stream()
+                .filter(m -> {
+                    PlannedMount then = earlier.get(m.path());
+                    String now = ReloadPlan.startsBefore(m);
+                    return then != null
+                            && then.expectation() instanceof Expectation.Changes(var to)
+                            && !List.of(
+                                            to.version(),
+                                            ReloadPlan.startsBefore(then),
+                                            plan.startsAfter(m))
+                                    .contains(now);
+                })
+                .toList();
+    }
+
+    /// Returns the mounts that can go back after a run: those that its move set or changed, and those that are down since. Empty if the
     /// run itself went back.
     static Map<To, Set<MountPath>> after(ReloadRun run, Assessment now) {
         Map<To, Set<MountPath>> ways = new TreeMap<>(ORDER);
         ReloadPlan plan = run.plan();
         Optional<Catalog> catalog = now.snapshot().catalog().known();
-        boolean wentBack = plan.choice().changesVersions() && !plan.choice().byBatch();
-        if (catalog.isEmpty() || wentBack) {
+        if (catalog.isEmpty() || goesBack(plan.choice())) {
             return ways;
         }
-        BitSet onlySet = run.mountsOnlySet(StepState::touched);
+
         Map<Start, PluginBuild> replaced = new HashMap<>();
         Map<String, To> pins = new HashMap<>();
-        for (int m = 0; m < plan.mounts().size(); m++) {
-            PlannedMount planned = plan.mounts().get(m);
+        for (PlannedMount planned : moved(run)) {
             PluginBuild before = planned.before();
-            if (before != null && planned.changes() && (run.touched(m) || onlySet.get(m))) {
-                String started =
-                        Objects.requireNonNullElse(
-                                plan.choice().version(), planned.configuredVersion());
-                replaced.put(new Start(planned.plugin(), started), before);
+            if (before != null && planned.expectation() instanceof Expectation.Changes(var to)) {
+                replaced.put(new Start(planned.plugin(), to.version()), before);
+                replaced.putIfAbsent(
+                        new Start(planned.plugin(), planned.configuredVersion()), before);
                 now.mount(planned.path())
                         .map(Assessed::mount)
                         .filter(is -> is.accessor().equals(planned.accessor()))

@@ -101,7 +101,7 @@ public final class Example {
                 role,
                 SealStatus.UNSEALED,
                 "2.7.2",
-                null,
+                role == NodeRole.ACTIVE ? null : START,
                 null,
                 "");
     }

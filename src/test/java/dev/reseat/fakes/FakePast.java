@@ -6,6 +6,7 @@ import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReportFormat;
 import dev.reseat.reload.RunId;
 import dev.reseat.reload.Touched;
+import dev.reseat.reload.Verdict;
 import dev.reseat.ui.state.RunHistory;
 import java.io.IOException;
 import java.time.Duration;
@@ -36,7 +37,15 @@ public final class FakePast implements RunHistory {
     /// Adds a run on any cluster that touched everything.
     public FakePast run(
             int daysAgo, Journal.Where where, String what, String verdict, String sentence) {
-        runs.add(new Journal.Summary(fresh(), ago(daysAgo), where, what, verdict, sentence));
+        runs.add(
+                new Journal.Summary(
+                        fresh(),
+                        ago(daysAgo),
+                        where,
+                        what,
+                        verdict,
+                        sentence,
+                        Verdict.Detail.NONE));
         return this;
     }
 
@@ -56,7 +65,8 @@ public final class FakePast implements RunHistory {
                         Journal.Where.of(stored.plan()),
                         "corp-sso v0.9.2: " + stored.plan().mounts().size() + " mounts",
                         closed.map(c -> c.verdict().word().label()).orElse(""),
-                        closed.map(c -> c.verdict().sentence()).orElse("")));
+                        closed.map(c -> c.verdict().sentence()).orElse(""),
+                        closed.map(c -> c.verdict().detail()).orElse(Verdict.Detail.NONE)));
         return this;
     }
 

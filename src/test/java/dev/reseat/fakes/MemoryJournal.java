@@ -1,11 +1,13 @@
 package dev.reseat.fakes;
 
 import dev.reseat.reload.Journal;
+import dev.reseat.reload.Journal.Summary;
 import dev.reseat.reload.JournalException;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.RunId;
 import dev.reseat.reload.Touched;
+import dev.reseat.reload.Verdict;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -100,7 +102,8 @@ public final class MemoryJournal implements Journal {
                                 Where.of(p),
                                 p.mounts().size() + " mounts",
                                 "",
-                                ""));
+                                "",
+                                Verdict.Detail.NONE));
     }
 
     @Override

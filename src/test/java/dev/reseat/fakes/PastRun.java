@@ -37,7 +37,7 @@ public final class PastRun {
                         "prod-eu",
                         SampleCluster.ADDRESS.value(),
                         "",
-                        SampleCluster.full().namespace(),
+                        SampleCluster.reachable().namespace(),
                         SampleCluster.TRAITS,
                         "",
                         "",
@@ -99,8 +99,7 @@ public final class PastRun {
                         new Verdict(
                                 Verdict.Word.PARTIAL,
                                 "v0.9.2 doesn’t start on bao-4.",
-                                "v0.9.2 starts on bao-0, bao-1, bao-2, bao-3.",
-                                List.of()),
+                                "v0.9.2 starts on bao-0, bao-1, bao-2, bao-3."),
                         Verdicts.RULES));
         return new Journal.Stored(plan, events);
     }
@@ -116,7 +115,7 @@ public final class PastRun {
         ReloadPlan p =
                 Plans.planner(() -> YESTERDAY)
                         .plan(
-                                Assessment.of(SampleCluster.full()),
+                                Assessment.of(SampleCluster.reachable()),
                                 new ReloadChoice(three, ReloadScope.GLOBAL, Pace.CAREFUL),
                                 new Planner.Connection("prod-eu", SampleCluster.ADDRESS));
         return new ReloadPlan(

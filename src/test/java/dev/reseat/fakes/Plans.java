@@ -73,18 +73,19 @@ public final class Plans {
                 : new ReloadChoice(
                         new ReloadTarget.OfMounts(step.mounts()),
                         step.scope(),
-                        Pace.CAREFUL,
+                        step.together() ? Pace.TOGETHER : Pace.CAREFUL,
                         step.nodes().stream().map(PlannedNode::asked).toList(),
                         step.version(),
                         step.byBatch(),
-                        step.pinning());
+                        step.pinning(),
+                        step.earlier());
     }
 
     /// Reloads auth mounts of the sample cluster on all nodes.
     public static ReloadPlan ofAuths(Pace pace, String... names) {
         List<MountPath> paths = Stream.of(names).map(MountPath::auth).toList();
         return of(
-                SampleCluster.full(),
+                SampleCluster.reachable(),
                 new ReloadChoice(new ReloadTarget.OfMounts(paths), ReloadScope.GLOBAL, pace));
     }
 

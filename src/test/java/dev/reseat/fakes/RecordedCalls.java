@@ -104,6 +104,11 @@ public final class RecordedCalls {
         return read(0, 0, build);
     }
 
+    /// Adds a reading of the first mount at the first node, and a probe that it answers.
+    public RecordedCalls serving(PluginBuild build) {
+        return read(build).probed(SERVES);
+    }
+
     /// Adds a failed reading of the first mount at the first node.
     public RecordedCalls notRead(String why) {
         return notRead(0, 0, why);

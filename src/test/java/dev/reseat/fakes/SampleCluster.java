@@ -16,6 +16,7 @@ import dev.reseat.vault.PluginBuild;
 import dev.reseat.vault.PluginType;
 import dev.reseat.vault.Product;
 import dev.reseat.vault.Rights;
+import dev.reseat.vault.SealStatus;
 import dev.reseat.vault.ServerTraits;
 import dev.reseat.vault.ServerVersion;
 import dev.reseat.vault.TokenFacts;
@@ -71,6 +72,25 @@ public final class SampleCluster {
                 .withRights(known(new Rights(Map.of(Rights.RELOAD, Set.of("update", "sudo")))))
                 .withRaft(known(SampleNodes.raft()))
                 .withDatabases(known(databases()));
+    }
+
+    /// Everything has been read, and `bao-4` answers too, so that a reload can be seen on every node.
+    public static ClusterSnapshot reachable() {
+        return reachable(full());
+    }
+
+    public static ClusterSnapshot reachable(ClusterSnapshot of) {
+        return of.withNodes(
+                of.nodes()
+                        .map(all ->
+                                all.stream()
+                                        .map(n ->
+                                                n.answered(
+                                                        n.asked(),
+                                                        n.role(),
+                                                        SealStatus.UNSEALED,
+                                                        n.version()))
+                                        .toList()));
     }
 
     /// Nothing has been read yet.

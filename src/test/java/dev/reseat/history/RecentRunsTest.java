@@ -42,7 +42,8 @@ class RecentRunsTest {
     }
 
     private static Journal.Summary row(String run, String verdict, String sentence) {
-        return new Journal.Summary(new RunId(run), Samples.AT, WHERE, WHAT, verdict, sentence);
+        return new Journal.Summary(
+                new RunId(run), Samples.AT, WHERE, WHAT, verdict, sentence, Verdict.Detail.NONE);
     }
 
     @Test
@@ -61,7 +62,7 @@ class RecentRunsTest {
     }
 
     @Test
-    void aGoodVerdictSaysHowManyMountsItIsNotAbout() throws Exception {
+    void aRowKnowsTheDetailOfItsVerdict() throws Exception {
         ReloadPlan plan = Plans.changing(Example.BAO_2_7, ReloadScope.LOCAL, Pace.CAREFUL, 4);
         Verdict verdict =
                 Verdicts.of(
@@ -74,7 +75,7 @@ class RecentRunsTest {
         try (SqliteJournal journal = place.open();
                 Journal.RunLog run = journal.begin(Samples.plan())) {
             run.append(new ReloadEvent.Closed(1, Samples.AT, verdict, Verdicts.RULES), true);
-            assertEquals(WHAT + ", 3 not reloaded", journal.recent(1).getFirst().what());
+            assertEquals(Verdict.Detail.UNFINISHED, journal.recent(1).getFirst().detail());
         }
     }
 

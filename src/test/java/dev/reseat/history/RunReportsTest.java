@@ -44,7 +44,7 @@ class RunReportsTest {
 
     private static Journal.Stored closed() {
         List<ReloadEvent> events = new ArrayList<>(Samples.canaryProved());
-        events.add(Samples.closed(7));
+        events.add(Samples.closed(8));
         return new Journal.Stored(Samples.plan(), events);
     }
 
@@ -58,7 +58,7 @@ class RunReportsTest {
                         + "a".repeat(64)
                         + "\",\"v0.9.2\",\""
                         + "b".repeat(64)
-                        + "\",\"5\",\"2026-11-24T12:00:03.123456Z\",\"now runs v0.9.2\"",
+                        + "\",\"6\",\"2026-11-24T12:00:03.123456Z\",\"now runs v0.9.2\"",
                 lines.get(1));
         assertTrue(
                 lines.get(2).startsWith("\"hello/\",\"bao-1\",\"not seen\",\"\",\"\""),
@@ -306,11 +306,14 @@ class RunReportsTest {
         JsonNode root = StoredJson.plain().readTree(render(closed(), ReportFormat.JSON));
         assertEquals("reseat-run/1", root.get("format").asString());
         assertEquals(Samples.plan(), StoredJson.plan(root.get("plan").toString()));
-        assertEquals(7, root.get("events").size());
-        assertEquals(Samples.closed(7), StoredJson.event(root.get("events").get(6).toString()));
+        assertEquals(8, root.get("events").size());
+        assertEquals(Samples.closed(8), StoredJson.event(root.get("events").get(7).toString()));
         assertEquals(8, root.get("cells").size());
         assertEquals("proved", root.get("cells").get(0).get("state").asString());
-        assertEquals(5, root.get("cells").get(0).get("evidence").asInt());
+        assertEquals(
+                5,
+                root.get("cells").get(0).get("evidence").asInt(),
+                "by the rules of its verdict, a reading was enough");
         assertTrue(root.get("closed").asBoolean());
         assertEquals("PARTIAL", root.get("verdict").get("word").asString());
     }

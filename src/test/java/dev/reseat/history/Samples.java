@@ -188,7 +188,12 @@ final class Samples {
                         new Answer.Done(204, "", "", List.of())),
                 new ReloadEvent.Tried(23, AT, 1, new Probe.Down(0, "no such file")),
                 new ReloadEvent.Probed(24, AT, ROW0, new Probe.CannotSave(), 3),
-                new ReloadEvent.Listed(25, AT, "b".repeat(64)));
+                new ReloadEvent.Listed(25, AT, "b".repeat(64)),
+                new ReloadEvent.Inspected(
+                        26,
+                        AT,
+                        List.of(new ReloadEvent.Setting(0, "v0.9.2", OLD)),
+                        List.of("bao-1")));
     }
 
     /// Plans whose first step reloads nothing.
@@ -283,7 +288,8 @@ final class Samples {
                         Verdict.Word.PARTIAL,
                         "One failed.",
                         "3 mounts not touched.",
-                        List.of(ROW0)),
+                        List.of(ROW0),
+                        Verdict.Detail.NONE),
                 1);
     }
 
@@ -296,8 +302,9 @@ final class Samples {
                 new ReloadEvent.Answered(
                         4, AT.plusSeconds(2), 0, new Answer.Done(200, "req-1", "req-1", List.of())),
                 new ReloadEvent.Read(5, AT.plusSeconds(3), ROW0, NEW, 5),
+                new ReloadEvent.Probed(6, AT.plusSeconds(3), ROW0, new Probe.Serves(), 5),
                 new ReloadEvent.Stopped(
-                        6, AT.plusSeconds(4), Cause.PERSON, "Stopped after this step."));
+                        7, AT.plusSeconds(4), Cause.PERSON, "Stopped after this step."));
     }
 
     /// A reading of the first cell.

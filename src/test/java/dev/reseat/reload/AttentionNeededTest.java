@@ -33,11 +33,11 @@ class AttentionNeededTest {
     static Stream<Arguments> ends() {
         return Stream.of(
                 end(false, "verified", changed(1)),
-                end(false, "done, unverified", local(1).step(0, DONE)),
-                end(false, "sent to cluster", global(ENTERPRISE).step(0, DONE)),
+                end(true, "nothing was seen", local(1).step(0, DONE)),
+                end(false, "sent to cluster", global(ENTERPRISE).step(0, DONE).serving(NEW)),
                 end(false, "stopped by the user", changed(2).stopped(Cause.PERSON, "By you.")),
                 end(
-                        false,
+                        true,
                         "no longer watched",
                         local(1).step(0, DONE)
                                 .notRead(Watcher.UNWATCHED)

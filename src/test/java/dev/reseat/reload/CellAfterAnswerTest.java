@@ -69,16 +69,19 @@ class CellAfterAnswerTest {
                 row("answered, not read", answered(DONE), "Reloading"),
                 row("answered, still old", answered(DONE).read(OLD), "Reloading"),
                 // after a clean answer
-                row("new build shows", answered(DONE).read(NEW), "Proved"),
+                row("new build shows", answered(DONE).serving(NEW), "Proved"),
                 row(
                         "new build shown only while out",
                         begun().sent(0).read(NEW).answered(0, DONE),
                         "Reloading"),
                 row(
                         "ran it before already",
-                        told(CHANGES).read(NEW).step(0, DONE).read(NEW),
+                        told(CHANGES).read(NEW).step(0, DONE).serving(NEW),
                         "DoneWithoutProof"),
-                row("before not seen", told(CHANGES).step(0, DONE).read(NEW), "DoneWithoutProof"),
+                row(
+                        "before not seen",
+                        told(CHANGES).step(0, DONE).serving(NEW),
+                        "DoneWithoutProof"),
                 row(
                         "same version, other sha",
                         answered(DONE).read(build("v2.0.0", "beef")),
@@ -97,6 +100,20 @@ class CellAfterAnswerTest {
                         "down stays down by a probe that says nothing",
                         answered(DONE).read(NEW).probed(DOWN).probed(CANNOT_TELL),
                         "Down"),
+                row("reading alone proves nothing", answered(DONE).read(NEW), "Reloading"),
+                row(
+                        "new build, and no probe tells",
+                        answered(DONE).read(NEW).probed(CANNOT_TELL).givenUp("15 s"),
+                        "NotSeen"),
+                row(
+                        "same binary, and no probe tells",
+                        told(SAME)
+                                .read(OLD)
+                                .step(0, DONE)
+                                .read(OLD)
+                                .probed(CANNOT_TELL)
+                                .givenUp("15 s"),
+                        "NotSeen"),
                 row("probe alone proves nothing", answered(DONE).probed(SERVES), "Reloading"),
                 // given up
                 row("old at the end of time", answered(DONE).read(OLD).givenUp("15 s"), "Failed"),
@@ -109,29 +126,35 @@ class CellAfterAnswerTest {
                         "given up while out",
                         begun().sent(0).read(OLD).givenUp("no longer watched"),
                         "NotSeen"),
-                row("late, then new", answered(DONE).read(OLD).givenUp("15 s").read(NEW), "Proved"),
+                row(
+                        "late, then new",
+                        answered(DONE).read(OLD).givenUp("15 s").serving(NEW),
+                        "Proved"),
                 row(
                         "away, then back with the new",
-                        answered(DONE).notRead("away").givenUp("15 s").read(NEW),
+                        answered(DONE).notRead("away").givenUp("15 s").serving(NEW),
                         "Proved"),
                 row(
                         "away, then back with the old",
                         answered(DONE).notRead("away").givenUp("15 s").read(OLD),
                         "Failed"),
-                row("proved, then old again", answered(DONE).read(NEW).read(OLD), "Failed"),
-                row("proved, then unreachable", answered(DONE).read(NEW).notRead("away"), "Proved"),
+                row("proved, then old again", answered(DONE).serving(NEW).read(OLD), "Failed"),
+                row(
+                        "proved, then unreachable",
+                        answered(DONE).serving(NEW).notRead("away"),
+                        "Proved"),
                 row(
                         "giving up does not undo a proof",
-                        answered(DONE).read(NEW).givenUp("15 s"),
+                        answered(DONE).serving(NEW).givenUp("15 s"),
                         "Proved"),
                 // No reading could prove these.
                 row(
                         "same binary",
-                        told(SAME).read(OLD).step(0, DONE).read(OLD),
+                        told(SAME).read(OLD).step(0, DONE).serving(OLD),
                         "DoneWithoutProof"),
                 row(
                         "same binary where another ran",
-                        told(SAME).read(NEW).step(0, DONE).read(OLD),
+                        told(SAME).read(NEW).step(0, DONE).serving(OLD),
                         "Proved"),
                 row(
                         "same binary, other build shows",
@@ -143,11 +166,11 @@ class CellAfterAnswerTest {
                         "Failed"),
                 row(
                         "builtin",
-                        told(BUILTIN).step(0, DONE).read(Example.builtin()),
+                        told(BUILTIN).step(0, DONE).serving(Example.builtin()),
                         "DoneWithoutProof"),
                 row(
                         "unknown",
-                        told(UNKNOWN).read(OLD).step(0, DONE).read(OLD),
+                        told(UNKNOWN).read(OLD).step(0, DONE).serving(OLD),
                         "DoneWithoutProof"));
     }
 
@@ -159,7 +182,7 @@ class CellAfterAnswerTest {
 
     @Test
     void nodeShowsOnlyItsOwnReadings() {
-        ReloadRun run = answered(DONE).read(NEW).run();
+        ReloadRun run = answered(DONE).serving(NEW).run();
 
         assertInstanceOf(CellState.Proved.class, run.cells().at(0, 0).state());
         assertInstanceOf(CellState.Reloading.class, run.cells().at(0, 1).state());
@@ -222,8 +245,8 @@ class CellAfterAnswerTest {
     }
 
     @Test
-    void proofNamesTheReadingThatCarriesIt() {
-        RecordedCalls told = answered(DONE).read(NEW);
+    void proofNamesTheEventThatCompletesIt() {
+        RecordedCalls told = answered(DONE).serving(NEW);
         long reading = told.events().getLast().number();
         Cell cell = told.probed(SERVES).notRead("away").givenUp("15 s").run().cells().at(0, 0);
 

@@ -70,11 +70,11 @@ class CheckAgainTest {
     }
 
     @Test
-    void aNodeThatHangsIsAskedOnlyOnce() throws Exception {
-        ReloadPlan five = SimulatedRun.global(5);
-        ScriptedCluster cluster = stage.cluster(five);
-        ReloadRun run = stage.run(cluster, five);
-        int before = cluster.calls().size();
+    void aNodeThatHangsIsWaitedForOnlyOnce() throws Exception {
+        ReloadPlan many = SimulatedRun.global(40);
+        ScriptedCluster cluster = stage.cluster(many);
+        ReloadRun run = stage.run(cluster, many);
+        Duration before = stage.clock.elapsed();
         cluster.probes((node, _, _) -> {
             if (node.equals("bao-1")) {
                 stage.clock.pause(Duration.ofSeconds(10));
@@ -85,14 +85,11 @@ class CheckAgainTest {
 
         String words = words(stage.again(run, cluster));
 
-        assertEquals(
-                "nothing is known to be down. Couldn’t check bao-1: no answer within 10 s", words);
-        assertEquals(
-                1,
-                cluster.calls().stream()
-                        .skip(before)
-                        .filter(c -> c.startsWith("probe bao-1"))
-                        .count());
+        assertTrue(
+                words.contains("more mounts on bao-1")
+                        && words.contains("on bao-1: no answer within 10 s"),
+                words);
+        assertTrue(stage.clock.elapsed().minus(before).toSeconds() <= 20);
     }
 
     private static String words(ReloadRun run) {

@@ -131,7 +131,7 @@ class DriftCheckTest {
         assertEquals(1, cluster.sends().size());
         assertTrue(why(run).contains("a different build than you reviewed"), why(run));
         Verdict verdict = run.verdict().orElseThrow();
-        assertEquals(Word.ACCEPTED, verdict.word(), "it was reloaded, if not to what was expected");
+        assertEquals(Word.PARTIAL, verdict.word());
         assertTrue(verdict.beside().contains("1 mount not reloaded."), verdict.beside());
     }
 }

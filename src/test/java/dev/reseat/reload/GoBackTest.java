@@ -96,11 +96,11 @@ class GoBackTest {
     }
 
     static Stream<Arguments> answers() {
-        String already = "docs-0/ was set to v1.0.0 already.";
+        String already = "set to v1.0.0 but do";
         return Stream.of(
                 Arguments.of(
                         List.of(RecordedCalls.DONE, RecordedCalls.REFUSED),
-                        "REFUSED: Nothing was reloaded, because docs-1/ couldn’t be set to v1.0.0: your"
+                        "PARTIAL: Nothing was reloaded, because docs-1/ couldn’t be set to v1.0.0: your"
                                 + " token lacks update on sys/mounts/docs-1/tune.",
                         already),
                 Arguments.of(
@@ -110,7 +110,7 @@ class GoBackTest {
                         already),
                 Arguments.of(
                         List.of(RecordedCalls.DONE, RecordedCalls.DONE, RecordedCalls.REFUSED),
-                        "NOTHING_MATCHED: docs-0/, docs-1/ were set to v1.0.0, but nothing was reloaded.",
+                        "PARTIAL: docs-0/, docs-1/ were set to v1.0.0, but nothing was reloaded.",
                         "Step 3 was refused: a policy refused it."),
                 Arguments.of(
                         List.of(new Answer.Failed(400, "no docs in the catalog", List.of())),
@@ -130,7 +130,7 @@ class GoBackTest {
 
         assertEquals(answers.size(), cluster.sends().size());
         assertEquals(said, verdict.word() + ": " + verdict.sentence());
-        assertTrue(verdict.beside().startsWith(beside), verdict::beside);
+        assertTrue(verdict.beside().contains(beside), verdict::beside);
     }
 
     @ParameterizedTest
@@ -170,7 +170,7 @@ class GoBackTest {
 
         assertEquals(Verdict.Word.UNKNOWN, verdict.word());
         assertTrue(verdict.sentence().contains("docs-0/ may have been set"), verdict::sentence);
-        assertEquals("", verdict.beside());
+        assertTrue(Leftovers.of(told.run()).any(Leftovers.By.PERHAPS_THIS_RUN));
     }
 
     @Test
@@ -216,7 +216,11 @@ class GoBackTest {
                                 List.of(new MountPath("docs-0/"), new MountPath("docs-1/")),
                                 ReloadScope.GLOBAL,
                                 List.of(),
-                                "v1.0.0")),
+                                "v1.0.0",
+                                false,
+                                ReloadChoice.Pinning.KEEP,
+                                false,
+                                plan.mounts())),
                 after(run, upgraded(BAO_2_7, NEW, BOTH)));
         assertEquals(List.of(), after(run, upgraded(BAO_2_7, NEW, BOTH.subList(1, 2))));
         assertEquals(

@@ -217,11 +217,14 @@ class MoveTest {
                         to(OLD.version()),
                         Set.of(new MountPath("docs-0/"), new MountPath("docs-1/"))),
                 WayBack.after(run, Assessment.of(mounts(3, List.of(0, 1)))));
-        String beside = run.verdict().orElseThrow().beside();
-        assertTrue(
-                beside.startsWith(
-                        "2 mounts not reloaded. 1 mount was set to v2.0.0 without a reload."),
-                beside);
+        assertEquals(
+                List.of(
+                        new Leftovers.Entry(
+                                new MountPath("docs-1/"),
+                                NEW.version(),
+                                Leftovers.By.THIS_RUN,
+                                true)),
+                Leftovers.of(run).entries());
     }
 
     /// The mounts before it are reloaded, whatever became of the setting.

@@ -244,7 +244,7 @@ class PinnedPlansTest {
     }
 
     @Test
-    void whatWasOnlyUnpinnedIsNotCalledSet() {
+    void whatWasOnlyUnpinnedIsLeftSetToItsOwnVersion() {
         List<Mount> mounts =
                 List.of(
                         mount("docs/", "docs", OLD.version(), NEW),
@@ -261,8 +261,14 @@ class PinnedPlansTest {
                         .step(0, RecordedCalls.DONE)
                         .step(1, RecordedCalls.failed("docs/"))
                         .run();
-        String beside = Verdicts.of(run).beside();
-        assertTrue(beside.contains("1 mount was unpinned without a reload."), beside);
+        assertEquals(
+                List.of(
+                        new Leftovers.Entry(
+                                new MountPath("more/"),
+                                OLD.version(),
+                                Leftovers.By.THIS_RUN,
+                                true)),
+                Leftovers.of(run).entries());
     }
 
     /// `override_pinned_version` of Vault Enterprise.

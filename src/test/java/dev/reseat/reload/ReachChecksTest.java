@@ -100,12 +100,12 @@ class ReachChecksTest {
     }
 
     private static Node withClusterAddress(Node n) {
-        return Node.listed(n.name(), n.apiAddress(), n.role(), "", null, n.name() + ":8201")
+        return Node.listed(n.name(), n.apiAddress(), n.role(), "", n.lastEcho(), n.name() + ":8201")
                 .answered(n.asked(), n.role(), n.seal(), n.version());
     }
 
     @Test
-    void aMemberOfTheClusterThatIsNotAmongItsNodesIsWarnedAbout() {
+    void aMemberThatIsNotAmongTheNodesIsStoppedUnlessNoStandbyIsListedYet() {
         List<Node> nodes =
                 Example.threeNodes().stream().map(ReachChecksTest::withClusterAddress).toList();
         List<Raft.Server> servers =
@@ -118,8 +118,13 @@ class ReachChecksTest {
                         .withRaft(known(new Raft(servers, Example.denied("read"))));
         ClusterSnapshot one = whole.withNodes(known(nodes.subList(0, 2)));
 
-        assertSays(local(one), WARNING, "bao-2 (bao-2:8201) belongs to the cluster");
-        assertSilent(local(whole), "belongs to the cluster");
+        assertEquals(List.of("bao-2"), global(one).lasting().getFirst().nodes());
+        assertEquals(List.of(), global(one).unseen());
+        assertEquals(List.of(), global(whole).lasting());
+
+        ReloadPlan justElected = global(whole.withNodes(known(nodes.subList(0, 1))));
+        assertEquals(List.of(), justElected.lasting());
+        assertEquals(1, justElected.unseen().size());
     }
 
     @Test
@@ -132,7 +137,7 @@ class ReachChecksTest {
         ClusterSnapshot leader =
                 tuned(BAO_2_7).withNodes(known(List.of(active.failed(why), standby)));
 
-        assertSays(global(other), WARNING, "may not send your token to bao-1");
+        assertSays(global(other), WARNING, "can’t check bao-1 (you haven’t accepted");
         assertSilent(global(other), "doesn’t respond");
         assertTrue(global(other).sendable());
         assertSays(local(leader), STOP, "bao-0, which may not get your token");
@@ -149,12 +154,13 @@ class ReachChecksTest {
         ClusterSnapshot snapshot = tuned(BAO_2_7).withNodes(known(List.of(active, away, older)));
         ReloadPlan plan = local(snapshot);
 
-        assertSays(global(snapshot), WARNING, "bao-1 doesn’t respond, so Reseat can’t check it.");
-        assertSays(plan, NOTE, "bao-1 doesn’t respond, so Reseat can’t check it.");
+        assertEquals(
+                List.of("bao-0", "bao-1", "bao-2"), global(snapshot).unseen().getFirst().nodes());
+        assertSays(plan, NOTE, "can’t check bao-1");
         assertSays(plan, WARNING, "different versions: 2.7.2, 2.6.1");
-        assertSays(plan, WARNING, "share one address");
+        assertSays(plan, WARNING, "share its address");
         assertEquals("one of 2 nodes", plan.nodes().getFirst().receiver());
         assertSilent(local(tuned(BAO_2_7)), "different versions");
-        assertSilent(local(tuned(BAO_2_7)), "share one address");
+        assertSilent(local(tuned(BAO_2_7)), "share its address");
     }
 }

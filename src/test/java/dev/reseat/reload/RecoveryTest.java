@@ -74,12 +74,13 @@ class RecoveryTest {
     @Test
     void crashBetweenStepsLeavesNothingOut() throws Exception {
         RecordedCalls told =
-                untilTheCrash(plan).answered(0, DONE).read(NEW).read(0, 1, NEW).read(0, 2, NEW);
+                untilTheCrash(plan).answered(0, DONE).serving(NEW).read(0, 1, NEW).read(0, 2, NEW);
         Recovery recovery = recover(told.probed(0, 1, SERVES).probed(0, 2, SERVES));
 
         assertFalse(recovery.progress().run().steps().getFirst().unanswered());
         assertEquals(
-                Verdict.Word.VERIFIED, recovery.progress().run().verdict().orElseThrow().word());
+                Verdict.Detail.UNFINISHED,
+                recovery.progress().run().verdict().orElseThrow().detail());
     }
 
     @Test
@@ -107,7 +108,9 @@ class RecoveryTest {
 
         assertEquals(List.of(), cluster.sends());
         assertTrue(
-                cluster.calls().stream().allMatch(c -> c.endsWith(" docs-0/")),
+                cluster.calls().stream()
+                        .filter(c -> c.startsWith("probe"))
+                        .allMatch(c -> c.endsWith(" docs-0/")),
                 cluster.calls().toString());
         assertInstanceOf(CellState.Proved.class, run.cells().at(0, 0).state());
         assertInstanceOf(CellState.NotSeen.class, run.cells().at(0, 1).state());

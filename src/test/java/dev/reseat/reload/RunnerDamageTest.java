@@ -250,7 +250,7 @@ class RunnerDamageTest {
     }
 
     @Test
-    void aNodeThatIsGoneIsWaitedForOnceAndNamed() throws Exception {
+    void aNodeThatIsGoneStopsTheRunAndIsNamed() throws Exception {
         ReloadPlan plan = Plans.changing(BAO_2_7, ReloadScope.GLOBAL, Pace.ONE_BY_ONE, 3);
         MountReading gone = new MountReading.NotReadable(Example.refused());
         ScriptedCluster cluster = stage.cluster(plan);
@@ -261,11 +261,11 @@ class RunnerDamageTest {
 
         ReloadRun run = stage.run(cluster, plan);
 
-        assertEquals(3, cluster.sends().size());
+        assertEquals(1, cluster.sends().size());
         Duration took = Duration.between(Example.START, stage.clock.now());
         assertTrue(took.toSeconds() < 20, took.toString());
         assertTrue(
-                run.verdict().orElseThrow().beside().contains("No answer from bao-2"),
+                run.verdict().orElseThrow().beside().contains("bao-2 couldn’t be checked"),
                 run.verdict().get().beside());
     }
 

@@ -116,7 +116,7 @@ class RunnerGateTest {
 
         assertEquals(List.of(), cluster.sends());
         assertTrue(
-                run.stopped().orElseThrow().why().startsWith("bao-3 wasn’t in the list of nodes"),
+                run.stopped().orElseThrow().why().startsWith("bao-3 wasn’t serving"),
                 run.stopped().get().why());
         ReloadPlan local = local(1);
         ScriptedCluster other = stage.cluster(local).nodes(() -> known(four));
@@ -136,9 +136,7 @@ class RunnerGateTest {
 
         assertInstanceOf(CellState.Proved.class, run.cells().at(0, 0).state());
         assertEquals(Word.ACCEPTED, word(run));
-        assertEquals(
-                "1 mount now runs v2.0.0 on 1 node. Other nodes may have been reloaded too, but can’t be checked: the token lacks read on sys/ha-status.",
-                run.verdict().orElseThrow().sentence());
+        assertEquals(Verdict.Detail.UNCONFIRMED, run.verdict().orElseThrow().detail());
     }
 
     @Test
@@ -156,7 +154,7 @@ class RunnerGateTest {
 
         assertEquals(2, cluster.sends().size());
         assertEquals(1, run.mountsNotTouched());
-        assertEquals(Word.VERIFIED, word(run));
+        assertEquals(Word.PARTIAL, word(run));
     }
 
     @Test

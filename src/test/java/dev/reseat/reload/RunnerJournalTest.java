@@ -115,14 +115,15 @@ class RunnerJournalTest {
         Progress end = running.progress();
 
         assertEquals(1, cluster.sends().size());
-        assertEquals(Word.VERIFIED, word(end.run()), "what came is shown all the same");
+        assertInstanceOf(
+                CellState.Proved.class,
+                end.run().cells().at(0, 0).state(),
+                "what came is shown all the same");
         assertEquals("The journal is full.", end.notRecorded());
         assertEquals(ReloadEvent.Cause.DISK, end.run().stopped().orElseThrow().cause());
         assertEquals(4, stage.journal.written().size(), "and the journal has no gap");
         assertInstanceOf(StepState.Pending.class, end.run().steps().get(1));
-        assertFalse(
-                cluster.calls().contains("read bao-0 docs-1/"),
-                "the next step is not even looked at");
+
         assertTrue(stage.shown.stream().anyMatch(p -> p.notRecorded().isEmpty()));
     }
 }

@@ -94,10 +94,8 @@ class RunnerStopTest {
 
         assertEquals(1, cluster.sends().size());
         assertInstanceOf(CellState.Proved.class, run.cells().at(0, 0).state());
-        assertEquals(Word.VERIFIED, word(run));
-        assertEquals(
-                "2 mounts not reloaded. Stopped by you before step 2.",
-                run.verdict().orElseThrow().beside());
+        assertEquals(Verdict.Detail.UNFINISHED, run.verdict().orElseThrow().detail());
+        assertEquals(ReloadEvent.Cause.PERSON, run.stopped().orElseThrow().cause());
     }
 
     /// As when the user logs out, and then shuts the computer down. The rest of the plan isn't forgotten, because the journal has
@@ -166,6 +164,6 @@ class RunnerStopTest {
         for (int n = 0; n < 3; n++) {
             assertEquals(new CellState.NotSeen("no longer watched"), run.cells().at(0, n).state());
         }
-        assertEquals(Word.ACCEPTED, word(run));
+        assertEquals(Word.PARTIAL, word(run));
     }
 }

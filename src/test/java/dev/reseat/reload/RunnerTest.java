@@ -55,6 +55,7 @@ class RunnerTest {
                         "Answered!",
                         "Read",
                         "Probed",
+                        "Inspected",
                         "Closed!"),
                 kinds());
         assertEquals(Word.ACCEPTED, word(run));
@@ -123,7 +124,7 @@ class RunnerTest {
     }
 
     @Test
-    void eachMountIsProbedOnceBeforeAndOnceAfterAtEachNode() throws Exception {
+    void eachMountIsProbedBeforeAndAfterAtEachNodeAndTheCanaryAgainAtTheEnd() throws Exception {
         ReloadPlan plan = global(6);
         ScriptedCluster cluster = stage.cluster(plan);
         stage.run(cluster, plan);
@@ -131,7 +132,7 @@ class RunnerTest {
         for (PlannedNode n : plan.nodes()) {
             for (PlannedMount m : plan.mounts()) {
                 assertEquals(
-                        2,
+                        m.equals(plan.mounts().getFirst()) ? 3 : 2,
                         Collections.frequency(
                                 cluster.calls(), "probe " + n.name() + " " + m.path()),
                         n + " " + m);

@@ -8,6 +8,7 @@ import dev.reseat.fakes.MemoryJournal;
 import dev.reseat.fakes.Plans;
 import dev.reseat.fakes.ScriptedCluster;
 import dev.reseat.reload.Verdict.Word;
+import dev.reseat.vault.Cluster;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -41,17 +42,17 @@ final class SimulatedRun {
     }
 
     /// A runner with this clock and this journal.
-    Runner runner(ScriptedCluster cluster) {
+    Runner runner(Cluster cluster) {
         return new Runner(cluster, journal, clock, clock.threads());
     }
 
     /// Starts a run and returns at once.
-    RunExecution start(ScriptedCluster cluster, ReloadPlan plan) throws JournalException {
+    RunExecution start(Cluster cluster, ReloadPlan plan) throws JournalException {
         return runner(cluster).start(plan, SecretValues.NONE, shown::add);
     }
 
     /// Runs a plan to its end.
-    ReloadRun run(ScriptedCluster cluster, ReloadPlan plan) throws Exception {
+    ReloadRun run(Cluster cluster, ReloadPlan plan) throws Exception {
         RunExecution running = start(cluster, plan);
         running.awaitEnd();
         assertTrue(running.ended());
@@ -59,7 +60,7 @@ final class SimulatedRun {
     }
 
     /// Checks an ended run again.
-    ReloadRun again(ReloadRun run, ScriptedCluster cluster) {
+    ReloadRun again(ReloadRun run, Cluster cluster) {
         ReloadRun later = run;
         for (ReloadEvent e : CheckAgain.of(run, cluster, clock, clock.threads())) {
             later = later.after(e);

@@ -115,7 +115,9 @@ class TestReadRunTest {
 
         ReloadRun run = run(stage.cluster(plan), plan, before, after);
 
-        assertEquals(Word.VERIFIED, word(run));
+        assertEquals(
+                !(before instanceof TestResult.Works && after instanceof TestResult.Unclear),
+                run.verdict().orElseThrow().confirmed());
         assertEquals(words + ": docs-0/config on 3 nodes.", run.verdict().orElseThrow().beside());
     }
 

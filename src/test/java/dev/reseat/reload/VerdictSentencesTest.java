@@ -32,19 +32,40 @@ import org.junit.jupiter.api.Test;
 /// The sentence of a verdict, its additional facts, and the cells that decide it.
 class VerdictSentencesTest {
     @Test
-    void stepsNotSentAreSaidBesideAndNeverChangeTheWord() {
+    void anUnfinishedPlanSaysFirstHowFarItCame() {
         Verdict verdict =
                 Verdicts.of(
-                        local(73)
-                                .read(OLD)
+                        local(3).read(OLD)
                                 .step(0, DONE)
-                                .read(NEW)
+                                .serving(NEW)
                                 .stopped(ReloadEvent.Cause.PERSON, "Stopped by you before step 2.")
                                 .run());
+        assertEquals(Word.PARTIAL, verdict.word());
+        assertEquals(
+                "Stopped after 1 of 3 mounts. 1 mount now runs v2.0.0 on 1 node.",
+                verdict.sentence());
+        assertEquals(
+                "2 mounts not reloaded. 2 mounts are set to v2.0.0 but don’t run it: docs-1/, docs-2/. The next restart or change of the active node starts it. Stopped by you before step 2.",
+                verdict.beside());
+    }
 
-        assertEquals(Word.VERIFIED, verdict.word());
-        assertEquals("72 mounts not reloaded. Stopped by you before step 2.", verdict.beside());
-        assertEquals("1 mount now runs v2.0.0 on 1 node.", verdict.sentence());
+    @Test
+    void theSameBinarySaysFirstThatAllRespond() {
+        Verdict verdict =
+                Verdicts.of(
+                        new RecordedCalls(
+                                        Plans.sameBinary(
+                                                Example.BAO_2_7,
+                                                ReloadScope.LOCAL,
+                                                Pace.CAREFUL,
+                                                1))
+                                .step(0, DONE)
+                                .serving(OLD)
+                                .run());
+        assertTrue(verdict.confirmed());
+        assertEquals(
+                "docs-0/ responds on 1 node. It runs the same binary as before, so its restart can’t be checked.",
+                verdict.sentence());
     }
 
     @Test
@@ -79,21 +100,6 @@ class VerdictSentencesTest {
         assertEquals(
                 "The server reported a failure, and docs-0/ couldn’t be checked.",
                 Verdicts.of(told.run()).sentence());
-    }
-
-    @Test
-    void someMountsThatAreVerifiedShowInTheWord() {
-        Verdict none = new Verdict(Word.ACCEPTED, "The server reports success.", "", List.of());
-        Verdict some =
-                new Verdict(
-                        Word.ACCEPTED,
-                        "2 mounts now run v2.0.0 on 3 nodes. docs-0/ runs the same binary as before, so its"
-                                + " restart can’t be checked.",
-                        "",
-                        List.of());
-        assertEquals("done, unverified", none.shown());
-        assertEquals("done, partly verified", some.shown());
-        assertEquals(none.word().label(), some.word().label(), "the stored word stays");
     }
 
     @Test
@@ -185,7 +191,7 @@ class VerdictSentencesTest {
     void refusalOfALaterStepIsSaidBesideWhatTheOthersProve() {
         Verdict verdict =
                 Verdicts.of(local(6).read(OLD).step(0, DONE).read(NEW).step(1, REFUSED).run());
-        assertEquals(Word.VERIFIED, verdict.word());
+        assertEquals(Word.PARTIAL, verdict.word());
         assertTrue(
                 verdict.beside().contains("Step 2 was refused: a policy refused it."),
                 verdict.beside());

@@ -149,7 +149,14 @@ class VerdictsTest {
                         Word.DISPATCHED,
                         "nothing here, but perhaps elsewhere",
                         global(ENTERPRISE).step(0, warned(NOTHING_HERE))),
-                row(Word.ACCEPTED, "same binary", same().step(0, DONE).read(OLD)),
+                row(
+                        Word.ACCEPTED,
+                        "same binary",
+                        same().step(0, DONE)
+                                .serving(OLD)
+                                .step(1, DONE)
+                                .read(1, 0, OLD)
+                                .probed(1, 0, SERVES)),
                 row(
                         Word.ACCEPTED,
                         "over verified: one of two has no proof",
@@ -170,7 +177,7 @@ class VerdictsTest {
                                 .read(0, 1, OLD)
                                 .read(0, 2, OLD)
                                 .step(0, DONE)
-                                .read(NEW)
+                                .serving(NEW)
                                 .read(0, 1, NEW)
                                 .probed(0, 1, SERVES)
                                 .read(0, 2, NEW)
@@ -188,7 +195,7 @@ class VerdictsTest {
                                 .read(0, 2, NEW)
                                 .probed(0, 2, SERVES)),
                 row(
-                        Word.VERIFIED,
+                        Word.PARTIAL,
                         "the canary only, by the person's stop",
                         local(9).read(OLD)
                                 .step(0, DONE)
@@ -196,7 +203,7 @@ class VerdictsTest {
                                 .stopped(
                                         ReloadEvent.Cause.PERSON, "Stopped by you before step 2.")),
                 row(
-                        Word.VERIFIED,
+                        Word.PARTIAL,
                         "first step proved, the second refused",
                         local(9).read(OLD).step(0, DONE).read(NEW).step(1, REFUSED)));
     }

@@ -37,7 +37,7 @@ class SavingTest {
 
     @BeforeEach
     void open() {
-        shown = new Shown(SampleCluster.full());
+        shown = new Shown(SampleCluster.reachable());
     }
 
     private List<FileQuestion.Asked> saveAs(String name, int kind) {

@@ -2,11 +2,13 @@ package dev.reseat.reload.plan;
 
 import dev.reseat.reload.Check;
 import dev.reseat.reload.Findings;
+import dev.reseat.reload.Plurals;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.Risk;
 import dev.reseat.reload.TestSentences;
+import dev.reseat.reload.WayBack;
 import dev.reseat.vault.Assessment;
 import dev.reseat.vault.ClusterSnapshot;
 import dev.reseat.vault.PluginType;
@@ -70,6 +72,21 @@ final class Checks {
         new HarmChecks(assessment, plan, found, findings).add();
         new NeighborChecks(snapshot, plan, found).add();
         new PinChecks(assessment, plan, found).add();
+        List<String> foreign =
+                WayBack.overwritten(plan).stream()
+                        .map(m ->
+                                m.path()
+                                        + " to "
+                                        + (m.pinned().isEmpty()
+                                                ? m.configuredVersion()
+                                                : m.pinned()))
+                        .toList();
+        if (!foreign.isEmpty()) {
+            found.warn(
+                    Risk.HITS_OTHERS,
+                    "Somebody else has set %s since. This plan overwrites that."
+                            .formatted(Plurals.some(foreign)));
+        }
     }
 
     private void connections(ReloadTarget.Connections moved) {
@@ -157,7 +174,12 @@ final class Checks {
                             Risk.PARTIAL,
                             "This server accepts the global scope but reloads only the active node.");
             case EVERY_NODE ->
-                    found.pass("This server reloads all nodes, and Reseat checks each of them.");
+                    found.pass(
+                            plan.origin().unlisted().isEmpty()
+                                            && plan.nodes().stream()
+                                                    .allMatch(n -> n.unseen() == null)
+                                    ? "This server reloads all nodes, and Reseat checks each of them."
+                                    : "This server reloads all nodes.");
             case DISPATCHED -> {
                 found.note(
                         "Other nodes report under IDs that don’t name them, so the best possible verdict is"

@@ -8,11 +8,14 @@ import dev.reseat.vault.Node;
 import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.NodeRole;
 import dev.reseat.vault.Part;
+import dev.reseat.vault.Raft;
 import dev.reseat.vault.ServerTraits;
+import dev.reseat.vault.VaultFailure;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Lists the nodes that a reload should reach, and which of them can report on themselves.
@@ -37,17 +40,42 @@ final class ExpectedNodes {
         }
         String unseen = unseen(traits);
         for (Node n : nodes) {
-            if (n.asked().equals(first.asked()) && n.name().equals(first.name())) {
+            if ((n.asked().equals(first.asked()) && n.name().equals(first.name()))
+                    || absent(snapshot, n)) {
                 continue;
             }
+            String shared = sharing(nodes, n.asked());
+            String own =
+                    shared == null ? n.troubled().map(VaultFailure::brief).orElse(null) : shared;
             columns.add(
-                    new PlannedNode(
-                            n.name(),
-                            n.asked(),
-                            n.role(),
-                            unseen == null ? sharing(nodes, n.asked()) : unseen));
+                    new PlannedNode(n.name(), n.asked(), n.role(), unseen == null ? own : unseen));
         }
         return columns;
+    }
+
+    /// Returns true if a node runs nothing: it is sealed, or the active node no longer hears from it.
+    static boolean absent(ClusterSnapshot snapshot, Node node) {
+        return node.seal().closed() || (node.absent() && listsStandbys(snapshot));
+    }
+
+    /// Names the members of the cluster that run nothing. Those that stopped before Reseat connected are known only to raft.
+    static List<String> absent(ClusterSnapshot snapshot) {
+        Stream<String> known =
+                snapshot.nodes().known().orElse(List.of()).stream()
+                        .filter(n -> absent(snapshot, n))
+                        .map(Node::name);
+        Stream<String> members =
+                snapshot.unlisted().stream()
+                        .filter(_ -> listsStandbys(snapshot))
+                        .map(Raft.Server::id);
+        return Stream.concat(known, members).toList();
+    }
+
+    /// Returns false if it means nothing that a node is missing from the cluster's list. A node that has just become active lists
+    /// only itself.
+    private static boolean listsStandbys(ClusterSnapshot snapshot) {
+        return snapshot.nodes() instanceof Part.Known<List<Node>>(var nodes, _)
+                && nodes.stream().anyMatch(n -> n.lastEcho() != null);
     }
 
     /// The active node comes last, because most clients depend on it. It comes first where a standby's reload would reach it
@@ -76,7 +104,9 @@ final class ExpectedNodes {
 
     /// Returns why a cluster-wide reload may reach nodes that have no column, as a clause. Empty if all nodes are known.
     static String unlisted(ClusterSnapshot snapshot, ReloadScope scope) {
-        if (scope == ReloadScope.LOCAL || !snapshot.traits().othersRunPlugins()) {
+        ServerTraits traits = snapshot.traits();
+        if ((scope == ReloadScope.LOCAL && !traits.hazards().localSpreads())
+                || !traits.othersRunPlugins()) {
             return "";
         }
         return switch (snapshot.nodes()) {
@@ -84,7 +114,7 @@ final class ExpectedNodes {
             case Part.Unreadable<List<Node>> u -> u.why().brief();
             case Part.Awaited<List<Node>> _ -> "the nodes haven’t been read";
             case Part.Known<List<Node>> _ ->
-                    snapshot.unlisted().isEmpty()
+                    snapshot.unlisted().isEmpty() || listsStandbys(snapshot)
                             ? ""
                             : snapshot.unlisted().getFirst().id()
                                     + " belongs to the cluster but wasn’t in its list of nodes";

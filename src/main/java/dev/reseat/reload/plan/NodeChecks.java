@@ -31,7 +31,8 @@ record NodeChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) {
         chosen();
         restarts();
         others();
-        unreachable();
+        new UnseenChecks(snapshot, plan, found).add();
+        new StandbyFiles(snapshot, found).forAbsent(plan);
         address();
         versions();
     }
@@ -186,48 +187,6 @@ record NodeChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) {
                 nodes().stream().map(Node::name).filter(n -> !planned.contains(n)).toList());
     }
 
-    /// @param why a sentence with places for the names and for `it` or `them`
-    private void silent(String why, List<String> names) {
-        if (!names.isEmpty()) {
-            String text = why.formatted(Plurals.some(names), names.size() == 1 ? "it" : "them");
-            if (plan.nodes().stream().anyMatch(n -> names.contains(n.name()))) {
-                found.warn(Risk.UNSEEN, text);
-            } else {
-                found.note(text);
-            }
-        }
-    }
-
-    private void unreachable() {
-        List<Node> silent = nodes().stream().filter(n -> n.troubled().isPresent()).toList();
-        List<String> mute = silent.stream().filter(n -> !n.withheld()).map(Node::name).toList();
-        silent(
-                (mute.size() == 1 ? "%s doesn’t" : "%s don’t")
-                        + " respond, so Reseat can’t check %s.",
-                mute);
-        silent(
-                "Reseat may not send your token to %s, so it can’t check %s.",
-                silent.stream().filter(Node::withheld).map(Node::name).toList());
-        if (snapshot.nodes() instanceof Part.Partial<List<Node>> p) {
-            found.warn(
-                    Risk.UNSEEN,
-                    "There may be more nodes that this plan doesn’t cover: %s."
-                            .formatted(p.why().brief()));
-        }
-        List<String> unlisted =
-                snapshot.unlisted().stream().map(s -> s.id() + " (" + s.address() + ")").toList();
-        if (!unlisted.isEmpty()) {
-            found.warn(
-                    Risk.UNSEEN,
-                    Plurals.some(unlisted)
-                            + (unlisted.size() == 1
-                                    ? " belongs to the cluster but isn’t in its list of nodes, so this plan"
-                                            + " doesn’t cover it."
-                                    : " belong to the cluster but aren’t in its list of nodes, so this plan"
-                                            + " doesn’t cover them."));
-        }
-    }
-
     private void address() {
         Optional<Node> active = snapshot.active();
         if (active.filter(Node::stoodIn).isPresent()
@@ -239,11 +198,6 @@ record NodeChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) {
                             + " isn’t asked at its own address, so the request goes to "
                             + active.get().asked().value()
                             + ". Behind a load balancer, another node would take it.");
-        } else if (plan.nodes().getFirst().unseen() != null
-                && !plan.nodes().getFirst().needsRestart()) {
-            found.warn(
-                    Risk.UNSEEN,
-                    "Several nodes share one address, so results per node can’t be checked.");
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.reseat.reload.plan;
 
+import dev.reseat.reload.Check;
 import dev.reseat.reload.Expectation;
 import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.Plurals;
@@ -11,11 +12,13 @@ import dev.reseat.vault.NextStart;
 import dev.reseat.vault.Node;
 import dev.reseat.vault.Part;
 import dev.reseat.vault.Plugin;
+import dev.reseat.vault.Raft;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Names the nodes that need a new program although they run no plugins. The one that becomes active starts each mount from its
 /// own disk, and no server tells beforehand whether the file is there.
@@ -33,14 +36,15 @@ final class StandbyFiles {
         this.standbys =
                 snapshot.nodes() instanceof Part.Partial<?>
                         ? List.of("Every other node")
-                        : snapshot.nodes().known().orElse(List.of()).stream()
-                                .filter(n -> !n.active())
-                                .map(Node::name)
+                        : Stream.concat(
+                                        snapshot.nodes().known().orElse(List.of()).stream()
+                                                .filter(n -> !n.active())
+                                                .map(Node::name),
+                                        snapshot.unlisted().stream().map(Raft.Server::id))
                                 .toList();
     }
 
-    /// Adds one check for each program that the plan starts anew.
-    void forReload(ReloadPlan plan) {
+    private Set<Plugin> newPrograms(ReloadPlan plan) {
         Set<Plugin> programs = new LinkedHashSet<>();
         for (PlannedMount m : plan.mounts()) {
             if (m.expectation() instanceof Expectation.Changes(var to) && !to.builtin()) {
@@ -50,22 +54,72 @@ final class StandbyFiles {
                         .ifPresent(programs::add);
             }
         }
+        return programs;
+    }
+
+    /// Adds one check for each program that the plan starts anew.
+    void forReload(ReloadPlan plan) {
+        Set<Plugin> programs = newPrograms(plan);
         if (programs.isEmpty()) {
             found.pass("Standbys don’t run plugins on this server.");
         }
         for (Plugin p : programs) {
-            String file = file(p);
-            found.note(
-                    Plurals.some(standbys)
-                            + (standbys.size() == 1 ? " needs " : " need ")
-                            + p.fullName()
-                            + " too, or its mounts go down when the active node changes: "
-                            + (file.equals("FILE") ? "the file" : file)
-                            + " with sha256 "
-                            + p.build().shortSha()
-                            + "…",
-                    command(p));
+            String text =
+                    "%s %s %s too, or its mounts go down when the active node changes. Reseat can’t check that: %s."
+                            .formatted(
+                                    Plurals.some(standbys),
+                                    standbys.size() == 1 ? "needs" : "need",
+                                    p.fullName(),
+                                    described(p));
+            found.add(
+                    new Check(
+                            Check.Level.NOTE,
+                            Check.Code.NEEDS_FILE,
+                            standbys,
+                            text,
+                            command(p, standbys)));
         }
+    }
+
+    /// Names the nodes that are sealed or stopped, with the programs that they start when they return.
+    void forAbsent(ReloadPlan plan) {
+        List<String> absent = ExpectedNodes.absent(snapshot);
+        if (absent.isEmpty()) {
+            return;
+        }
+        boolean one = absent.size() == 1;
+        String state =
+                Plurals.some(absent)
+                        + (one
+                                ? " is sealed or stopped, and runs"
+                                : " are sealed or stopped, and run")
+                        + " no plugins.";
+        // Where standbys run no plugins, another check names the programs for all of them.
+        Set<Plugin> programs = plan.traits().othersRunPlugins() ? newPrograms(plan) : Set.of();
+        if (programs.isEmpty()) {
+            found.add(new Check(Check.Level.NOTE, Check.Code.ABSENT_NODES, absent, state, ""));
+        }
+        for (Plugin p : programs) {
+            String text =
+                    "%s Before %s %s: %s."
+                            .formatted(
+                                    state,
+                                    one ? "it returns, it needs" : "they return, they need",
+                                    p.fullName(),
+                                    described(p));
+            found.add(
+                    new Check(
+                            Check.Level.WARNING,
+                            Check.Code.NEEDS_FILE,
+                            absent,
+                            text,
+                            command(p, absent)));
+        }
+    }
+
+    private String described(Plugin row) {
+        String file = file(row);
+        return (file.equals("FILE") ? "the file" : file) + " with sha256 " + row.build().shortSha();
     }
 
     /// Adds a warning about all programs, because the next active node starts every mount.
@@ -90,7 +144,9 @@ final class StandbyFiles {
                             + " there go down. Check first: "
                             + Plurals.some(programs.stream().map(Plugin::fullName).toList())
                             + ".",
-                    programs.stream().map(this::command).collect(Collectors.joining("\n")));
+                    programs.stream()
+                            .map(p -> command(p, standbys))
+                            .collect(Collectors.joining("\n")));
         }
     }
 
@@ -104,10 +160,10 @@ final class StandbyFiles {
 
     /// Copies to another name first, because a server may start the file meanwhile. Words in capitals are left to the user: no API
     /// tells them.
-    private String command(Plugin row) {
+    private String command(Plugin row, List<String> nodes) {
         String file = file(row);
         String hosts =
-                standbys.stream()
+                nodes.stream()
                         .map(n -> "SSH_HOST_OF_" + n.replaceAll("[^\\w.-]+", "_"))
                         .collect(Collectors.joining(" "));
         return """

@@ -297,4 +297,9 @@ public final class DetailsModel {
                 .withZone(clock.getZone())
                 .format(at);
     }
+
+    /// Runs an action whenever a test read may have been saved or removed.
+    public void whenTestReadChanges(Runnable action) {
+        testRead.property().addListener((_, _, _) -> action.run());
+    }
 }

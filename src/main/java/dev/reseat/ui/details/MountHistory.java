@@ -64,7 +64,7 @@ final class MountHistory extends BackgroundQuery<MountHistory.Told> {
         }
 
         private static Fact row(Panel panel, Journal.Summary run) {
-            BadgeText mark = VerdictBadge.of(run.verdict(), run.sentence());
+            BadgeText mark = VerdictBadge.of(run);
             String id = run.run().value();
             String when = panel.model().date(run.begunAt());
             String said = mark.word() + " · " + run.what();

@@ -12,6 +12,7 @@ import dev.reseat.ui.text.Messages;
 import java.util.Optional;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
+import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.control.TextField;
@@ -30,6 +31,7 @@ public final class ConfirmView extends Overlay {
     private final TextFlow ask = new TextFlow();
     private final TextField typed = SteadyCaret.in(new TextField());
     private final VBox guard = new VBox(ask, typed);
+    private final CheckBox unseen = new CheckBox();
     private final Button cancel;
     private final Button send;
     private boolean harmless = true;
@@ -70,7 +72,12 @@ public final class ConfirmView extends Overlay {
         note.textProperty().bindBidirectional(model.noteProperty());
         note.setOnAction(_ -> send.requestFocus());
         VBox noted = PanelWidgets.field(Messages.text("reload.confirm.note"), note);
-        VBox card = new VBox(heading, scroll, noted, guard, buttons);
+        unseen.setId("reload-confirm-unseen");
+        unseen.setMnemonicParsing(false);
+        unseen.setWrapText(true);
+        unseen.selectedProperty().bindBidirectional(model.unseenAcceptedProperty());
+        model.unseenAcceptedProperty().addListener((_, _, _) -> allow());
+        VBox card = new VBox(heading, scroll, unseen, noted, guard, buttons);
         ask(card);
         model.stateProperty().subscribe((ReloadState now) -> show(now));
     }
@@ -98,6 +105,8 @@ public final class ConfirmView extends Overlay {
         title.setText(Messages.text("reload.confirm.title", PlanWords.action(plan)));
         connection.ifPresent(c -> environment.show(c.environment()));
         body.show(PlanCards.confirmation(plan, outdated));
+        unseen.setText(PlanWords.unseen(plan));
+        Visibility.show(unseen, !plan.unseen().isEmpty());
         boolean guarded = connection.filter(SelectionRules::guarded).isPresent();
         Visibility.show(guard, guarded);
         connection.ifPresent(this::askFor);
@@ -126,6 +135,9 @@ public final class ConfirmView extends Overlay {
 
     @Override
     public Node first() {
+        if (unseen.isVisible()) {
+            return unseen;
+        }
         if (guard.isVisible()) {
             return typed;
         }

@@ -129,6 +129,9 @@ final class NextStepCards {
                 step.nodes().isEmpty()
                         ? RunFacts.failedNodes(run)
                         : step.nodes().stream().map(PlannedNode::name).toList();
+        if (RunFacts.hangs(run)) {
+            return Line.step(Messages.text("run.hangs", RunFacts.named(nodes)));
+        }
         Optional<PlannedMount> mount = RunFacts.broken(run, damage);
         Optional<Action> sum =
                 mount.map(m ->
@@ -208,7 +211,9 @@ final class NextStepCards {
             boolean recommended = best.equals(new Recommendation.Plan(s));
             card = recommended ? card.with(Line.plain("", button(s))) : card.with(button(s));
         }
-        return card;
+        return card.empty() || !RunFacts.hangs(run)
+                ? card
+                : card.with(Line.muted(Messages.text("run.hangs.wait")));
     }
 
     Card rest() {

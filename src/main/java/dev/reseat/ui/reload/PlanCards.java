@@ -190,11 +190,22 @@ public final class PlanCards {
         }
         String how = PlanWords.how(plan);
         if (!how.isEmpty()) {
-            String wait = plan.stepsDown() ? "" : " " + Messages.text("reload.confirm.wait");
+            String wait = plan.stepsDown() ? "" : " " + PlanWords.clients(plan);
             cards.add(Card.section("reload-confirm-how", "").with(Line.plain(how + wait)));
         }
         risks("reload-confirm-risks", plan, List.of()).ifPresent(cards::add);
+        List<Check> notes =
+                plan.lasting().stream().filter(c -> c.level() == Check.Level.NOTE).toList();
+        if (!notes.isEmpty()) {
+            cards.add(lasting("reload-confirm-lasting", notes));
+        }
         return cards;
+    }
+
+    /// Returns what other nodes still need, however well the reload goes.
+    static Card lasting(String id, List<Check> checks) {
+        return Card.section(id, "")
+                .with(lines(checks, c -> new Line(Line.Mark.WARNING, c.text(), copy(id, c))));
     }
 
     private static <T> Line[] lines(List<T> all, Function<T, Line> line) {

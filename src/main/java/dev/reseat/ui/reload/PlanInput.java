@@ -2,6 +2,7 @@ package dev.reseat.ui.reload;
 
 import dev.reseat.reload.Findings;
 import dev.reseat.reload.Pace;
+import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
@@ -32,6 +33,8 @@ record PlanInput(
     ///
     /// @param byPlugin true to reload the whole plugin if exactly its mounts are selected
     /// @param change of the catalog, of connections or of the active node, instead of a reload
+    /// @param earlier as in [ReloadChoice]
+
     record Wanted(
             Set<MountPath> mounts,
             boolean byPlugin,
@@ -39,7 +42,8 @@ record PlanInput(
             Pace pace,
             List<NodeAddress> nodes,
             VersionOptions.Wanted version,
-            Optional<ReloadTarget> change) {}
+            Optional<ReloadTarget> change,
+            List<PlannedMount> earlier) {}
 
     /// The plan for a request.
     ///
@@ -79,6 +83,7 @@ record PlanInput(
                         wanted.nodes(),
                         version.version(),
                         version.byBatch(),
-                        version.pinning());
+                        version.pinning(),
+                        wanted.earlier());
     }
 }

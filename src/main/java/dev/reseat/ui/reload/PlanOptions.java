@@ -16,6 +16,7 @@ import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.Part;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Collectors;
 import javafx.beans.property.IntegerProperty;
@@ -50,6 +51,12 @@ public final class PlanOptions {
     /// The mounts for which a verdict or another plan has set the options; empty if the user did.
     private Set<MountPath> meant = Set.of();
 
+    /// The mounts that earlier runs of the same move have changed.
+    private List<PlannedMount> earlier = List.of();
+
+    /// The user's own pace while a verdict has set another one.
+    private OptionalInt ownPace = OptionalInt.empty();
+
     /// What to change instead of reloading mounts.
     private Optional<ReloadTarget> change = Optional.empty();
 
@@ -78,7 +85,8 @@ public final class PlanOptions {
                 PACES.get(pace.get()),
                 global ? List.of() : chosen,
                 version.get(),
-                change);
+                change,
+                earlier);
     }
 
     private void check(ClusterSnapshot snapshot) {
@@ -100,10 +108,17 @@ public final class PlanOptions {
     /// Resets what must not silently become part of the next plan.
     void reset() {
         meant = Set.of();
+        earlier = List.of();
+        restorePace();
         change = Optional.empty();
         version.set(VersionOptions.Wanted.AS_SET);
         nodes.set(List.of());
         scope.set(CLUSTER);
+    }
+
+    private void restorePace() {
+        ownPace.ifPresent(pace::set);
+        ownPace = OptionalInt.empty();
     }
 
     /// Keeps what ends with the connection, to go on after signing in again.
@@ -111,12 +126,14 @@ public final class PlanOptions {
     /// @return sets it again; if one of the chosen nodes is gone then, the usual scope applies
     public Runnable keep() {
         Set<MountPath> keptMounts = meant;
+        List<PlannedMount> keptEarlier = earlier;
         Optional<ReloadTarget> keptChange = change;
         VersionOptions.Wanted keptVersion = version.get();
         int keptScope = scope.get();
         List<NodeAddress> keptNodes = nodes.get();
         return () -> {
             meant = keptMounts;
+            earlier = keptEarlier;
             change = keptChange;
             version.set(keptVersion);
             scope.set(keptScope);
@@ -145,6 +162,12 @@ public final class PlanOptions {
 
     void follow(NextStep step) {
         meant = Set.copyOf(step.mounts());
+        earlier = step.earlier();
+        restorePace();
+        if (step.together()) {
+            ownPace = OptionalInt.of(pace.get());
+            pace.set(PACES.indexOf(Pace.TOGETHER));
+        }
         version.set(
                 new VersionOptions.Wanted(null, step.version(), step.byBatch(), step.pinning()));
         target.set(BY_MOUNTS);
@@ -181,6 +204,8 @@ public final class PlanOptions {
     /// Moves the selected mounts to a version. Ignored if they belong to another plugin.
     void moveTo(ReloadTarget.OfPlugin plugin, String newVersion) {
         meant = Set.of();
+        earlier = List.of();
+        restorePace();
         version.set(new VersionOptions.Wanted(plugin, newVersion, true, Pinning.KEEP));
     }
 

@@ -13,6 +13,7 @@ import dev.reseat.vault.PluginBuild;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /// Describes a plan in words. Pure.
 public final class PlanWords {
@@ -71,6 +72,26 @@ public final class PlanWords {
             case ReloadTarget.OfMounts _, ReloadTarget.OfPlugin _ ->
                     Messages.text(over ? "reload.ended.title" : "reload.running.title", what(plan));
         };
+    }
+
+    /// Says what clients notice. Mounts of one external plugin can share a process, which the reload of any of them ends.
+    static String clients(ReloadPlan plan) {
+        List<String> plugins =
+                plan.mounts().stream()
+                        .filter(PlannedMount::external)
+                        .map(PlannedMount::plugin)
+                        .toList();
+        boolean shared =
+                !plan.interrupted().isEmpty() || Set.copyOf(plugins).size() < plugins.size();
+        return Messages.text(shared ? "reload.confirm.wait.shared" : "reload.confirm.wait");
+    }
+
+    /// Labels the box with which the user accepts the nodes that can't be seen.
+    static String unseen(ReloadPlan plan) {
+        List<String> nodes = plan.unseen().stream().flatMap(c -> c.nodes().stream()).toList();
+        return nodes.isEmpty()
+                ? Messages.text("reload.confirm.unseen.others")
+                : Messages.text("reload.confirm.unseen", RunFacts.named(nodes));
     }
 
     /// Formats `3 mounts on 5 nodes`.
@@ -264,7 +285,9 @@ public final class PlanWords {
             return Messages.text("reload.how.together");
         }
         if (first.role() == Step.Role.CANARY) {
-            return Messages.text("reload.how.canary", hits(plan, first), nodes, mounts - 1);
+            return plan.unseen().isEmpty()
+                    ? Messages.text("reload.how.canary", hits(plan, first), nodes, mounts - 1)
+                    : Messages.text("reload.how.canary.unseen", hits(plan, first), mounts - 1);
         }
         return reloads.size() == mounts
                 ? Messages.text("reload.how.oneAtATime")

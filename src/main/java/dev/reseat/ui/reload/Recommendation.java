@@ -41,15 +41,26 @@ sealed interface Recommendation {
         return steps.stream().filter(s -> (s.kind() == NextStep.Kind.GO_BACK) == back).findFirst();
     }
 
-    /// Returns true if an answer was lost, or if a node may only be slow. A second check ends the doubt.
+    /// Returns true if an answer was lost, or if a node wasn't seen or may only be slow. A second check ends the doubt.
     private static boolean unsure(ReloadRun run) {
-        Verdict.Word word = run.verdict().orElseThrow().word();
-        boolean bad = run.cells().counts().down() + run.cells().counts().failed() > 0;
+        Verdict verdict = run.verdict().orElseThrow();
+        boolean bad =
+                run.cells().counts().down() + run.cells().counts().failed() > 0
+                        || !run.outside().down().isEmpty();
+        boolean open =
+                verdict.word() == Verdict.Word.PARTIAL
+                        || verdict.detail() == Verdict.Detail.UNCONFIRMED;
         return run.checkedAgain().isEmpty()
-                && (word == Verdict.Word.UNKNOWN
-                        || (word == Verdict.Word.PARTIAL
-                                && !bad
-                                && run.outside().down().isEmpty()));
+                && (verdict.word() == Verdict.Word.UNKNOWN || (open && !bad && lostSight(run)));
+    }
+
+    /// No check reaches the nodes that the plan already named as unseen.
+    private static boolean lostSight(ReloadRun run) {
+        List<String> accepted =
+                run.plan().unseen().stream().flatMap(c -> c.nodes().stream()).toList();
+        return run.inspected()
+                .map(end -> !accepted.containsAll(end.unconfirmed()))
+                .orElse(run.cells().counts().unseen() > 0);
     }
 
     /// Returns true if the new version works nowhere. At chosen nodes it may work elsewhere, and a step-down tries none.

@@ -6,6 +6,7 @@ import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.SecretValues;
+import dev.reseat.reload.Verdict;
 import dev.reseat.ui.state.Connection;
 import dev.reseat.ui.state.CurrentSnapshot;
 import dev.reseat.ui.state.FxValue;
@@ -21,10 +22,12 @@ import dev.reseat.vault.MountPath;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
+import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
+import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
 
@@ -49,6 +52,7 @@ public final class ReloadModel {
     private final ReadOnlyObjectProperty<Optional<Connection>> connection;
     private Optional<RunFeed> feed = Optional.empty();
     private final ReadOnlyBooleanWrapper held = new ReadOnlyBooleanWrapper();
+    private final BooleanProperty unseenAccepted = new SimpleBooleanProperty();
     private final StringProperty note = new SimpleStringProperty("");
     private Optional<PlanInput.Planned> offered = Optional.empty();
     private Optional<ReloadPlan> elsewhere = Optional.empty();
@@ -112,7 +116,7 @@ public final class ReloadModel {
     }
 
     /// Requests a new plan, unless a run is shown.
-    private void plan() {
+    public void plan() {
         if (state.get().underWay() || state.get() instanceof ReloadState.Ended) {
             return;
         }
@@ -188,6 +192,7 @@ public final class ReloadModel {
         if (state.get() instanceof ReloadState.Planning p
                 && p.plan().sendable()
                 && !rehearsal.running()) {
+            unseenAccepted.set(false);
             state.set(new ReloadState.Confirming(p.plan(), Optional.empty()));
         }
     }
@@ -201,11 +206,12 @@ public final class ReloadModel {
     }
 
     /// Returns true if the typed text allows sending. Production connections require their name; others accept anything. Changes
-    /// only with [#stateProperty()] and [#heldProperty()].
+    /// only with [#stateProperty()], [#heldProperty()] and [#unseenAcceptedProperty()].
     public boolean confirmedBy(String typed) {
         return state.get() instanceof ReloadState.Confirming c
                 && c.newer().isEmpty()
                 && !held.get()
+                && (c.plan().unseen().isEmpty() || unseenAccepted.get())
                 && connection.get().filter(on -> SelectionRules.named(on, typed)).isPresent();
     }
 
@@ -218,6 +224,11 @@ public final class ReloadModel {
                 begin(c.plan());
             }
         }
+    }
+
+    /// True if the user accepts that the confirmed plan reaches nodes that can't be seen. Each confirmation asks anew.
+    public BooleanProperty unseenAcceptedProperty() {
+        return unseenAccepted;
     }
 
     /// The ticket or reason that reports name. Stays for the next reload, which often belongs to the same change.
@@ -261,13 +272,15 @@ public final class ReloadModel {
         feed.ifPresent(f -> f.tell(RunService.Handle::stopWatching));
     }
 
-    /// Closes the verdict and returns to planning. After a good verdict, deselects the mounts that the run has handled. The
+    /// Closes the verdict and returns to planning. If nothing failed, deselects the mounts that the run has handled. The
     /// others stay selected.
     public void done() {
         if (state.get() instanceof ReloadState.Ended e) {
             ReloadRun run = e.view().run();
             state.set(new ReloadState.Nothing());
-            if (run.verdict().orElseThrow().good() && reaches(run.plan())) {
+            Verdict verdict = run.verdict().orElseThrow();
+            if ((verdict.good() || verdict.detail() == Verdict.Detail.UNFINISHED)
+                    && reaches(run.plan())) {
                 choice.drop(SelectionRules.dealtWith(run));
             }
             options.reset();

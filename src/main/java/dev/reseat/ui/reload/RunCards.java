@@ -3,6 +3,7 @@ package dev.reseat.ui.reload;
 import dev.reseat.reload.Cells;
 import dev.reseat.reload.Damage;
 import dev.reseat.reload.Journal;
+import dev.reseat.reload.Leftovers;
 import dev.reseat.reload.NotReloaded;
 import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.PlannedNode;
@@ -40,6 +41,7 @@ final class RunCards {
     private final ReloadPlan plan;
     private final Namespace home;
     private final Damage damage;
+    private final String leftovers;
 
     private RunCards(RunSituation now, RunActions does, ZoneId zone) {
         this.now = now;
@@ -49,15 +51,25 @@ final class RunCards {
         this.plan = run.plan();
         this.home = plan.origin().namespace();
         this.damage = now.view().damage();
+        this.leftovers = now.view().over() && now.known() ? Leftovers.of(run).sentences() : "";
     }
 
     static List<Card> of(RunSituation now, boolean allDown, ZoneId zone, RunActions does) {
         RunCards cards = new RunCards(now, does, zone);
         NextStepCards next = new NextStepCards(now, does);
         return Stream.of(
-                        List.of(cards.headline(), cards.elsewhere(), cards.notRecorded()),
+                        List.of(
+                                cards.headline(),
+                                cards.elsewhere(),
+                                cards.notRecorded(),
+                                cards.leftovers(cards.damage.none())),
                         next.cards(),
-                        List.of(cards.warning(), cards.down(allDown), next.rest()))
+                        List.of(
+                                cards.warning(),
+                                cards.down(allDown),
+                                cards.leftovers(!cards.damage.none()),
+                                next.rest(),
+                                cards.lasting()))
                 .flatMap(List::stream)
                 .filter(c -> !c.empty())
                 .toList();
@@ -116,6 +128,8 @@ final class RunCards {
                         && verdict.word() == Verdict.Word.PARTIAL;
         String rest = old ? "" : VerdictBadge.sentences(verdict)[1];
         String remarks = (untold ? verdict.sentence() : rest) + " " + verdict.beside();
+        shown.add(leftovers);
+        plan.lasting().forEach(c -> shown.add(c.text()));
         shown.add(damage.list(home));
         shown.add(", but " + damage.sentence(home));
         for (String s : shown) {
@@ -127,13 +141,8 @@ final class RunCards {
     private String cause() {
         String cause =
                 RunFacts.broken(run, damage)
-                        .filter(PlannedMount::changes)
-                        .map(m ->
-                                Messages.text(
-                                        "run.cause",
-                                        RunFacts.named(damage.nodes()),
-                                        m.plugin(),
-                                        m.expectation().label()))
+                        .filter(m -> m.changes() && !RunFacts.downAsBefore(run, m))
+                        .map(this::cause)
                         .orElse("");
         List<Cells.Counts> others =
                 IntStream.range(0, run.nodes().size())
@@ -148,6 +157,25 @@ final class RunCards {
         // a standby that runs no plugins says nothing about them
         boolean some = work && !others.isEmpty() && !plan.followsActive();
         return (cause + " " + (some ? Messages.text("run.others", others.size()) : "")).strip();
+    }
+
+    private String cause(PlannedMount mount) {
+        String nodes = RunFacts.named(damage.nodes());
+        String version = mount.expectation().label();
+        return RunFacts.hangs(run)
+                ? Messages.text("run.cause.silent", mount.plugin(), version, nodes)
+                : Messages.text("run.cause", nodes, mount.plugin(), version);
+    }
+
+    /// @param here false if they have another place: what is down comes before them
+    private Card leftovers(boolean here) {
+        return Card.section("run-leftovers", "")
+                .with(new Line(Line.Mark.WARNING, here ? leftovers : ""));
+    }
+
+    private Card lasting() {
+        boolean sent = now.view().over() && run.mountsNotTouched() < plan.mounts().size();
+        return PlanCards.lasting("run-lasting", sent ? plan.lasting() : List.of());
     }
 
     private Card elsewhere() {

@@ -7,6 +7,7 @@ import dev.reseat.reload.Journal;
 import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.Plurals;
 import dev.reseat.reload.ReloadEvent.Cause;
+import dev.reseat.reload.ReloadEvent.CellRef;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.Step;
@@ -18,6 +19,7 @@ import dev.reseat.ui.text.NodeFact;
 import dev.reseat.vault.Answer;
 import dev.reseat.vault.MountPath;
 import dev.reseat.vault.PluginBuild;
+import dev.reseat.vault.Probe;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -75,6 +77,27 @@ public final class RunFacts {
                                 || run.cells().countsOfMount(m).failed() > 0)
                 .mapToObj(mounts::get)
                 .findFirst();
+    }
+
+    /// Returns true if the run can't be why a mount doesn't work: it answers again but can't save, or the run went back and didn't
+    /// get to it.
+    static boolean downAsBefore(ReloadRun run, PlannedMount mount) {
+        int m = run.plan().mounts().indexOf(mount);
+        return IntStream.range(0, run.nodes().size())
+                .mapToObj(n -> new CellRef(m, n))
+                .anyMatch(p ->
+                        run.cannotSave(p)
+                                || (!run.touched(m)
+                                        && run.cells().at(p).probeBefore() instanceof Probe.Down));
+    }
+
+    /// Returns true if the reloaded mounts that are down have started their build, and all are silent.
+    static boolean hangs(ReloadRun run) {
+        return run.cells().counts().down() > 0
+                && run.placedCells()
+                        .map(ReloadRun.Placed::cell)
+                        .filter(c -> c.state() instanceof CellState.Down)
+                        .allMatch(c -> c.probe() instanceof Probe.Down d && d.silent());
     }
 
     static List<String> failedNodes(ReloadRun run) {

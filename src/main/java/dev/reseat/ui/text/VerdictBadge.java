@@ -1,6 +1,8 @@
 package dev.reseat.ui.text;
 
 import dev.reseat.reload.Damage;
+import dev.reseat.reload.Journal;
+import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.Verdict;
 import java.util.Arrays;
@@ -15,12 +17,17 @@ public final class VerdictBadge {
                 verdict.beside().isEmpty()
                         ? verdict.sentence()
                         : verdict.sentence() + " " + verdict.beside();
-        return new BadgeText(verdict.shown(), tone(verdict.word()), why);
+        return new BadgeText(verdict.shown(), tone(verdict.word(), verdict.detail()), why);
     }
 
     /// Returns the badge of a run, also if it has no verdict.
     public static BadgeText of(ReloadRun run) {
-        return run.verdict().map(VerdictBadge::of).orElseGet(() -> of("", ""));
+        return run.verdict().map(VerdictBadge::of).orElseGet(VerdictBadge::none);
+    }
+
+    /// Returns the badge of a run that is still open.
+    public static BadgeText none() {
+        return new BadgeText(Messages.text("verdict.none"), Tone.UNKNOWN, "");
     }
 
     /// Says how the mounts of an ended run are now, without a period: what is down, or that everything responds again, or else
@@ -30,9 +37,20 @@ public final class VerdictBadge {
             return damage.sentence(run.plan().origin().namespace());
         }
         return run.checkedAgain()
-                .map(c -> Messages.text(c.untold().isEmpty() ? "run.well" : "run.well.perhaps"))
+                .map(VerdictBadge::checked)
                 .or(() -> run.verdict().map(v -> sentences(v)[0]))
                 .orElse("");
+    }
+
+    private static String checked(ReloadEvent.CheckedAgain check) {
+        if (!check.impaired().isEmpty()) {
+            return Messages.text(
+                    "run.impaired", check.impaired().getFirst(), check.impaired().size() - 1);
+        }
+        return Messages.text(
+                check.allWell()
+                        ? "run.well"
+                        : check.looked() == 0 ? "run.unchecked" : "run.well.partly");
     }
 
     /// Returns the verdict's first sentence without its period, and the rest.
@@ -41,27 +59,30 @@ public final class VerdictBadge {
         return new String[] {parts[0], parts.length > 1 ? parts[1].strip() : ""};
     }
 
-    public static Tone tone(Verdict.Word word) {
+    public static Tone tone(Verdict.Word word, Verdict.Detail detail) {
         return switch (word) {
             case UNKNOWN -> Tone.UNKNOWN;
             case REFUSED -> Tone.DANGER_OUTLINE;
             case NOTHING_MATCHED, PARTIAL, LOCAL_ONLY -> Tone.ATTENTION;
             case FAILED -> Tone.DANGER;
             case DISPATCHED -> Tone.NEUTRAL;
-            case ACCEPTED -> Tone.SUCCESS_OUTLINE;
+            case ACCEPTED ->
+                    detail == Verdict.Detail.UNCONFIRMED ? Tone.ATTENTION : Tone.SUCCESS_OUTLINE;
             case VERIFIED -> Tone.SUCCESS;
         };
     }
 
-    /// Returns the badge of a stored verdict. An empty label means that the run is still open.
-    public static BadgeText of(String label, String sentence) {
+    /// Returns the badge of a stored verdict.
+    public static BadgeText of(Journal.Summary run) {
+        String label = run.verdict();
+        String sentence = run.sentence();
         if (label.isEmpty()) {
-            return new BadgeText(Messages.text("verdict.none"), Tone.UNKNOWN, "");
+            return none();
         }
         return Arrays.stream(Verdict.Word.values())
                 .filter(w -> w.label().equals(label))
                 .findFirst()
-                .map(w -> new BadgeText(w.shown(sentence), tone(w), sentence))
+                .map(w -> new BadgeText(w.shown(run.detail()), tone(w, run.detail()), sentence))
                 .orElse(new BadgeText(label, Tone.NEUTRAL, sentence));
     }
 }

@@ -66,6 +66,7 @@ public final class ReloadFeature {
         this.panel = new Lazy<>(() -> panel(shell));
         this.evidence = new Lazy<>(() -> new EvidenceView(reload, past, zone));
         recall(shell);
+        shell.details().whenTestReadChanges(reload::plan);
         reload.stateProperty().addListener((_, before, now) -> follow(shell, before, now));
         // a run on another cluster says nothing about the mounts shown now
         connection.addListener((_, _, _) -> showOnBoard(shell));

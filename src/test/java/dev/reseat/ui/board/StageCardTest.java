@@ -18,11 +18,11 @@ class StageCardTest {
     @Test
     void aStepDownIsNamedAndCountsNoMounts() {
         FakeRuns runs = FakeRuns.willing();
-        runs.start(Plans.stepDown(SampleCluster.full()), _ -> {});
+        runs.start(Plans.stepDown(SampleCluster.reachable()), _ -> {});
         runs.sent(0);
 
         RunView view = RunView.of(new Progress(runs.run(), ""), List.of());
-        StageCard line = new StageCard(Desks.of(SampleCluster.full()), () -> {}, () -> {});
+        StageCard line = new StageCard(Desks.of(SampleCluster.reachable()), () -> {}, () -> {});
 
         String told = line.of(view).title();
         assertTrue(told.startsWith("Step-down of bao-0 · "), told);
@@ -37,7 +37,7 @@ class StageCardTest {
         runs.checkedAgain();
 
         RunView view = RunView.of(new Progress(runs.run(), ""), List.of());
-        StageCard line = new StageCard(Desks.of(SampleCluster.full()), () -> {}, () -> {});
+        StageCard line = new StageCard(Desks.of(SampleCluster.reachable()), () -> {}, () -> {});
 
         assertEquals("Everything responds now.", line.of(view).title());
     }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.fakes.Example;
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.ui.state.Connection;
 import dev.reseat.vault.ClusterSnapshot;
@@ -31,6 +32,34 @@ class ConfirmingTest {
         assertEquals(List.of(), desk.runs.started());
     }
 
+    @Test
+    void aNodeThatCannotBeSeenHasToBeAcceptedInEachConfirmation() {
+        desk.connect(Environment.LOCAL);
+        ClusterSnapshot all = SampleCluster.reachable();
+        desk.snapshots.publish(
+                all.withNodes(
+                        all.nodes()
+                                .map(nodes ->
+                                        nodes.stream()
+                                                .map(n ->
+                                                        n.active()
+                                                                ? n
+                                                                : n.failed(Example.refused()))
+                                                .toList())));
+        desk.choice.set(List.of(CORP));
+        desk.model.review();
+        desk.model.unseenAcceptedProperty().set(true);
+        desk.model.cancel();
+        desk.model.review();
+
+        desk.model.send("");
+        assertEquals(List.of(), desk.runs.started());
+
+        desk.model.unseenAcceptedProperty().set(true);
+        desk.model.send("");
+        assertEquals(1, desk.runs.started().size());
+    }
+
     private void refreshSlowly(ClusterSnapshot picture) {
         desk.hold();
         desk.snapshots.publish(picture);
@@ -39,7 +68,7 @@ class ConfirmingTest {
     @Test
     void aClickDuringARefreshIsSentOnceTheNewPictureSaysTheSame() {
         desk.review(Environment.LOCAL, CORP);
-        refreshSlowly(SampleCluster.full());
+        refreshSlowly(SampleCluster.reachable());
         assertTrue(desk.model.confirmedBy(""), "a refresh that says the same disables nothing");
         desk.model.send("");
         assertEquals(
@@ -60,9 +89,9 @@ class ConfirmingTest {
         assertEquals(List.of(), desk.runs.started());
         assertFalse(desk.model.heldProperty().get());
         desk.model.cancel();
-        desk.snapshots.publish(SampleCluster.full());
+        desk.snapshots.publish(SampleCluster.reachable());
         desk.model.review();
-        refreshSlowly(SampleCluster.full());
+        refreshSlowly(SampleCluster.reachable());
         desk.model.send("");
         desk.model.cancel();
         desk.letGo();
@@ -74,7 +103,7 @@ class ConfirmingTest {
     @Test
     void aNameFinishedDuringARefreshCounts() {
         desk.review(Environment.PRODUCTION, CORP);
-        refreshSlowly(SampleCluster.full());
+        refreshSlowly(SampleCluster.reachable());
         assertTrue(desk.model.confirmedBy("prod-eu"));
         assertFalse(desk.model.confirmedBy("prod-e"));
     }
@@ -107,7 +136,7 @@ class ConfirmingTest {
     @Test
     void whileItIsConfirmedAClusterThatChangedHoldsThePlanBack() {
         desk.review(Environment.LOCAL, CORP);
-        desk.snapshots.publish(SampleCluster.full());
+        desk.snapshots.publish(SampleCluster.reachable());
         assertTrue(desk.model.confirmedBy(""), "the same picture once more changes nothing");
         desk.snapshots.publish(SampleCluster.denied());
         assertFalse(desk.model.confirmedBy(""));

@@ -42,7 +42,7 @@ class FoundFailureTest {
 
     private ReloadPlan plan(Environment environment) {
         desk.connect(environment);
-        desk.snapshots.publish(SampleCluster.full().withRights(Example.known(Trials.all())));
+        desk.snapshots.publish(SampleCluster.reachable().withRights(Example.known(Trials.all())));
         desk.choice.set(List.of(CORP, PARTNERS));
         return desk.planned();
     }

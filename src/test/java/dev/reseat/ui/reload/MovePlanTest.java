@@ -106,11 +106,12 @@ class MovePlanTest {
     }
 
     private void register(Plugin row) {
-        Catalog catalog = SampleCluster.full().catalog().known().orElseThrow();
+        Catalog catalog = SampleCluster.reachable().catalog().known().orElseThrow();
         List<Plugin> rows = new ArrayList<>(catalog.plugins());
         rows.add(row);
         desk.snapshots.publish(
-                SampleCluster.full().withCatalog(Example.known(new Catalog(rows, catalog.pins()))));
+                SampleCluster.reachable()
+                        .withCatalog(Example.known(new Catalog(rows, catalog.pins()))));
     }
 
     @Test

@@ -43,7 +43,7 @@ class PlanCardsTest {
             new VaultFailure.Denied(Example.tried(), "read on sys/ha-status");
 
     private static ReloadPlan plan(String... mounts) {
-        return Plans.of(SampleCluster.full(), choice(null, mounts));
+        return Plans.of(SampleCluster.reachable(), choice(null, mounts));
     }
 
     private static ReloadChoice choice(@Nullable String version, String... mounts) {
@@ -137,7 +137,7 @@ class PlanCardsTest {
         ReloadPlan plan =
                 Plans.planner(InstantSource.fixed(SampleCluster.READ))
                         .plan(
-                                Assessment.of(SampleCluster.full()),
+                                Assessment.of(SampleCluster.reachable()),
                                 choice(null, "auth/corp"),
                                 connection);
         assertEquals("This connection is read-only.", PlanCards.stops(plan).orElseThrow().title());
@@ -157,7 +157,7 @@ class PlanCardsTest {
     @Test
     void aPlanThatSetsAVersionBackBeginsWithThat() {
         ReloadPlan plan =
-                Plans.of(SampleCluster.full(), choice("v0.9.1", "auth/corp-ci", "auth/corp"));
+                Plans.of(SampleCluster.reachable(), choice("v0.9.1", "auth/corp-ci", "auth/corp"));
         assertEquals(
                 "Sets 2 mounts to v0.9.1 first. On all 5 nodes. auth/corp-ci/ goes first; if it works"
                         + " everywhere, the other one follows.",
@@ -166,7 +166,7 @@ class PlanCardsTest {
 
     @Test
     void aStepDownReloadsNoMounts() {
-        ReloadPlan plan = Plans.stepDown(SampleCluster.full());
+        ReloadPlan plan = Plans.stepDown(SampleCluster.reachable());
         assertEquals("Step down bao-0", PlanWords.title(plan));
         assertTrue(PlanWords.how(plan).startsWith("bao-0 hands over to another node."));
         assertEquals(Optional.empty(), PlanCards.stops(plan));
@@ -183,7 +183,7 @@ class PlanCardsTest {
                         _ -> Optional.empty(),
                         p -> TrialWords.findings(p, result.trials()))
                 .plan(
-                        Assessment.of(SampleCluster.full()),
+                        Assessment.of(SampleCluster.reachable()),
                         choice(null, "auth/corp"),
                         Plans.CONNECTION);
     }

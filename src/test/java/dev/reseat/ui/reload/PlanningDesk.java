@@ -57,8 +57,9 @@ public final class PlanningDesk {
 
     /// Connects to the sample cluster, with a snapshot.
     public void connect(Environment environment) {
-        snapshots.publish(SampleCluster.full());
-        connection.set(Optional.of(new FakeCluster(SampleCluster.full()).connection(environment)));
+        snapshots.publish(SampleCluster.reachable());
+        connection.set(
+                Optional.of(new FakeCluster(SampleCluster.reachable()).connection(environment)));
     }
 
     public void disconnect() {

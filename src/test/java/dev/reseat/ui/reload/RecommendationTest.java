@@ -141,7 +141,7 @@ class RecommendationTest {
     @Test
     void aStepDownInVainDoesNotMeanThatAVersionWorksNowhere() {
         FakeRuns runs = FakeRuns.willing();
-        runs.start(Plans.stepDown(SampleCluster.full()), _ -> {});
+        runs.start(Plans.stepDown(SampleCluster.reachable()), _ -> {});
         runs.sent(0).done(0).takenOver("bao-0").closed();
         List<NextStep> steps =
                 Stream.of(NextStep.Kind.HEAL, NextStep.Kind.GO_BACK)

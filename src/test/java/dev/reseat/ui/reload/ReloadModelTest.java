@@ -88,6 +88,7 @@ class ReloadModelTest {
     @Test
     void nodeByNodeReloadsEveryNodeThatAnswersAndIsNotTheScopeOfTheNextPlan() {
         desk.connect(Environment.LOCAL);
+        desk.snapshots.publish(SampleCluster.full());
         desk.choice.set(List.of(CORP));
         desk.model.options().scopeProperty().set(PlanOptions.NODE_BY_NODE);
         assertEquals(
@@ -138,7 +139,7 @@ class ReloadModelTest {
                 assertInstanceOf(Expectation.Changes.class, plan.mounts().getFirst().expectation());
         desk.runs.sent(0).done(0).seen(0, 0, change.to());
         desk.runs.stopped(ReloadEvent.Cause.PERSON, "Stopped by you before step 2.");
-        assertEquals(Verdict.Word.VERIFIED, desk.runs.closed().word());
+        assertEquals(Verdict.Detail.UNFINISHED, desk.runs.closed().detail());
         desk.model.done();
         assertEquals(Set.of(CORP), desk.choice.mounts());
     }
@@ -193,7 +194,7 @@ class ReloadModelTest {
                 assertInstanceOf(Expectation.Changes.class, plan.mounts().getFirst().expectation());
         desk.runs.sent(0).done(0).seen(0, 0, change.to());
         desk.runs.stopped(ReloadEvent.Cause.PERSON, "Stopped by you before step 2.");
-        assertEquals(Verdict.Word.VERIFIED, desk.runs.closed().word());
+        assertEquals(Verdict.Detail.UNFINISHED, desk.runs.closed().detail());
         desk.model.done();
         Set<MountPath> rest = new HashSet<>(Set.of(CORP, PARTNERS, CI));
         rest.remove(first);
@@ -293,13 +294,13 @@ class ReloadModelTest {
         ExternalMounts.Row down =
                 new ExternalMounts.Row(
                         SampleCluster.ADDRESS,
-                        new MountLocation(SampleCluster.full().namespace(), CORP),
+                        new MountLocation(SampleCluster.reachable().namespace(), CORP),
                         "corp-sso",
                         SampleCluster.CORP_NEW,
                         "the plugin is gone",
                         false);
         ClusterSnapshot later =
-                SampleCluster.full()
+                SampleCluster.reachable()
                         .withExternal(Example.known(new ExternalMounts(List.of(down), List.of())));
 
         desk.snapshots.publish(later);

@@ -60,7 +60,7 @@ class RequestViewTest {
                         "");
         ReloadPlan registration =
                 Plans.of(
-                        SampleCluster.full(),
+                        SampleCluster.reachable(),
                         new ReloadChoice(entry, ReloadScope.LOCAL, Pace.CAREFUL));
         Toolkit.run(() -> {
             RequestView view = new RequestView("r");

@@ -48,7 +48,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// What the page of a run says, and which button is blue.
 class RunCardsTest {
-    private static final Namespace PAYMENTS = SampleCluster.full().namespace();
+    private static final Namespace PAYMENTS = SampleCluster.reachable().namespace();
 
     private final FakeRuns runs = FakeRuns.willing();
     private final List<String> done = new ArrayList<>();
@@ -88,7 +88,12 @@ class RunCardsTest {
 
     static RunSituation situation(RunView run, boolean past, boolean known, boolean here) {
         return new RunSituation(
-                run, past, known, here, false, Optional.of(Assessment.of(SampleCluster.full())));
+                run,
+                past,
+                known,
+                here,
+                false,
+                Optional.of(Assessment.of(SampleCluster.reachable())));
     }
 
     private List<Card> cards(RunSituation now) {
@@ -165,6 +170,8 @@ class RunCardsTest {
                 1 more
                 route entry found, but backend is nil
 
+                Warning: auth/corp-partners/ is set to v0.9.2 but doesn’t run it. The next restart or change of the active node starts it.
+
                 NOT RELOADED YET
                 2 of 3 mounts Continue…\
                 """,
@@ -191,7 +198,7 @@ class RunCardsTest {
                 down("team-identity", "scans/"),
                 down(PAYMENTS.path(), "acme-edge/"));
         runs.closed();
-        ClusterSnapshot full = SampleCluster.full();
+        ClusterSnapshot full = SampleCluster.reachable();
         ClusterSnapshot moving =
                 full.withSecrets(
                         full.secrets()
@@ -354,7 +361,7 @@ class RunCardsTest {
         assertEquals(
                 """
                 2 mounts now run v0.9.2 on 5 nodes
-                auth/corp-ci/ runs the same binary as before, so its restart can’t be checked.\
+                auth/corp-ci/ responds, but runs the same binary as before, so its restart can’t be checked.\
                 """,
                 text(cards()));
         assertEquals(
@@ -365,7 +372,11 @@ class RunCardsTest {
 
     @Test
     void aStepDownSaysWhoIsActive() {
-        begin(Plans.stepDown(SampleCluster.full())).sent(0).done(0).takenOver("bao-2").closed();
+        begin(Plans.stepDown(SampleCluster.reachable()))
+                .sent(0)
+                .done(0)
+                .takenOver("bao-2")
+                .closed();
         assertEquals("bao-2 is active now", cards().getFirst().title());
         assertEquals(List.of(), blue(cards()));
     }
@@ -374,7 +385,7 @@ class RunCardsTest {
     @CsvSource({"bao-0, but is still active. Restart", "bao-2, bao-2 is active now."})
     void theEndOfAStepDownIsToldBesideWhatIsDown(String active, String said) {
         MountLocation docs = new MountLocation(Namespace.ROOT, new MountPath("docs/"));
-        begin(Plans.stepDown(SampleCluster.full()))
+        begin(Plans.stepDown(SampleCluster.reachable()))
                 .sent(0)
                 .done(0)
                 .takenOver(active)
@@ -464,7 +475,7 @@ class RunCardsTest {
     void nobodyIsAskedToCheckAClusterThatThisWindowCannotReach() {
         String late =
                 "docs/ is late. Check again: a slow node may be late. Step down the active node (sys/step-down).";
-        Verdict verdict = new Verdict(Verdict.Word.PARTIAL, late, "", List.of());
+        Verdict verdict = new Verdict(Verdict.Word.PARTIAL, late, "");
         begin(three()).sent(0).then(n -> new ReloadEvent.Closed(n, SampleCluster.READ, verdict, 4));
         String said = text(cards(situation(view(), true, false, false)));
         assertTrue(said.startsWith("docs/ is late\n\nWarning: Connect to "), said);

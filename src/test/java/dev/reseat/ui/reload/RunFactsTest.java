@@ -44,7 +44,7 @@ class RunFactsTest {
         List<Node> alone = List.of(Example.node("bao-0", NodeRole.ACTIVE));
         ReloadPlan plan =
                 Plans.ofPlugin(
-                        SampleCluster.full().withNodes(Example.known(alone)),
+                        SampleCluster.reachable().withNodes(Example.known(alone)),
                         ReloadScope.GLOBAL,
                         PluginType.AUTH,
                         "corp-sso");
@@ -72,7 +72,8 @@ class RunFactsTest {
         begin(Plans.ofAuths(Pace.TOGETHER, "corp"));
         runs.sent(0).done(0).down(0, 4);
         MountLocation other =
-                new MountLocation(SampleCluster.full().namespace(), MountPath.secret("billing"));
+                new MountLocation(
+                        SampleCluster.reachable().namespace(), MountPath.secret("billing"));
         runs.alsoDown(new ReloadEvent.DownMount(other, "bao-4", "backend is nil"));
         Damage damage = Damage.of(runs.run());
         assertEquals("2 down", NodeFact.of(runs.run(), 4, null, damage).word());

@@ -71,7 +71,7 @@ class AfterRunTest {
             window.shell.signInAgain().run();
             window.shell.connect().signIn();
             assertNotNull(find(window, "#reload-verdict"));
-            window.show(SampleCluster.full());
+            window.show(SampleCluster.reachable());
             assertNotNull(find(window, "#reload-next-go-back"));
         });
     }
@@ -84,7 +84,7 @@ class AfterRunTest {
             window.laidOut();
             window.desk.window().workspace().focusReload();
             assertEquals("reload-next-heal-bao-4", owner(window));
-            window.show(SampleCluster.full());
+            window.show(SampleCluster.reachable());
             assertEquals("reload-next-heal-bao-4", owner(window));
             // nothing is down any more, so the button is gone
             window.press("#reload-check-again");

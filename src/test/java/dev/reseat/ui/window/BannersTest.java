@@ -75,7 +75,7 @@ class BannersTest {
             window.shell.refresh();
             assertTrue(shown(window).getFirst().startsWith("Auth mounts can’t be read"));
 
-            window.show(SampleCluster.full());
+            window.show(SampleCluster.reachable());
             window.show(SampleCluster.denied());
             assertTrue(shown(window).getFirst().startsWith("The catalog can’t be read"));
         });
@@ -88,7 +88,7 @@ class BannersTest {
             SampleWindow window = limited();
             window.press("#notice-close");
             String read = shown(window).getFirst();
-            window.show(SampleCluster.full());
+            window.show(SampleCluster.reachable());
             assertTrue(shown(window).getFirst().startsWith("Send your token"));
             window.show(SampleCluster.denied());
             assertTrue(shown(window).getFirst().startsWith("The catalog can’t be read"));
@@ -185,7 +185,7 @@ class BannersTest {
     void aStepDownInTheBackgroundCountsNoMounts() {
         Toolkit.run(() -> {
             SampleWindow window = SampleWindow.connected();
-            show(window, ReloadRun.of(Plans.stepDown(SampleCluster.full())), false);
+            show(window, ReloadRun.of(Plans.stepDown(SampleCluster.reachable())), false);
             String told = shown(window).getFirst();
             assertTrue(told.contains("in the background: Step-down of bao-0."), told);
         });

@@ -70,7 +70,7 @@ class BoardJourneyTest {
 
     @Test
     void theMountsThatNeedAReloadAmongThousandsAreReloadedByKeyboardInAFewStrokes() {
-        WindowModel model = open(LargeCluster.of(14_000));
+        WindowModel model = open(SampleCluster.reachable(LargeCluster.of(14_000)));
         robot.write("needs reload");
         until(() -> model.board().filterProperty().get().equals("needs reload"));
         int strokes = 0;

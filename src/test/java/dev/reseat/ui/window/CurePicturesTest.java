@@ -70,7 +70,7 @@ class CurePicturesTest {
                         "cure-long-names",
                         () ->
                                 SampleWindow.staging(
-                                        SampleCluster.withLongNodeNames(SampleCluster.full())),
+                                        SampleCluster.withLongNodeNames(SampleCluster.reachable())),
                         w -> ReloadPicturesTest.partial(w.begin(SampleWindow.THREE).runs),
                         "Reload auth/corp/ on very-long-bao-4"),
                 picture(
@@ -85,7 +85,7 @@ class CurePicturesTest {
                         "cure-taken-over",
                         () ->
                                 SampleWindow.staging(
-                                        SampleCluster.full().withTraits(Example.BAO_2_4)),
+                                        SampleCluster.reachable().withTraits(Example.BAO_2_4)),
                         CurePicturesTest::takenOver,
                         "auth/corp/ is down on bao-2",
                         "Reload auth/corp/ on bao-2…"));
@@ -101,7 +101,7 @@ class CurePicturesTest {
                                 SampleCluster.CORP_OLD)
                         .withCannotSave();
         return SampleWindow.staging(
-                SampleCluster.withLongNodeNames(SampleCluster.full())
+                SampleCluster.withLongNodeNames(SampleCluster.reachable())
                         .withTraits(Example.BAO_2_4)
                         .withExternal(Example.known(new ExternalMounts(List.of(row), List.of()))));
     }

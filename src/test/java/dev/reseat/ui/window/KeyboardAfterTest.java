@@ -164,7 +164,7 @@ class KeyboardAfterTest {
     }
 
     private static ClusterSnapshot withoutPartners() {
-        ClusterSnapshot all = SampleCluster.full();
+        ClusterSnapshot all = SampleCluster.reachable();
         return all.withAuths(
                 new Part.Known<>(
                         all.auths().known().orElseThrow().stream()

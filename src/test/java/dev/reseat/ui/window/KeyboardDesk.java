@@ -49,13 +49,13 @@ final class KeyboardDesk {
                     return Desk.of(model, runs).shown(stage, 1280);
                 });
         Eyes.frame();
-        return new KeyboardDesk(desk, new FakeCluster(SampleCluster.full()), runs);
+        return new KeyboardDesk(desk, new FakeCluster(SampleCluster.reachable()), runs);
     }
 
     /// Opens a screen of the sample cluster.
     static KeyboardDesk at(Screen place, Environment environment, int width) {
         FakeRuns runs = FakeRuns.willing();
-        FakeCluster cluster = new FakeCluster(SampleCluster.full());
+        FakeCluster cluster = new FakeCluster(SampleCluster.reachable());
         Desk desk =
                 Desk.signedIn(
                         FakeServices.of(THREADS, Pictures.CLOCK),

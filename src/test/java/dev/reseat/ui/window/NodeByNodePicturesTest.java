@@ -48,7 +48,7 @@ class NodeByNodePicturesTest {
                         "each-older-server",
                         () ->
                                 SampleWindow.staging(
-                                        SampleCluster.full().withTraits(Example.BAO_2_6)),
+                                        SampleCluster.reachable().withTraits(Example.BAO_2_6)),
                         w -> plan(w, "each"),
                         "Restart bao-1, bao-2, bao-3: on this version"),
                 small("each-one-node", w -> plan(w, "local"), "On bao-0."),

@@ -36,7 +36,7 @@ class PastJourneyTest {
         past.run(0, "kv/", "verified", "It runs v0.17.0.").whole(PastRun.partial());
         return Desk.signedIn(
                 FakeServices.of(Toolkit.THREADS, Pictures.CLOCK, past),
-                new FakeCluster(SampleCluster.full()),
+                new FakeCluster(SampleCluster.reachable()),
                 runs,
                 Environment.LOCAL,
                 Screen.BOARD,

@@ -38,7 +38,7 @@ class ReloadJourneyTest {
         Desk desk =
                 Desk.signedIn(
                         FakeServices.of(Toolkit.THREADS, Pictures.CLOCK),
-                        new FakeCluster(SampleCluster.full()),
+                        new FakeCluster(SampleCluster.reachable()),
                         runs,
                         environment,
                         Screen.MOUNTS,

@@ -72,13 +72,13 @@ class ReloadPicturesTest {
                         "plan-standbys-without-plugins",
                         () ->
                                 SampleWindow.staging(
-                                        SampleCluster.full().withTraits(Example.BAO_2_4)),
+                                        SampleCluster.reachable().withTraits(Example.BAO_2_4)),
                         w -> w.choose(THREE),
                         "or its mounts go down when the active node changes"),
                 picture("plan-builtins", w -> w.choose(builtins), "2 mounts skipped"),
                 picture(
                         "plan-stops",
-                        () -> SampleWindow.staging(SampleCluster.full()),
+                        () -> SampleWindow.staging(SampleCluster.reachable()),
                         w -> w.choose(List.of(MountPath.secret("legacy-nomad"))),
                         "None of the selected mounts can be reloaded.",
                         "so a reload would take this mount down."),
@@ -112,7 +112,7 @@ class ReloadPicturesTest {
                         "This is a production connection. Type"),
                 picture(
                         "confirm-staging",
-                        () -> SampleWindow.staging(SampleCluster.full()),
+                        () -> SampleWindow.staging(SampleCluster.reachable()),
                         w -> w.review(THREE),
                         "auth/corp-partners/ goes first; if it works everywhere, the other 2 follow."),
                 small(
@@ -227,7 +227,7 @@ class ReloadPicturesTest {
                                         new MountLocation(
                                                 path.endsWith("new/")
                                                         ? new Namespace("team-identity")
-                                                        : SampleCluster.full().namespace(),
+                                                        : SampleCluster.reachable().namespace(),
                                                 new MountPath(path)),
                                         "bao-3",
                                         "route entry found, but backend is nil"))

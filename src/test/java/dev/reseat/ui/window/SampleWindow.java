@@ -71,11 +71,11 @@ final class SampleWindow {
     }
 
     static SampleWindow connected() {
-        return connected(SampleCluster.full(), Environment.PRODUCTION, past());
+        return connected(SampleCluster.reachable(), Environment.PRODUCTION, past());
     }
 
     static SampleWindow connected(FakePast past) {
-        return connected(SampleCluster.full(), Environment.PRODUCTION, past);
+        return connected(SampleCluster.reachable(), Environment.PRODUCTION, past);
     }
 
     static SampleWindow staging(ClusterSnapshot snapshot) {

@@ -40,7 +40,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SignInAgainTest {
     private static final MountPath CORP = MountPath.auth("corp");
 
-    private final FakeCluster cluster = new FakeCluster(SampleCluster.full());
+    private final FakeCluster cluster = new FakeCluster(SampleCluster.reachable());
     private final QueuedTasks waiting = new QueuedTasks();
     private final WindowModel model =
             Pictures.model(
@@ -111,8 +111,8 @@ class SignInAgainTest {
         ReloadChoice before = planned().choice();
         cluster.become(
                 SampleCluster.awaited(),
-                SampleCluster.full().withNodes(new Part.Awaited<>()),
-                SampleCluster.full());
+                SampleCluster.reachable().withNodes(new Part.Awaited<>()),
+                SampleCluster.reachable());
         Set<ReloadChoice> seen = new HashSet<>();
         reload.stateProperty()
                 .subscribe(now -> {
@@ -129,10 +129,11 @@ class SignInAgainTest {
     void aNodeThatIsGoneIsNotPlannedFor() {
         PlannedNode gone = planned().nodes().getFirst();
         List<Node> rest =
-                SampleCluster.full().nodes().known().orElseThrow().stream()
+                SampleCluster.reachable().nodes().known().orElseThrow().stream()
                         .filter(n -> !n.name().equals(gone.name()))
                         .toList();
-        cluster.become(SampleCluster.full().withNodes(new Part.Known<>(rest, SampleCluster.READ)));
+        cluster.become(
+                SampleCluster.reachable().withNodes(new Part.Known<>(rest, SampleCluster.READ)));
         model.signInAgain().run();
         signIn();
         assertEquals(ReloadScope.GLOBAL, planned().choice().scope());
@@ -184,7 +185,7 @@ class SignInAgainTest {
         model.signInAgain().run();
         cluster.become(
                 ClusterSnapshot.awaited(cluster.traits(), "", dev, SampleCluster.READ)
-                        .withAuths(SampleCluster.full().auths()));
+                        .withAuths(SampleCluster.reachable().auths()));
         signIn();
         assertEquals(dev, connection().cluster().namespace());
         assertEquals(Set.of(), model.choice().mounts());

@@ -155,7 +155,7 @@ class TabOrderTest {
 
     @Test
     void throughConnect() throws Exception {
-        check(KeyboardDesk.connect(FakeSignIn.to(new FakeCluster(SampleCluster.full()))));
+        check(KeyboardDesk.connect(FakeSignIn.to(new FakeCluster(SampleCluster.reachable()))));
     }
 
     @Test

@@ -32,7 +32,7 @@ class WindowThreadsTest {
                     new Threads(fx::add, background::add), new HandClock(SampleCluster.READ));
     private final FakeRuns runs = FakeRuns.willing();
     private final FakeCluster cluster =
-            new FakeCluster(SampleCluster.full()).spread(SpreadCluster.all());
+            new FakeCluster(SampleCluster.reachable()).spread(SpreadCluster.all());
     private final WindowModel shell = Pictures.model(host, FakeSignIn.to(cluster));
     private final ReloadModel reload = new ReloadFeature(shell, runs).reload();
 

@@ -1,5 +1,6 @@
 package dev.reseat.ui.board.model;
 
+import dev.reseat.reload.Check;
 import dev.reseat.reload.ReloadRun;
 import dev.reseat.ui.board.content.Element;
 import dev.reseat.ui.board.content.NodeCard;
@@ -12,6 +13,7 @@ import dev.reseat.ui.text.CellStatus;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.NodeFact;
 import dev.reseat.ui.text.StatusCounts;
+import dev.reseat.ui.text.Tone;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -33,16 +35,31 @@ record RunOnBoard(RunView view, RunRows rows, Instant now) {
                                     pointed.flatMap(this::placeOfNode)
                                             .map(n -> cell(m, n))
                                             .orElseGet(() -> mount(m)));
-            case Element.OfNode _ ->
+            case Element.OfNode(NodeCard card) ->
                     placeOfNode(element)
                             .map(n ->
                                     pointed.flatMap(this::placeOfMount)
                                             .map(m -> cell(m, n))
-                                            .orElseGet(() -> node(n)));
+                                            .orElseGet(() -> node(n)))
+                            .or(() -> needsFile(card));
             case Element.OfPlugin p when p.card().database() -> Optional.empty();
             case Element e when e.part() -> Optional.empty();
             case Element e -> group(e, e.plugin()).map(RunBadge::of);
         };
+    }
+
+    /// Marks a node that isn't reloaded, but starts the new program once it leads or returns.
+    private Optional<RunBadge> needsFile(NodeCard node) {
+        return run().plan().lasting().stream()
+                .filter(c -> c.code() == Check.Code.NEEDS_FILE && c.nodes().contains(node.name()))
+                .findFirst()
+                .map(c ->
+                        new RunBadge(
+                                CellStatus.NOT_SEEN,
+                                new BadgeText(
+                                        Messages.text("board.stage.file"),
+                                        Tone.ATTENTION,
+                                        c.text())));
     }
 
     /// Returns the state of the cable between an element and a plugin.

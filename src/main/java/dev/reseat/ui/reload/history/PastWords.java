@@ -39,10 +39,8 @@ public record PastWords(Clock clock) {
     static BadgeText mark(Journal.Summary run) {
         return run.verdict().isEmpty()
                 ? new BadgeText(
-                        VerdictBadge.of("", "").word(),
-                        Tone.UNKNOWN,
-                        Messages.text("past.open.why"))
-                : VerdictBadge.of(run.verdict(), run.sentence());
+                        VerdictBadge.none().word(), Tone.UNKNOWN, Messages.text("past.open.why"))
+                : VerdictBadge.of(run);
     }
 
     /// Formats `prod-eu`. Adds the namespace unless it is the root.

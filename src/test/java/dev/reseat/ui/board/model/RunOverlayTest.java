@@ -89,7 +89,7 @@ class RunOverlayTest {
     }
 
     private BoardState corp() {
-        return begin(SampleCluster.full(), Pace.TOGETHER, m -> m.plugin().equals("corp-sso"));
+        return begin(SampleCluster.reachable(), Pace.TOGETHER, m -> m.plugin().equals("corp-sso"));
     }
 
     private int place(String path) {
@@ -115,7 +115,7 @@ class RunOverlayTest {
 
     @Test
     void aMountWithTheSamePathInAnotherNamespaceIsNotPartOfTheReload() {
-        ClusterSnapshot here = SampleCluster.full();
+        ClusterSnapshot here = SampleCluster.reachable();
         BoardState desk =
                 begin(
                         Desks.ofAll(here, SpreadCluster.all(), _ -> {}),
@@ -167,7 +167,8 @@ class RunOverlayTest {
     /// Otherwise the good result would vanish from the filter in which the user selected the mounts.
     @Test
     void itsMountsStayInTheFilterUntilTheVerdictIsClosed() {
-        BoardState desk = begin(SampleCluster.full(), Pace.TOGETHER, m -> m.plugin().equals("jwt"));
+        BoardState desk =
+                begin(SampleCluster.reachable(), Pace.TOGETHER, m -> m.plugin().equals("jwt"));
         desk.model().show(MountFilter.DUE);
         runs.sent(0).done(0).closed();
         assertTrue(Desks.column(desk).contains("auth/jwt-github/"), Desks.column(desk)::toString);
@@ -183,7 +184,7 @@ class RunOverlayTest {
     /// Neither a plugin's card nor a mount may show a good result beside a mount that is down.
     @Test
     void whatIsDownSaysSoWhateverTheReloadDid() {
-        ClusterSnapshot troubled = TroubledCluster.snapshot();
+        ClusterSnapshot troubled = SampleCluster.reachable(TroubledCluster.snapshot());
         BoardState desk =
                 begin(troubled, Pace.TOGETHER, m -> m.path().equals(MountPath.auth("corp")));
         runs.sent(0).done(0);
@@ -211,7 +212,10 @@ class RunOverlayTest {
     @Test
     void onlyWhatReloadsNowIsFoundAndMarked() {
         BoardState desk =
-                begin(SampleCluster.full(), Pace.ONE_BY_ONE, m -> m.plugin().equals("corp-sso"));
+                begin(
+                        SampleCluster.reachable(),
+                        Pace.ONE_BY_ONE,
+                        m -> m.plugin().equals("corp-sso"));
         assertEquals(Optional.empty(), desk.reloading());
         runs.sent(0);
         MountPath now = desk.reloading().orElseThrow();
@@ -230,7 +234,10 @@ class RunOverlayTest {
     @Test
     void whatTheReloadNeverReachedStillSaysWhyItNeedsOne() {
         BoardState desk =
-                begin(SampleCluster.full(), Pace.ONE_BY_ONE, m -> m.plugin().equals("corp-sso"));
+                begin(
+                        SampleCluster.reachable(),
+                        Pace.ONE_BY_ONE,
+                        m -> m.plugin().equals("corp-sso"));
         assertTrue(why(desk, "auth/corp/").contains("It runs v0.9.1"));
         runs.sent(0).done(0);
         runs.stopped(ReloadEvent.Cause.PERSON, "Stopped by you.").closed();
@@ -241,7 +248,7 @@ class RunOverlayTest {
     /// The user may leave a verdict open for hours.
     @Test
     void aMountThatFailsAfterTheVerdictShowsThat() {
-        ClusterSnapshot before = SampleCluster.full();
+        ClusterSnapshot before = SampleCluster.reachable();
         CurrentSnapshot snapshots = new CurrentSnapshot(Desks.HERE);
         BoardState desk = Desks.of(before, new DetailsHistory(), snapshots);
         begin(desk, before, Pace.TOGETHER, m -> m.path().equals(MountPath.auth("corp")));
@@ -265,7 +272,8 @@ class RunOverlayTest {
         ExternalMounts.Row row =
                 new ExternalMounts.Row(
                         SampleCluster.ADDRESS,
-                        new MountLocation(SampleCluster.full().namespace(), MountPath.auth("corp")),
+                        new MountLocation(
+                                SampleCluster.reachable().namespace(), MountPath.auth("corp")),
                         "corp-sso",
                         SampleCluster.CORP_NEW,
                         "the plugin is gone",

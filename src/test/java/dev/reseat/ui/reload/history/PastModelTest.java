@@ -73,7 +73,7 @@ class PastModelTest {
         connection.set(
                 Optional.of(
                         new Connection(
-                                new FakeCluster(SampleCluster.full()),
+                                new FakeCluster(SampleCluster.reachable()),
                                 name,
                                 Environment.LOCAL,
                                 new NodeAddress(practice.address()))));
@@ -146,7 +146,8 @@ class PastModelTest {
         assertFalse(model.here(where), "nothing is connected");
         connection.set(
                 Optional.of(
-                        new FakeCluster(SampleCluster.full()).connection(Environment.PRODUCTION)));
+                        new FakeCluster(SampleCluster.reachable())
+                                .connection(Environment.PRODUCTION)));
         assertTrue(model.here(where));
         assertFalse(
                 model.here(

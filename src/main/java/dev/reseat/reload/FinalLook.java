@@ -1,0 +1,76 @@
+package dev.reseat.reload;
+
+import dev.reseat.vault.Cluster;
+import dev.reseat.vault.Node;
+import dev.reseat.vault.Part;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
+
+/// Looks at the cluster as it is when a run ends, however it ends. Earlier readings can be outdated by then: another node may
+/// lead, a mount may have died, or somebody may have set another version.
+record FinalLook(
+        Cluster cluster, Recorder recorder, RunClock clock, Executor threads, DamageSurvey survey) {
+
+    void take(BooleanSupplier watching) {
+        ReloadPlan plan = recorder.run().plan();
+        Succession succession = new Succession(cluster, recorder, clock);
+        boolean changed = succession.followToTheEnd(threads, watching);
+        Optional<Step> last =
+                plan.steps().reversed().stream()
+                        .filter(s -> recorder.run().steps().get(s.number()).touched())
+                        .findFirst();
+        if (last.isEmpty() || plan.mounts().isEmpty() || !watching.getAsBoolean()) {
+            if (changed) {
+                survey.everything();
+            }
+            return;
+        }
+        changed |= !plan.followsActive() && succession.noticeChange(watching);
+        // After a step that stops the run, everything has just been looked at.
+        boolean surveyed = StopConditions.after(recorder.run(), last.get().number()).isPresent();
+        boolean whole = recorder.run().finished() && recorder.run().cells().counts().failed() == 0;
+        if (changed || (!surveyed && !whole)) {
+            survey.everything();
+        } else if (!surveyed) {
+            survey.before(last.get());
+        }
+        if (plan.everywhere() && !plan.lasting().isEmpty()) {
+            // After a change of the active node, the cluster lists its standbys only a moment
+            // later.
+            clock.pause(Watcher.HEARD);
+        }
+        Part<List<Node>> listed = new RateLimit(clock).part(cluster::readNodes);
+        List<Node> nodes = listed.known().orElse(List.of());
+        List<ReloadEvent.Setting> settings =
+                new SettingsReader(cluster, recorder.run(), threads).read(nodes);
+        List<String> unconfirmed = unconfirmed(nodes, isGone(listed));
+        recorder.record((n, at) -> new ReloadEvent.Inspected(n, at, settings, unconfirmed));
+    }
+
+    private static boolean isGone(Part<List<Node>> listed) {
+        return listed instanceof Part.Unreadable<List<Node>>(var why) && Succession.isGone(why);
+    }
+
+    /// @param gone true if no node answers any more
+    private List<String> unconfirmed(List<Node> nodes, boolean gone) {
+        ReloadRun run = recorder.run();
+        Set<String> names = new LinkedHashSet<>(Unconfirmed.nodes(run));
+        run.nodes().stream()
+                .map(PlannedNode::name)
+                .filter(name -> gone || survey.mute().contains(name))
+                .forEach(names::add);
+        names.addAll(Preconditions.left(run.plan(), nodes));
+        names.addAll(Preconditions.joined(run.plan(), nodes));
+        if (run.plan().reachesAll()) {
+            nodes.stream()
+                    .filter(n -> !n.absent() && n.troubled().isPresent())
+                    .map(Node::name)
+                    .forEach(names::add);
+        }
+        return List.copyOf(names);
+    }
+}

@@ -1,0 +1,87 @@
+package dev.reseat.reload.plan;
+
+import dev.reseat.reload.Check;
+import dev.reseat.reload.PlannedNode;
+import dev.reseat.reload.Plurals;
+import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.Risk;
+import dev.reseat.vault.ClusterSnapshot;
+import dev.reseat.vault.Node;
+import dev.reseat.vault.Part;
+import dev.reseat.vault.Raft;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/// Names the nodes whose results Reseat won't have: those that serve where it can't see them, and those that run nothing now.
+record UnseenChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) {
+    void add() {
+        unseen();
+        if (!plan.origin().unlisted().isEmpty()) {
+            add(
+                    List.of(),
+                    "The reload may reach more nodes, which Reseat can’t check: %s."
+                            .formatted(plan.origin().unlisted()));
+        } else if (snapshot.nodes() instanceof Part.Partial<List<Node>> p) {
+            found.warn(
+                    Risk.UNSEEN,
+                    "There may be more nodes that this plan doesn’t cover: %s."
+                            .formatted(p.why().brief()));
+        } else {
+            List<String> members =
+                    snapshot.unlisted().stream()
+                            .map(Raft.Server::id)
+                            .filter(id -> !ExpectedNodes.absent(snapshot).contains(id))
+                            .toList();
+            if (!members.isEmpty()) {
+                found.note(
+                        "The cluster has members that aren’t in its list of nodes: %s."
+                                .formatted(Plurals.some(members)));
+            }
+        }
+    }
+
+    private void unseen() {
+        Map<String, String> unseen = new LinkedHashMap<>();
+        for (PlannedNode n : plan.nodes()) {
+            if (n.unseen() != null
+                    && !n.needsRestart()
+                    && (plan.reachesAll() || n.equals(plan.nodes().getFirst()))) {
+                unseen.put(n.name(), n.unseen());
+            }
+        }
+        List<String> beside = new ArrayList<>();
+        for (Node n : snapshot.nodes().known().orElse(List.of())) {
+            if (n.troubled().isPresent() && !ExpectedNodes.absent(snapshot, n)) {
+                if (plan.reachesAll()) {
+                    unseen.putIfAbsent(n.name(), n.troubled().get().brief());
+                } else {
+                    beside.add(n.name());
+                }
+            }
+        }
+        if (!unseen.isEmpty()) {
+            List<String> names = List.copyOf(unseen.keySet());
+            Set<String> reasons = new LinkedHashSet<>(unseen.values());
+            add(
+                    names,
+                    "Reseat can’t check %s (%s%s). If the reload fails there, it may not notice and go on."
+                            .formatted(
+                                    Plurals.some(names),
+                                    reasons.iterator().next(),
+                                    reasons.size() > 1 ? ", …" : ""));
+        }
+        if (!beside.isEmpty()) {
+            found.note(
+                    "Reseat can’t check %s, which this plan doesn’t reload."
+                            .formatted(Plurals.some(beside)));
+        }
+    }
+
+    private void add(List<String> nodes, String text) {
+        found.add(new Check(Check.Level.WARNING, Check.Code.UNSEEN_NODES, nodes, text, ""));
+    }
+}

@@ -1,0 +1,329 @@
+package dev.reseat.fakes;
+
+import dev.reseat.reload.Pace;
+import dev.reseat.reload.ReloadChoice;
+import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.ReloadScope;
+import dev.reseat.reload.ReloadTarget;
+import dev.reseat.vault.Answer;
+import dev.reseat.vault.ClusterSnapshot;
+import dev.reseat.vault.ExternalMounts;
+import dev.reseat.vault.Mount;
+import dev.reseat.vault.MountPath;
+import dev.reseat.vault.MountReading;
+import dev.reseat.vault.Namespace;
+import dev.reseat.vault.Node;
+import dev.reseat.vault.NodeAddress;
+import dev.reseat.vault.NodeRole;
+import dev.reseat.vault.Part;
+import dev.reseat.vault.PlannedRequest;
+import dev.reseat.vault.PluginBuild;
+import dev.reseat.vault.Probe;
+import dev.reseat.vault.ReloadStatus;
+import dev.reseat.vault.SealStatus;
+import dev.reseat.vault.ServerTraits;
+import dev.reseat.vault.TokenFacts;
+import dev.reseat.vault.VaultFailure;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/// Three nodes with mounts `docs-0/`, `docs-1/`, ... that keep their state: versions are set and started, the lead moves, and
+/// nodes get out of reach. All mounts begin with [Plans#OLD].
+public final class LivingCluster extends PartialCluster {
+    private static final Duration PROBE_LIMIT = Duration.ofSeconds(10);
+
+    /// What [Plans#NEW] does on a node.
+    public enum Program {
+        WORKS,
+        HANGS,
+        MISSING,
+        GIVES_NO_SIGN
+    }
+
+    private final ServerTraits traits;
+    private final FakeClock clock;
+    private final Map<String, String> set = new TreeMap<>();
+    private final Map<String, PluginBuild> running = new HashMap<>();
+    private final Set<String> dead = new HashSet<>();
+    private final Set<String> unsaved = new HashSet<>();
+    private final Map<String, Program> programs = new HashMap<>();
+    private final Map<String, UnaryOperator<Node>> troubles = new HashMap<>();
+    private final Map<Integer, Runnable> afterRequest = new HashMap<>();
+    private final Map<Integer, Answer> instead = new HashMap<>();
+    private final List<String> requests = new ArrayList<>();
+    private String active = "bao-0";
+    private boolean tokenEnded;
+    private int silentProbes;
+
+    public LivingCluster(ServerTraits traits, int mounts, FakeClock clock) {
+        this.traits = traits;
+        this.clock = clock;
+        for (int m = 0; m < mounts; m++) {
+            set.put("docs-" + m + "/", Plans.OLD.version());
+        }
+    }
+
+    public synchronized LivingCluster with(Program program, String... nodes) {
+        Stream.of(nodes).forEach(n -> programs.put(n, program));
+        return this;
+    }
+
+    /// Lets a node serve where Reseat can't reach it.
+    public synchronized void hide(String node) {
+        troubles.put(node, n -> n.failed(Example.refused()));
+    }
+
+    public synchronized void seal(String node) {
+        troubles.put(node, n -> n.answered(n.asked(), NodeRole.UNKNOWN, SealStatus.SEALED, ""));
+    }
+
+    /// Ends a node's process, so that the active node no longer lists it.
+    public synchronized void stop(String node) {
+        troubles.put(
+                node,
+                n ->
+                        Node.listed(n.name(), n.asked(), NodeRole.STANDBY, "", null, "")
+                                .failed(Example.refused()));
+    }
+
+    public synchronized void bringBack(String node) {
+        troubles.remove(node);
+    }
+
+    /// Makes a node active, which starts every mount as it is set.
+    public synchronized void lead(String node) {
+        active = node;
+        unsaved.clear();
+        set.keySet().forEach(mount -> start(node, mount, false));
+    }
+
+    public synchronized void tune(String mount, String version) {
+        set.put(mount, version);
+    }
+
+    public synchronized void endToken() {
+        tokenEnded = true;
+    }
+
+    /// Runs an action once a request has been carried out. Requests count from 1.
+    public synchronized LivingCluster after(int request, Runnable action) {
+        afterRequest.put(request, action);
+        return this;
+    }
+
+    /// Answers a request without carrying it out.
+    public synchronized LivingCluster refuse(int request, Answer answer) {
+        instead.put(request, answer);
+        return this;
+    }
+
+    /// The requests so far: `set docs-0/` or `reload docs-0/ docs-1/`.
+    public synchronized List<String> requests() {
+        return List.copyOf(requests);
+    }
+
+    /// Number of probes that waited for their time limit.
+    public synchronized int silentProbes() {
+        return silentProbes;
+    }
+
+    public synchronized ClusterSnapshot snapshot() {
+        List<Mount> mounts =
+                set.entrySet().stream()
+                        .map(e ->
+                                Example.mount(
+                                        e.getKey(), "docs", e.getValue(), runs(active, e.getKey())))
+                        .toList();
+        return Example.snapshot(traits, mounts, Plans.ROWS).withNodes(Example.known(nodes()));
+    }
+
+    /// Plans to move all mounts to [Plans#NEW], on every node that runs plugins.
+    public ReloadPlan move() {
+        ClusterSnapshot now = snapshot();
+        ReloadChoice all =
+                new ReloadChoice(
+                        new ReloadTarget.OfMounts(now.mounts().stream().map(Mount::path).toList()),
+                        traits.offersGlobal() ? ReloadScope.GLOBAL : ReloadScope.LOCAL,
+                        Pace.CAREFUL);
+        return Plans.of(now, Plans.moving(all, Plans.NEW.version()));
+    }
+
+    private PluginBuild runs(String node, String mount) {
+        return running.getOrDefault(node + mount, Plans.OLD);
+    }
+
+    private Program program(String node, PluginBuild build) {
+        return build.equals(Plans.NEW) ? programs.getOrDefault(node, Program.WORKS) : Program.WORKS;
+    }
+
+    /// @return false if the program is missing
+    private boolean start(String node, String mount, boolean reload) {
+        PluginBuild build = Example.build(Objects.requireNonNull(set.get(mount)));
+        boolean starts = program(node, build) != Program.MISSING;
+        if (!starts && reload && traits.afterFailure() == ServerTraits.AfterFailure.HEALS) {
+            return false;
+        }
+        running.put(node + mount, build);
+        if (!starts) {
+            dead.add(node + mount);
+        } else if (dead.remove(node + mount) && reload && traits.hazards().revivedCannotSave()) {
+            unsaved.add(node + mount);
+        }
+        return starts;
+    }
+
+    private List<Node> nodes() {
+        return Stream.of("bao-0", "bao-1", "bao-2")
+                .map(n ->
+                        troubles.getOrDefault(n, UnaryOperator.identity())
+                                .apply(
+                                        Example.node(
+                                                n,
+                                                n.equals(active)
+                                                        ? NodeRole.ACTIVE
+                                                        : NodeRole.STANDBY)))
+                .toList();
+    }
+
+    private static String name(NodeAddress address) {
+        return address.value().replaceAll("^https://|\\.example\\.com:8200$", "");
+    }
+
+    @Override
+    public synchronized Answer send(NodeAddress node, PlannedRequest request) {
+        boolean tune = request.path().endsWith("/tune");
+        List<String> mounts =
+                set.keySet().stream()
+                        .filter(m -> (request.path() + request.body()).contains(m))
+                        .toList();
+        requests.add((tune ? "set " : "reload ") + String.join(" ", mounts));
+        Answer answer = instead.get(requests.size());
+        if (answer != null) {
+            return answer;
+        }
+        answer = RecordedCalls.DONE;
+        for (String mount : mounts) {
+            if (tune) {
+                set.put(mount, request.body().replaceAll(".*\"(v[\\d.]+)\".*", "$1"));
+                continue;
+            }
+            for (Node n : nodes()) {
+                boolean asked = n.asked().equals(node);
+                if ((asked || request.body().contains("global"))
+                        && !start(n.name(), mount, true)
+                        && asked) {
+                    answer = RecordedCalls.failed(mount);
+                }
+            }
+        }
+        afterRequest.getOrDefault(requests.size(), () -> {}).run();
+        return answer;
+    }
+
+    @Override
+    public synchronized MountReading readMount(NodeAddress node, MountPath mount) {
+        String at = name(node);
+        if (tokenEnded || troubles.containsKey(at)) {
+            return new MountReading.NotReadable(
+                    tokenEnded
+                            ? new VaultFailure.TokenRefused(Example.tried())
+                            : Example.refused());
+        }
+        return at.equals(active) || traits.othersRunPlugins()
+                ? new MountReading.Own(
+                        runs(at, mount.value()), Objects.requireNonNull(set.get(mount.value())), "")
+                : new MountReading.Forwarded();
+    }
+
+    @Override
+    public Probe probe(NodeAddress node, MountPath mount) {
+        Probe probe = probe(name(node), mount);
+        if (probe instanceof Probe.Down d && d.silent()) {
+            clock.pause(PROBE_LIMIT);
+        }
+        return probe;
+    }
+
+    private synchronized Probe probe(String node, MountPath mount) {
+        if (!(readMount(Example.address(node), mount) instanceof MountReading.Own own)) {
+            return RecordedCalls.CANNOT_TELL;
+        }
+        if (dead.contains(node + mount)) {
+            return RecordedCalls.DOWN;
+        }
+        return switch (program(node, own.running())) {
+            case HANGS -> {
+                silentProbes++;
+                yield new Probe.Down(0, "no answer within 10 s");
+            }
+            case GIVES_NO_SIGN -> RecordedCalls.CANNOT_TELL;
+            case WORKS, MISSING ->
+                    unsaved.contains(node + mount) ? new Probe.CannotSave() : RecordedCalls.SERVES;
+        };
+    }
+
+    @Override
+    public synchronized Part<List<Node>> readNodes() {
+        return withToken(nodes());
+    }
+
+    @Override
+    public synchronized Part<TokenFacts> readToken() {
+        return withToken(Example.token());
+    }
+
+    private <T> Part<T> withToken(T value) {
+        return tokenEnded
+                ? new Part.Unreadable<>(new VaultFailure.TokenRefused(Example.tried()))
+                : Example.known(value);
+    }
+
+    @Override
+    public ExternalMounts readExternalMounts() {
+        return ExternalMounts.NONE;
+    }
+
+    @Override
+    public Part<ReloadStatus> readStatus(String reloadId) {
+        return Example.known(new ReloadStatus(List.of()));
+    }
+
+    @Override
+    public ServerTraits traits() {
+        return traits;
+    }
+
+    @Override
+    public Namespace namespace() {
+        return Namespace.ROOT;
+    }
+
+    @Override
+    public void read(Consumer<ClusterSnapshot> partly) {
+        partly.accept(snapshot());
+    }
+
+    @Override
+    public void forgetKept() {}
+
+    @Override
+    public boolean holdsReload() {
+        return false;
+    }
+
+    @Override
+    public void awaitReloads() {}
+
+    @Override
+    public void close() {}
+}
