@@ -64,7 +64,7 @@ record Findings(ReloadRun run) {
     /// The plan's column for a node.
     static int column(ReloadPlan plan, ServerNode node) {
         for (int i = 0; i < plan.nodes().size(); i++) {
-            if (plan.nodes().get(i).asked().value().equals(node.address().toString())) {
+            if (plan.nodes().get(i).asked().value().equals(node.announced().toString())) {
                 return i;
             }
         }

@@ -9,6 +9,7 @@ import java.net.ProtocolException;
 import java.net.Proxy;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
@@ -27,7 +28,7 @@ import tools.jackson.databind.node.MissingNode;
 public record ServerApi(URI address, @Nullable String token, @Nullable String namespace) {
     private static final JsonMapper JSON = new JsonMapper();
     private static final int CONNECT_MILLIS = 5_000;
-    private static final int READ_MILLIS = 120_000;
+    private static final Duration LONGEST = Duration.ofMinutes(2);
 
     /// Creates a client without token and namespace.
     public static ServerApi at(URI address) {
@@ -47,6 +48,11 @@ public record ServerApi(URI address, @Nullable String token, @Nullable String na
     /// Reads `path`, which may contain a query.
     public Reply get(String path) {
         return call("GET", path, null);
+    }
+
+    /// Reads `path`, and disconnects if the answer takes longer than `limit`.
+    public Reply get(String path, Duration limit) {
+        return call("GET", path, null, limit);
     }
 
     /// Lists the keys below `path`.
@@ -76,10 +82,15 @@ public record ServerApi(URI address, @Nullable String token, @Nullable String na
     }
 
     private Reply call(String method, String path, @Nullable Map<String, ?> body) {
+        return call(method, path, body, LONGEST);
+    }
+
+    private Reply call(String method, String path, @Nullable Map<String, ?> body, Duration limit) {
         try {
             URI uri = URI.create(address + "/v1/" + path);
             HttpURLConnection line = (HttpURLConnection) uri.toURL().openConnection(Proxy.NO_PROXY);
             prepare(line, method);
+            line.setReadTimeout(Math.toIntExact(limit.toMillis()));
             if (body != null) {
                 byte[] bytes = JSON.writeValueAsBytes(body);
                 line.setRequestProperty("Content-Type", "application/json");
@@ -102,7 +113,6 @@ public record ServerApi(URI address, @Nullable String token, @Nullable String na
         line.setRequestMethod(method);
         line.setInstanceFollowRedirects(false);
         line.setConnectTimeout(CONNECT_MILLIS);
-        line.setReadTimeout(READ_MILLIS);
         line.setRequestProperty("X-Vault-Request", "true");
         if (token != null) {
             line.setRequestProperty("X-Vault-Token", token);

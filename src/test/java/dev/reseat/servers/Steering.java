@@ -70,7 +70,7 @@ public final class Steering {
         return with("RequestFail", words);
     }
 
-    /// Starts normally, then answers no request, not even for help. Waiting requests go on when the steering ends.
+    /// Starts mounts that answer no request, not even for help, until the steering ends. Running mounts serve on.
     public Steering hangs() {
         return with("Hangs", true);
     }

@@ -40,9 +40,10 @@ public final class TcpRelay {
 
     private final int port;
     private final int target;
+    private final Set<Line> lines = ConcurrentHashMap.newKeySet();
     private final Set<Line> reloads = ConcurrentHashMap.newKeySet();
     private volatile @Nullable Harm harm;
-    private @Nullable ServerSocket door;
+    private volatile @Nullable ServerSocket door;
 
     TcpRelay(int port, int target) {
         this.port = port;
@@ -63,8 +64,11 @@ public final class TcpRelay {
         reloads.forEach(Line::end);
     }
 
-    /// Accepts connections. Somebody's own connection can hold the port for a moment.
-    void open() {
+    /// Accepts connections, unless it does already. Somebody's own connection can hold the port for a moment.
+    public void open() {
+        if (door != null) {
+            return;
+        }
         ServerSocket opened = Await.value("port " + port + " is free", PATIENCE, this::bound);
         door = opened;
         Thread.ofVirtual().start(() -> accept(opened));
@@ -83,13 +87,14 @@ public final class TcpRelay {
         }
     }
 
-    /// Refuses new connections, like a node that has ended.
-    void close() {
+    /// Refuses new connections and ends all others, like a node that has ended.
+    public void close() {
         ServerSocket open = door;
         if (open != null) {
             end(open);
             door = null;
         }
+        lines.forEach(Line::end);
     }
 
     private void accept(ServerSocket at) {
@@ -106,6 +111,7 @@ public final class TcpRelay {
     private void join(Socket client) {
         try {
             Line line = new Line(client, new Socket(InetAddress.getByAddress(LOOPBACK), target));
+            lines.add(line);
             Thread.ofVirtual().start(() -> copy(line, true));
             copy(line, false);
         } catch (IOException e) {
@@ -132,6 +138,7 @@ public final class TcpRelay {
         } catch (IOException e) {
             // Either side may disconnect at any time.
         } finally {
+            lines.remove(line);
             reloads.remove(line);
             line.end();
         }
