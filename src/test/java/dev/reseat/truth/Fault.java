@@ -46,6 +46,40 @@ sealed interface Fault {
     /// @param millis how long after the first request was sent
     record TokenRevoked(int millis) implements Fault {}
 
+    /// The program that a planned mount starts next answers no request.
+    ///
+    /// @param everywhere on all nodes, not only on `who`
+    record Hangs(Who who, boolean everywhere) implements Fault {}
+
+    /// A node serves on, but Reseat can't reach it.
+    ///
+    /// @param fileMissing it also lacks the program that a planned mount starts next
+    /// @param step the request after whose answer it begins, modulo their number; negative for before the plan
+    record Unreachable(Who who, boolean fileMissing, int step) implements Fault {}
+
+    /// The active node stands still until the verdict, with all connections open.
+    ///
+    /// @param fileMissing the others lack the program that a planned mount starts next
+    /// @param millis how long after the first request was sent
+    record Frozen(boolean fileMissing, int millis) implements Fault {}
+
+    /// A move is cut off between two requests.
+    ///
+    /// @param step the request after whose answer it happens, modulo their number
+    record CutOff(Cut cut, int step) implements Fault {}
+
+    /// The cause that cuts a move off.
+    enum Cut {
+        STOPPED,
+        RESEAT_KILLED,
+        TOKEN_ENDS,
+        RIGHT_LOST,
+        /// Another administrator sets the first mount back.
+        FOREIGN_TUNE,
+        /// The active node steps down, and the others lack the new program.
+        LEAD_MOVES
+    }
+
     /// Which node, by its role when the run begins.
     enum Who {
         ACTIVE,
@@ -99,6 +133,10 @@ sealed interface Fault {
     default boolean restartsPlugins() {
         return this instanceof TokenRevoked
                 || this instanceof LeadMoves
+                || this instanceof Frozen
+                || (this instanceof CutOff(var cut, _)
+                        && cut != Cut.STOPPED
+                        && cut != Cut.RESEAT_KILLED)
                 || this instanceof SecondAdministrator
                 || (this instanceof BadNode(var who, var blow, _)
                         && (who == Who.ACTIVE || blow == Blow.PAUSED));
@@ -131,6 +169,19 @@ sealed interface Fault {
                             + millis
                             + " ms"
                             + (fileMissing ? ", program missing on the others" : "");
+            case Hangs(var who, var everywhere) ->
+                    "program hangs on " + (everywhere ? "all nodes" : words(who));
+            case Unreachable(var who, var fileMissing, var step) ->
+                    words(who)
+                            + " unreachable "
+                            + (step < 0 ? "from the start" : "in mid run")
+                            + (fileMissing ? ", program missing there" : "");
+            case Frozen(var fileMissing, var millis) ->
+                    "active frozen after "
+                            + millis
+                            + " ms"
+                            + (fileMissing ? ", program missing on the others" : "");
+            case CutOff(var cut, _) -> "cut off: " + words(cut);
             case Pinned(var version) -> "pinned to " + version;
             case DeadAtUnsealing(var revived) ->
                     "dead at unsealing"

@@ -2,6 +2,7 @@ package dev.reseat.truth;
 
 import dev.reseat.reload.Cells;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// How far Reseat's words about one run hold.
 ///
@@ -23,7 +24,10 @@ record Judgement(
         long all = (long) played.plan().mounts().size() * played.plan().nodes().size();
         VerdictRules verdict = new VerdictRules(played);
         return new Judgement(
-                verdict.problems(),
+                Stream.concat(
+                                verdict.problems().stream(),
+                                new EvidenceRules(played).problems().stream())
+                        .toList(),
                 new PredictionRules(played).problems(),
                 verdict.hidden(),
                 all,

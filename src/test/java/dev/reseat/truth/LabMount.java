@@ -24,6 +24,11 @@ record LabMount(String namespace, String name, LabPlugin plugin, String running,
         return (plugin == LabPlugin.AUTH ? "sys/auth/" : "sys/mounts/") + name;
     }
 
+    /// The same place with a plugin that is about to move from the old version to the new one.
+    LabMount moving(LabPlugin other) {
+        return new LabMount(namespace, name, other, LabPlugin.OLD, LabPlugin.NEW);
+    }
+
     /// The program that its next start takes.
     PluginFile nextProgram() {
         return plugin.version(next);

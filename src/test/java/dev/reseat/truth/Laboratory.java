@@ -92,7 +92,7 @@ final class Laboratory implements AutoCloseable {
         }
         steady(scenario.mounts());
         for (LabMount mount : scenario.mounts()) {
-            if (!mount.next().equals(mount.running())) {
+            if (!mount.next().equals(mount.running()) && !scenario.moves(mount)) {
                 in(root, mount).tune(mount.path(), mount.next());
             }
         }
@@ -194,6 +194,7 @@ final class Laboratory implements AutoCloseable {
 
     private void mend() {
         cluster.nodes().forEach(node -> node.relay().harmNext(null));
+        cluster.nodes().stream().filter(ServerNode::running).forEach(n -> n.relay().open());
         for (PluginFile program : changed) {
             for (ServerNode node : cluster.nodes()) {
                 program.unsteer(node.pluginDirectory());

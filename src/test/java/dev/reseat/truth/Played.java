@@ -1,5 +1,6 @@
 package dev.reseat.truth;
 
+import dev.reseat.reload.Leftovers;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadRun;
@@ -21,6 +22,7 @@ import java.util.stream.Collectors;
 /// @param before the truth just before the first request
 /// @param atOnce the truth right after the verdict
 /// @param settled the truth some seconds later
+/// @param set the versions that were set during the run, by anybody, by the mounts' locations
 /// @param cannotSave mounts that answer at the active node and fail to write, with its words
 /// @param arrived how many reload requests reached the servers
 record Played(
@@ -36,6 +38,7 @@ record Played(
         Truth before,
         Truth atOnce,
         Truth settled,
+        Map<String, String> set,
         Map<String, String> cannotSave,
         int arrived) {
     /// How long before its verdict Reseat asks who leads, on a busy machine.
@@ -51,6 +54,20 @@ record Played(
     /// Whether the lead moved after Reseat's last look at who leads. Nobody can know then what the next leader runs.
     boolean leadMovedTooLate() {
         return !events.isEmpty() && leadEnded.isAfter(events.getLast().at().minus(LAST_LOOK));
+    }
+
+    /// Returns true if Reseat couldn't reach a place at the end, although it served.
+    boolean hidden(String place) {
+        return scenario.fault() instanceof Fault.Unreachable(var who, _, _)
+                && place.equals(who == Fault.Who.ACTIVE ? active : where);
+    }
+
+    /// Locations of the mounts that Reseat calls set to a version that they don't run.
+    Set<String> toldOnlySet() {
+        return Leftovers.of(run).entries().stream()
+                .filter(Leftovers.Entry::pending)
+                .map(e -> location(plan().origin().namespace().path(), e.mount().value()))
+                .collect(Collectors.toSet());
     }
 
     ReloadPlan plan() {

@@ -1,8 +1,11 @@
 package dev.reseat.truth;
 
 import dev.reseat.fakes.MemoryJournal;
+import dev.reseat.fakes.Plans;
 import dev.reseat.real.Operator;
 import dev.reseat.real.WallClock;
+import dev.reseat.reload.JournalException;
+import dev.reseat.reload.Recovery;
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
@@ -10,12 +13,14 @@ import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.RunExecution;
+import dev.reseat.reload.Step;
 import dev.reseat.servers.Await;
 import dev.reseat.servers.Product;
 import dev.reseat.servers.RaftCluster;
 import dev.reseat.servers.Reply;
 import dev.reseat.servers.ServerApi;
 import dev.reseat.servers.ServerNode;
+import dev.reseat.vault.ClusterSnapshot;
 import dev.reseat.vault.MountPath;
 import dev.reseat.vault.Namespace;
 import dev.reseat.vault.Node;
@@ -26,6 +31,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 /// Plays one scenario: what an administrator does with Reseat, while the fault happens.
@@ -36,6 +42,9 @@ final class Player {
 
     /// A node that is gone can cost 15 s for each request.
     private static final Duration RUN_ENDS = Duration.ofMinutes(5);
+
+    /// A plugin that works answers sooner, also on a busy machine.
+    private static final Duration SILENT = Duration.ofSeconds(5);
 
     private static final Duration SPEAKS = Duration.ofSeconds(30);
 
@@ -81,9 +90,8 @@ final class Player {
     private Played play() {
         Trouble.beforeThePlan(laboratory, scenario);
         ServerNode active = cluster.active();
-        String token = freshToken();
-        Trouble trouble = new Trouble(laboratory, scenario, token);
-        try (Operator operator = Operator.at(address(active), token)) {
+        Trouble trouble = new Trouble(laboratory, scenario);
+        try (Operator operator = Operator.at(address(active), trouble.token())) {
             if (scenario.fault() instanceof Fault.DeadAtUnsealing(var revived)
                     && revived == Fault.Reviver.RESEAT) {
                 ended(operator.start(plan(operator), new MemoryJournal(), _ -> {}));
@@ -91,16 +99,21 @@ final class Player {
             ReloadPlan plan = plan(operator);
             trouble.arm();
             Truth before = Truth.of(cluster, scenario.mounts());
+            Map<String, String> setBefore = configured();
             Map<ServerNode, Long> audited = audited();
             MemoryJournal journal = new MemoryJournal();
             boolean ran = false;
             ReloadRun run = ReloadRun.of(plan);
             if (plan.sendable()) {
-                RunExecution running = sent(operator, plan, journal);
-                ran = trouble.strike(before, running::ended);
+                RunExecution running = sent(operator, plan, journal, trouble);
+                ran = trouble.strike(before, () -> decided(running));
                 run = ended(running);
             }
-            Truth atOnce = Truth.of(cluster, scenario.mounts());
+            if (scenario.killsReseat()) {
+                journal = leftByKill(plan, journal, trouble);
+                run = recovered(journal);
+            }
+            Truth atOnce = truth();
             Truth settled = settled();
             if (!scenario.fault().restartsPlugins() && active.ledUntil().isAfter(before.at())) {
                 throw new Disturbed(active);
@@ -118,23 +131,85 @@ final class Player {
                     before,
                     atOnce,
                     settled,
+                    changedSince(setBefore),
                     cannotSave(settled),
                     arrived(audited) - (plan.sendable() ? scenario.fault().otherReloads() : 0));
         }
     }
 
+    private static boolean decided(RunExecution running) {
+        return running.progress().run().verdict().isPresent();
+    }
+
     private static ReloadRun ended(RunExecution running) {
-        Await.until("the run ends", RUN_ENDS, running::ended);
+        Await.until("the run ends", RUN_ENDS, () -> decided(running));
         return running.progress().run();
     }
 
-    private static RunExecution sent(Operator operator, ReloadPlan plan, MemoryJournal journal) {
-        RunExecution running = operator.start(plan, journal, _ -> {});
+    private static RunExecution sent(
+            Operator operator, ReloadPlan plan, MemoryJournal journal, Trouble trouble) {
+        CompletableFuture<RunExecution> started = new CompletableFuture<>();
+        RunExecution running =
+                operator.start(
+                        plan,
+                        journal,
+                        progress -> {
+                            if (progress.run()
+                                    .newest()
+                                    .filter(e -> trouble.dueAt(e, plan))
+                                    .isPresent()) {
+                                trouble.strikeBetween(() -> started.join().stopAfterThisStep());
+                            }
+                        });
+        started.complete(running);
         Await.until(
-                "the first request is sent",
+                "the first reload is sent",
                 SENT,
-                () -> running.ended() || !journal.events(ReloadEvent.Sent.class).isEmpty());
+                () ->
+                        decided(running)
+                                || journal.events(ReloadEvent.Sent.class).stream()
+                                        .anyMatch(e ->
+                                                plan.steps().get(e.step()) instanceof Step.Reload));
         return running;
+    }
+
+    /// The journal as it was when the run was told to stop. Nothing was sent afterwards, so the servers are as after a kill.
+    private static MemoryJournal leftByKill(ReloadPlan plan, MemoryJournal whole, Trouble trouble) {
+        List<ReloadEvent> events = whole.events();
+        long before = events.stream().takeWhile(e -> !trouble.dueAt(e, plan)).count();
+        return new MemoryJournal().leftBehind(plan, events.stream().limit(before + 1).toList());
+    }
+
+    private static ReloadRun recovered(MemoryJournal journal) {
+        try (Recovery recovery = Recovery.ofAll(journal, new WallClock(), _ -> {}).getFirst()) {
+            return recovery.progress().run();
+        } catch (JournalException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    private Truth truth() {
+        Duration limit = scenario.fault() instanceof Fault.Hangs ? SILENT : Truth.PATIENCE;
+        return Truth.of(cluster, scenario.mounts(), limit);
+    }
+
+    /// The version that each mount is set to, by its location.
+    private Map<String, String> configured() {
+        ServerApi root = cluster.api();
+        return scenario.mounts().stream()
+                .collect(Collectors.toMap(LabMount::location, mount -> configured(root, mount)));
+    }
+
+    private static String configured(ServerApi root, LabMount mount) {
+        Reply reply = Laboratory.in(root, mount).api().get("sys/mounts/" + mount.path());
+        return reply.data().path("plugin_version").asString("");
+    }
+
+    private Map<String, String> changedSince(Map<String, String> before) {
+        Map<String, String> now = new HashMap<>(configured());
+        now.entrySet().removeAll(before.entrySet());
+        now.values().removeIf(String::isEmpty);
+        return now;
     }
 
     private Map<String, String> names() {
@@ -146,16 +221,6 @@ final class Player {
 
     private Map<ServerNode, Long> audited() {
         return cluster.nodes().stream().collect(Collectors.toMap(n -> n, n -> n.audit().size()));
-    }
-
-    private String freshToken() {
-        return cluster.api()
-                .post("auth/token/create", Map.of("policies", List.of("root"), "ttl", "1h"))
-                .ok()
-                .body()
-                .path("auth")
-                .path("client_token")
-                .asString();
     }
 
     private ServerAddress address(ServerNode node) {
@@ -177,18 +242,14 @@ final class Player {
                                         .map(i -> scenario.mounts().get(i).path() + "/")
                                         .map(MountPath::new)
                                         .toList());
-        if (scenario.nodeByNode()) {
-            List<NodeAddress> nodes =
-                    operator.read().nodes().known().orElseThrow().stream()
-                            .map(Node::asked)
-                            .toList();
-            return operator.plan(
-                    new ReloadChoice(target, scenario.scope(), scenario.pace(), nodes, null));
-        }
-        ReloadPlan plan = operator.plan(target, scenario.scope(), scenario.pace());
-        return plan.traits().offersGlobal()
-                ? plan
-                : operator.plan(target, ReloadScope.LOCAL, scenario.pace());
+        ClusterSnapshot snapshot = operator.read();
+        List<NodeAddress> nodes =
+                scenario.nodeByNode()
+                        ? snapshot.nodes().known().orElseThrow().stream().map(Node::asked).toList()
+                        : List.of();
+        ReloadScope scope = snapshot.traits().offersGlobal() ? scenario.scope() : ReloadScope.LOCAL;
+        ReloadChoice choice = new ReloadChoice(target, scope, scenario.pace(), nodes, null);
+        return operator.plan(scenario.move() ? Plans.moving(choice, LabPlugin.NEW) : choice);
     }
 
     private Truth settled() {
@@ -196,10 +257,10 @@ final class Player {
             new WallClock().pause(LATE);
         }
         long end = System.nanoTime() + SPEAKS.toNanos();
-        Truth now = Truth.of(cluster, scenario.mounts());
+        Truth now = truth();
         while (now.unsure() && !sealed() && System.nanoTime() < end) {
             new WallClock().pause(Duration.ofMillis(500));
-            now = Truth.of(cluster, scenario.mounts());
+            now = truth();
         }
         return now;
     }

@@ -93,7 +93,12 @@ final class PredictionRules {
                 played.scenario().fault() instanceof Fault.BadProgram(_, var harm, _)
                         && harm != Fault.Harm.SLOW_TO_START
                         && node.equals(played.where());
+        boolean lacks =
+                played.scenario().fault() instanceof Fault.Unreachable(_, var fileMissing, _)
+                        && fileMissing
+                        && node.equals(played.where());
         return badProgram
+                || lacks
                 || played.settled().diedSince(played.before()).stream()
                         .anyMatch(spot -> spot.node().equals(node));
     }

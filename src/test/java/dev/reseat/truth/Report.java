@@ -82,6 +82,7 @@ record Report(Played played, Judgement judgement) {
                         whole.append(
                                 "verdict: %s: %s %s\n"
                                         .formatted(v.word(), v.sentence(), v.beside())));
+        whole.append("set: ").append(played.set()).append('\n');
         whole.append("outside: ").append(played.run().outside()).append("\n\n");
         whole.append(
                 "truth: before (%s)\n  at the verdict (%s)\n  settled (%s)\n\n"

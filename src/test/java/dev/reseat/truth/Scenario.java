@@ -7,6 +7,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.SplittableRandom;
+import java.util.random.RandomGenerator;
 
 /// Everything about a run that can be chosen beforehand. The same seed gives the same scenario.
 ///
@@ -15,6 +17,7 @@ import java.util.Random;
 /// @param chosen indexes of the mounts to reload, all of one namespace; the first one is hit by bad programs
 /// @param byPlugin reload all mounts of the first chosen one's plugin by name
 /// @param nodeByNode reload one node after the other, which only a local scope allows
+/// @param move Reseat sets the new version on the chosen mounts, batch by batch
 record Scenario(
         long seed,
         List<LabMount> mounts,
@@ -24,7 +27,8 @@ record Scenario(
         ReloadScope scope,
         Pace pace,
         Fault fault,
-        boolean nodeByNode) {
+        boolean nodeByNode,
+        boolean move) {
     /// The one namespace below the root that has mounts.
     static final String CHILD = "team";
 
@@ -35,7 +39,47 @@ record Scenario(
     /// Derives a scenario for a product. Every draw happens in a fixed order, whatever the cluster does.
     static Scenario of(long seed, Product product) {
         Scenario drawn = of(seed);
-        return product == Product.VAULT ? drawn.forVault() : drawn;
+        return (product == Product.VAULT ? drawn.forVault() : drawn).varied(product);
+    }
+
+    /// Turns some scenarios into moves, and most faults into those that leave Reseat without an answer.
+    private Scenario varied(Product product) {
+        RandomGenerator random = new SplittableRandom(seed);
+        Fault other =
+                fault instanceof Fault.None || random.nextInt(3) == 0
+                        ? fault
+                        : silence(random, product);
+        boolean moves =
+                other instanceof Fault.CutOff
+                        || (random.nextBoolean() && !(other instanceof Fault.DeadAtUnsealing));
+        List<LabMount> all = new ArrayList<>(mounts);
+        if (moves) {
+            chosen.forEach(i -> all.set(i, mounts.get(i).moving(first().plugin())));
+        }
+        return new Scenario(
+                seed,
+                List.copyOf(all),
+                rebuilt,
+                chosen,
+                byPlugin && !moves,
+                scope,
+                pace,
+                other,
+                nodeByNode,
+                moves);
+    }
+
+    private static Fault silence(RandomGenerator random, Product product) {
+        Fault.Who who =
+                product == Product.VAULT ? Fault.Who.ACTIVE : pick(random, Fault.Who.values());
+        int step = random.nextInt(100);
+        return switch (random.nextInt(10)) {
+            case 0, 1 -> new Fault.Hangs(who, random.nextBoolean());
+            case 2 -> new Fault.Unreachable(Fault.Who.LAST_STANDBY, random.nextBoolean(), -1);
+            case 3 -> new Fault.Unreachable(who, random.nextBoolean(), step);
+            case 4, 5 -> new Fault.Frozen(random.nextBoolean(), random.nextInt(3000));
+            default -> new Fault.CutOff(pick(random, Fault.Cut.values()), step);
+        };
     }
 
     /// The same without what Vault Community lacks: namespaces, and plugins on standbys.
@@ -54,6 +98,7 @@ record Scenario(
                 ReloadScope.LOCAL,
                 pace,
                 random.nextInt(4) == 0 ? new Fault.None() : vaultFault(random),
+                false,
                 false);
     }
 
@@ -100,7 +145,8 @@ record Scenario(
                 scope,
                 pace,
                 fault,
-                nodeByNode);
+                nodeByNode,
+                false);
     }
 
     private static LabMount mount(Random random, String name) {
@@ -156,7 +202,7 @@ record Scenario(
         };
     }
 
-    private static <T> T pick(Random random, T[] values) {
+    private static <T> T pick(RandomGenerator random, T[] values) {
         return values[random.nextInt(values.length)];
     }
 
@@ -165,11 +211,21 @@ record Scenario(
         return mounts.get(chosen.getFirst());
     }
 
+    /// Returns true if Reseat itself sets the next version of a mount.
+    boolean moves(LabMount mount) {
+        return move && chosen.contains(mounts.indexOf(mount));
+    }
+
     /// The version that a mount starts next.
     String next(LabMount mount) {
         return fault instanceof Fault.Pinned(var version) && mount.plugin() == first().plugin()
-                ? version
+                ? (move ? LabPlugin.NEW : version)
                 : mount.next();
+    }
+
+    /// Returns true if the verdict comes from the journal, at Reseat's next start.
+    boolean killsReseat() {
+        return fault instanceof Fault.CutOff(var cut, _) && cut == Fault.Cut.RESEAT_KILLED;
     }
 
     /// Whether another administrator takes a mount away.
@@ -183,8 +239,9 @@ record Scenario(
     ///
     /// @param played the scope that the server offers: cluster-wide may have become local
     String label(ReloadScope played) {
-        return "%s %s in %s of %d mounts%s"
+        return "%s%s %s in %s of %d mounts%s"
                 .formatted(
+                        move ? "MOVE " : "",
                         nodeByNode ? "NODE BY NODE" : played,
                         byPlugin ? "by name " + first().plugin() : pace + " " + chosen.size(),
                         first().namespace().isEmpty() ? "root" : first().namespace(),

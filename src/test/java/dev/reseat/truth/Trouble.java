@@ -1,6 +1,9 @@
 package dev.reseat.truth;
 
 import dev.reseat.real.WallClock;
+import dev.reseat.reload.ReloadEvent;
+import dev.reseat.reload.ReloadPlan;
+import dev.reseat.servers.Await;
 import dev.reseat.servers.PluginFile;
 import dev.reseat.servers.RaftCluster;
 import dev.reseat.servers.ServerApi;
@@ -24,6 +27,9 @@ final class Trouble {
 
     private static final Duration SLOW_SET_UP = Duration.ofMillis(700);
 
+    private static final Duration FROZEN = Duration.ofSeconds(90);
+    private static final String POLICY = "sys/policies/acl/truth";
+
     private final Laboratory laboratory;
     private final Fault fault;
     private final LabMount mount;
@@ -31,23 +37,51 @@ final class Trouble {
     private final String token;
     private final ServerNode active;
     private final ServerNode hit;
-    private Instant leadEnded = Instant.MIN;
+    private volatile Instant leadEnded = Instant.MIN;
 
-    /// @param token what Reseat signs in with
-    Trouble(Laboratory laboratory, Scenario scenario, String token) {
+    Trouble(Laboratory laboratory, Scenario scenario) {
         this.laboratory = laboratory;
         this.fault = scenario.fault();
         this.mount = scenario.first();
         this.program = mount.nextProgram();
-        this.token = token;
         RaftCluster cluster = laboratory.cluster();
+        this.token = freshToken(cluster.api());
         this.active = cluster.active();
         this.hit =
                 switch (fault) {
                     case Fault.BadProgram(var who, _, _) -> node(who);
                     case Fault.BadNode(var who, _, _) -> node(who);
+                    case Fault.Hangs(var who, _) -> node(who);
+                    case Fault.Unreachable(var who, _, _) -> node(who);
                     default -> active;
                 };
+        if (fault instanceof Fault.Unreachable(_, _, var step) && step < 0) {
+            hit.relay().close();
+        }
+    }
+
+    private String freshToken(ServerApi root) {
+        boolean limited = fault instanceof Fault.CutOff(var cut, _) && cut == Fault.Cut.RIGHT_LOST;
+        if (limited) {
+            allow(root, "\"read\", \"list\", \"sudo\", \"update\"");
+        }
+        List<String> policies = List.of(limited ? "truth" : "root");
+        return root.post("auth/token/create", Map.of("policies", policies, "ttl", "1h"))
+                .ok()
+                .body()
+                .path("auth")
+                .path("client_token")
+                .asString();
+    }
+
+    private static void allow(ServerApi root, String capabilities) {
+        root.put(POLICY, Map.of("policy", "path \"*\" { capabilities = [" + capabilities + "] }"))
+                .ok();
+    }
+
+    /// The token that Reseat signs in with.
+    String token() {
+        return token;
     }
 
     private ServerNode node(Fault.Who who) {
@@ -63,6 +97,9 @@ final class Trouble {
         return fault instanceof Fault.BadProgram
                         || fault instanceof Fault.BadNode
                         || fault instanceof Fault.LeadMoves
+                        || fault instanceof Fault.Hangs
+                        || fault instanceof Fault.Unreachable
+                        || fault instanceof Fault.Frozen
                 ? hit.name()
                 : "";
     }
@@ -117,19 +154,39 @@ final class Trouble {
             harm(harm, Duration.ofMillis(millis));
             return;
         }
+        if (fault instanceof Fault.Hangs(_, var everywhere)) {
+            (everywhere ? laboratory.cluster().nodes() : List.of(hit))
+                    .forEach(n -> program.steer(n.pluginDirectory(), Steering.asBuilt().hangs()));
+            return;
+        }
+        if (fault instanceof Fault.Unreachable(_, var fileMissing, _) && fileMissing) {
+            program.removeFrom(hit.pluginDirectory());
+        }
         if (fault instanceof Fault.BadLine(var line, _) && line != Fault.Line.CUT) {
             boolean lost = line == Fault.Line.ANSWER_LOST;
             active.relay().harmNext(lost ? TcpRelay.Harm.LOST : TcpRelay.Harm.SPOILT);
         }
-        if (fault instanceof Fault.LeadMoves(_, var fileMissing, _) && fileMissing) {
+        if (standbysLackProgram()) {
             laboratory.cluster().standbys().stream()
                     .map(ServerNode::pluginDirectory)
                     .forEach(program::removeFrom);
+        }
+        if (fault instanceof Fault.Unreachable || fault instanceof Fault.CutOff) {
+            return;
         }
         // long enough to be hit in the middle
         for (ServerNode node : laboratory.cluster().nodes()) {
             program.steer(node.pluginDirectory(), Steering.asBuilt().setUpTakes(SLOW_SET_UP));
         }
+    }
+
+    private boolean standbysLackProgram() {
+        return switch (fault) {
+            case Fault.LeadMoves(_, var fileMissing, _) -> fileMissing;
+            case Fault.Frozen(var fileMissing, _) -> fileMissing;
+            case Fault.CutOff(var cut, _) -> cut == Fault.Cut.LEAD_MOVES;
+            default -> false;
+        };
     }
 
     private void harm(Fault.Harm harm, Duration slow) {
@@ -157,7 +214,20 @@ final class Trouble {
     boolean strike(Truth before, BooleanSupplier over) {
         boolean ran = false;
         switch (fault) {
-            case Fault.None _, Fault.BadProgram _, Fault.Pinned _, Fault.DeadAtUnsealing _ -> {}
+            case Fault.None _,
+                    Fault.BadProgram _,
+                    Fault.Pinned _,
+                    Fault.DeadAtUnsealing _,
+                    Fault.Hangs _,
+                    Fault.Unreachable _,
+                    Fault.CutOff _ -> {}
+            case Fault.Frozen(_, var millis) -> {
+                pause(Duration.ofMillis(millis));
+                if (!over.getAsBoolean()) {
+                    ran = before.anyEnded(Truth.place(laboratory.cluster(), active));
+                    freeze(over);
+                }
+            }
             case Fault.BadLine(var line, var millis) -> {
                 if (line == Fault.Line.CUT) {
                     pause(Duration.ofMillis(millis));
@@ -185,10 +255,60 @@ final class Trouble {
             }
             case Fault.TokenRevoked(var millis) -> {
                 pause(Duration.ofMillis(millis));
-                laboratory.cluster().api().put("auth/token/revoke", Map.of("token", token)).ok();
+                revoke();
             }
         }
         return ran;
+    }
+
+    /// Returns true for the event that the run is held at while [#strikeBetween] acts.
+    boolean dueAt(ReloadEvent event, ReloadPlan plan) {
+        int step =
+                switch (fault) {
+                    case Fault.Unreachable(_, _, var after) -> after;
+                    case Fault.CutOff(_, var after) -> after;
+                    default -> -1;
+                };
+        return step >= 0
+                && event instanceof ReloadEvent.Answered answered
+                && answered.step() == step % plan.steps().size();
+    }
+
+    /// Strikes between two requests.
+    ///
+    /// @param stop keeps the run from sending more
+    void strikeBetween(Runnable stop) {
+        RaftCluster cluster = laboratory.cluster();
+        if (!(fault instanceof Fault.CutOff(var cut, _))) {
+            hit.relay().close();
+            return;
+        }
+        switch (cut) {
+            case STOPPED, RESEAT_KILLED -> stop.run();
+            case TOKEN_ENDS -> revoke();
+            case RIGHT_LOST -> allow(cluster.api(), "\"read\", \"list\", \"sudo\"");
+            case FOREIGN_TUNE -> work(Fault.Deed.TUNES);
+            case LEAD_MOVES -> {
+                leadEnded = Instant.now();
+                laboratory.wearsOut();
+                cluster.stepDown();
+            }
+        }
+    }
+
+    private void revoke() {
+        laboratory.cluster().api().put("auth/token/revoke", Map.of("token", token)).ok();
+    }
+
+    private void freeze(BooleanSupplier over) {
+        laboratory.wearsOut();
+        leadEnded = Instant.now();
+        hit.pause();
+        try {
+            Await.until("a verdict while the leader is frozen", FROZEN, over);
+        } finally {
+            laboratory.cluster().kill(hit);
+        }
     }
 
     private void work(Fault.Deed deed) {

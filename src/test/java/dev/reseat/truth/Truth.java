@@ -6,6 +6,8 @@ import dev.reseat.servers.RaftCluster;
 import dev.reseat.servers.Reply;
 import dev.reseat.servers.ServerNode;
 import java.io.UncheckedIOException;
+import java.net.SocketTimeoutException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -27,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 /// @param at when asking began
 record Truth(Instant at, Map<Spot, State> all) {
     private static final String ACTIVE = "the active node";
+    static final Duration PATIENCE = Duration.ofMinutes(1);
 
     /// One mount at one node.
     ///
@@ -50,7 +53,7 @@ record Truth(Instant at, Map<Spot, State> all) {
         /// Whether the node speaks for itself and serves no such mount. A standby that restarted its core
         /// can have lost it (OpenBao 2.7.1).
         default boolean dead() {
-            return this instanceof Dead || this instanceof Unmounted;
+            return this instanceof Dead || this instanceof Unmounted || this instanceof Silent;
         }
 
         /// It answers.
@@ -77,6 +80,9 @@ record Truth(Instant at, Map<Spot, State> all) {
             }
         }
 
+        /// The node answers, and the mount doesn't.
+        record Silent() implements State {}
+
         /// The node has no such mount.
         record Unmounted() implements State {}
 
@@ -94,6 +100,11 @@ record Truth(Instant at, Map<Spot, State> all) {
 
     /// Asks all mounts at all places at once.
     static Truth of(RaftCluster cluster, List<LabMount> mounts) {
+        return of(cluster, mounts, PATIENCE);
+    }
+
+    /// @param limit a mount that takes longer is silent
+    static Truth of(RaftCluster cluster, List<LabMount> mounts, Duration limit) {
         Instant at = Instant.now();
         List<@Nullable ServerNode> nodes = new ArrayList<>(cluster.nodes());
         if (cluster.product() == Product.VAULT) {
@@ -106,7 +117,7 @@ record Truth(Instant at, Map<Spot, State> all) {
                 for (LabMount mount : mounts) {
                     asked.put(
                             new Spot(place, mount.location()),
-                            threads.submit(() -> ask(cluster, node, mount)));
+                            threads.submit(() -> ask(cluster, node, mount, limit)));
                 }
             }
         }
@@ -126,7 +137,8 @@ record Truth(Instant at, Map<Spot, State> all) {
         }
     }
 
-    private static State ask(RaftCluster cluster, @Nullable ServerNode node, LabMount mount) {
+    private static State ask(
+            RaftCluster cluster, @Nullable ServerNode node, LabMount mount, Duration limit) {
         if (node == null) {
             return new State.NoWord("no node leads");
         }
@@ -134,9 +146,11 @@ record Truth(Instant at, Map<Spot, State> all) {
             return new State.NodeGone();
         }
         try {
-            return state(node, cluster.api(node).get(mount.location() + "info"));
+            return state(node, cluster.api(node).get(mount.location() + "info", limit));
         } catch (UncheckedIOException e) {
-            return new State.NoWord(String.valueOf(e.getMessage()));
+            return e.getCause() instanceof SocketTimeoutException && node.api().health() != 0
+                    ? new State.Silent()
+                    : new State.NoWord(String.valueOf(e.getMessage()));
         }
     }
 

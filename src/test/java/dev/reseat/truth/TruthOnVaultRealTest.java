@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 @RealPlugins
 @Order(1) // starts first, because it takes longest
 class TruthOnVaultRealTest {
-    private static final long[] SEEDS = {3, 9, 22, 27};
+    private static final long[] SEEDS = {3, 8, 22, 30};
 
     @Test
     void everyWordHoldsAgainstThePluginsThemselves() {

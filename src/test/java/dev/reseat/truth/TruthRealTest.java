@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 @RealPlugins
 @Order(1) // starts first, because it takes longest
 class TruthRealTest {
-    private static final long[] SEEDS = {2, 4, 14, 28};
+    private static final long[] SEEDS = {1, 4, 14, 44};
 
     @Test
     void everyWordHoldsAgainstThePluginsThemselves() {

@@ -2,6 +2,7 @@ package dev.reseat.truth;
 
 import dev.reseat.reload.CellState;
 import dev.reseat.reload.ReloadEvent.CellRef;
+import dev.reseat.reload.Step;
 import dev.reseat.reload.StepState;
 import dev.reseat.reload.Verdict;
 import dev.reseat.truth.Truth.Spot;
@@ -199,7 +200,7 @@ final class VerdictRules {
 
     private void damage() {
         for (Spot spot : damaged()) {
-            if (!toldDown.contains(spot)) {
+            if (!toldDown.contains(spot) && !played.hidden(spot.node())) {
                 problems.add(spot + ": nobody is told of the damage; " + played.settled().at(spot));
             }
         }
@@ -214,6 +215,11 @@ final class VerdictRules {
 
     private void word(Verdict verdict) {
         Truth before = played.before();
+        if (verdict.word() == Verdict.Word.REFUSED
+                && played.scenario().move()
+                && played.set().containsValue(LabPlugin.NEW)) {
+            problems.add("refused: but versions were set: " + played.set());
+        }
         if (verdict.word() == Verdict.Word.REFUSED && played.ranBeforeFault()) {
             problems.add("refused: but a plugin had been stopped before the fault");
         }
@@ -224,24 +230,27 @@ final class VerdictRules {
                     .findFirst()
                     .ifPresent(spot -> problems.add("refused: but " + spot + " was restarted"));
         }
-        boolean good =
-                verdict.word() == Verdict.Word.VERIFIED || verdict.word() == Verdict.Word.ACCEPTED;
         long died = damaged().size();
-        if (good && died > 0) {
+        if (verdict.confirmed() && died > 0) {
             problems.add(verdict.word().label() + ": but " + died + " died (mount x node)");
         }
     }
 
     private void requests() {
-        long sent = played.run().steps().stream().filter(StepState::touched).count();
+        List<StepState> reloads =
+                played.plan().steps().stream()
+                        .filter(Step.Reload.class::isInstance)
+                        .map(step -> played.run().steps().get(step.number()))
+                        .toList();
+        long sent = reloads.stream().filter(StepState::touched).count();
         long refused =
-                played.run().steps().stream()
+                reloads.stream()
                         .filter(s -> !s.touched() && !(s instanceof StepState.Pending))
                         .filter(s -> !s.neverLeft())
                         .count();
         // A node that loses its lead answers some requests without an audit line.
         long lost =
-                played.run().steps().stream()
+                reloads.stream()
                         .filter(s -> s instanceof StepState.Ended(_, Answer.Lost _))
                         .count();
         if (played.arrived() < sent - lost || played.arrived() > sent + refused) {
