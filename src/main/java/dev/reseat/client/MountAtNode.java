@@ -125,6 +125,9 @@ record MountAtNode(ReadClient client, Namespace namespace) {
             return new Probe.CannotTell(
                     "status " + status + " from something other than the server");
         }
+        if (status == 429) {
+            return Probe.LIMITED;
+        }
         if (ownWords(errors)) {
             return new Probe.Down(status, errors.words());
         }

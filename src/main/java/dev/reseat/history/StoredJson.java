@@ -57,7 +57,11 @@ final class StoredJson {
     private static final String MOVE = "move";
 
     private static final List<String> GROWN =
-            List.of(JsonTypeNames.TAKEN_OVER, JsonTypeNames.CHECKED_AGAIN, JsonTypeNames.CLOSED);
+            List.of(
+                    JsonTypeNames.SURVEYED,
+                    JsonTypeNames.TAKEN_OVER,
+                    JsonTypeNames.CHECKED_AGAIN,
+                    JsonTypeNames.CLOSED);
 
     private static final JsonMapper MAPPER = mapper();
 
@@ -110,6 +114,9 @@ final class StoredJson {
         @JsonInclude(JsonInclude.Include.NON_EMPTY)
         List<String> impaired();
 
+        @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        List<String> silent();
+
         @JsonInclude(value = JsonInclude.Include.CUSTOM, valueFilter = NoDetail.class)
         Verdict.Detail detail();
     }
@@ -148,6 +155,7 @@ final class StoredJson {
                 .addMixIn(TestRead.class, PathText.class)
                 .addMixIn(ReloadEvent.TakenOver.class, IfActive.class)
                 .addMixIn(ReloadEvent.CheckedAgain.class, IfAny.class)
+                .addMixIn(ReloadEvent.Surveyed.class, IfAny.class)
                 .addMixIn(Verdict.class, IfAny.class)
                 .build();
     }
@@ -277,6 +285,7 @@ final class StoredJson {
     private static void complete(ObjectNode event) {
         switch (event.path(JsonTypeNames.FIELD).asString("")) {
             case JsonTypeNames.TAKEN_OVER -> event.putIfAbsent("asked", event.nullNode());
+            case JsonTypeNames.SURVEYED -> event.putIfAbsent("silent", event.arrayNode());
             case JsonTypeNames.CHECKED_AGAIN -> event.putIfAbsent("impaired", event.arrayNode());
             case JsonTypeNames.CLOSED -> {
                 if (event.path("verdict") instanceof ObjectNode verdict && !verdict.has("detail")) {

@@ -42,7 +42,9 @@ public record Check(
         /// Nodes run no plugins now, but need a new program before they do.
         NEEDS_FILE,
         /// Nodes are sealed or stopped.
-        ABSENT_NODES
+        ABSENT_NODES,
+        /// Other nodes or mounts keep what they run, and start the new version by themselves later.
+        STARTS_LATER
     }
 
     public Check {
@@ -61,7 +63,7 @@ public record Check(
 
     /// Returns true if it still holds after a good reload, so that the verdict and the report repeat it.
     public boolean lasts() {
-        return code == Code.NEEDS_FILE || code == Code.ABSENT_NODES;
+        return code == Code.NEEDS_FILE || code == Code.ABSENT_NODES || code == Code.STARTS_LATER;
     }
 
     public Check(Level level, String text) {

@@ -77,6 +77,7 @@ public final class CheckAgain {
                 .map(p -> new DownMount(p.mount(), p.node(), p.words()))
                 .forEach(d -> down.put(d.key(), d));
         List<PlannedNode> nodes = nodes();
+        List<Node> listed = cluster.readNodes().known().orElse(List.of());
         List<Runnable> tasks = new ArrayList<>();
         for (int i = 0; i < nodes.size(); i++) {
             int column = i;
@@ -87,6 +88,7 @@ public final class CheckAgain {
                 tasks.add(() -> unseen(node, threads));
             }
         }
+        others(listed).forEach(other -> tasks.add(() -> other(other, threads)));
         String unlisted = recorder.run().plan().origin().unlisted();
         if (!unlisted.isEmpty()) {
             untold.add("other nodes: " + unlisted);
@@ -110,10 +112,17 @@ public final class CheckAgain {
         List<String> gaps = untold.stream().distinct().sorted().toList();
         List<String> faults = impaired.stream().distinct().sorted().toList();
         List<ReloadEvent.Setting> settings =
-                new SettingsReader(cluster, recorder.run(), threads)
-                        .read(cluster.readNodes().known().orElse(List.of()));
+                new SettingsReader(cluster, recorder.run(), clock, threads).read(listed).read();
         if (!settings.isEmpty()) {
-            recorder.record((n, at) -> new ReloadEvent.Inspected(n, at, settings, List.of()));
+            recorder.record((n, at) ->
+                    new ReloadEvent.Inspected(
+                            n,
+                            at,
+                            settings,
+                            recorder.run()
+                                    .inspected()
+                                    .map(ReloadEvent.Inspected::unconfirmed)
+                                    .orElse(List.of())));
         }
         recorder.record(
                 (n, at) -> new ReloadEvent.CheckedAgain(n, at, looked.get(), found, gaps, faults));
@@ -166,6 +175,39 @@ public final class CheckAgain {
                                         new CellRef(
                                                 Objects.requireNonNull(mounts.get(mount)), column),
                                         node));
+    }
+
+    /// The nodes without cells that have started the mounts too: the reload spread there, or they have returned or become active.
+    private List<Node> others(List<Node> listed) {
+        ReloadRun run = recorder.run();
+        Set<NodeAddress> planned =
+                run.nodes().stream().map(PlannedNode::asked).collect(Collectors.toSet());
+        boolean reached = run.plan().reachesAll() || (!activeOnly() && run.takenOver().isPresent());
+        return listed.stream()
+                .filter(n -> reached && !n.absent() && !planned.contains(n.asked()))
+                .toList();
+    }
+
+    private void other(Node node, Executor threads) {
+        ReloadPlan plan = recorder.run().plan();
+        node.troubled()
+                .ifPresentOrElse(
+                        why -> untold.add(node.name() + ": " + why.brief()),
+                        () ->
+                                new ProbeRound(cluster, clock, threads)
+                                        .each(
+                                                plan.mounts().stream()
+                                                        .filter(PlannedMount::external)
+                                                        .map(plan::locate)
+                                                        .toList(),
+                                                node.name(),
+                                                untold,
+                                                (there, mount) ->
+                                                        probe(
+                                                                there,
+                                                                mount,
+                                                                node.name(),
+                                                                node.asked())));
     }
 
     /// Asks only about what was found down at this address, because no other answer says anything about the node.
@@ -249,7 +291,7 @@ public final class CheckAgain {
     }
 
     private Probe probe(Cluster at, MountLocation mount, String node, NodeAddress address) {
-        Probe probe = at.probe(address, mount.path());
+        Probe probe = new RateLimit(clock).probe(() -> at.probe(address, mount.path()));
         String name = mount.seenFrom(recorder.run().plan().origin().namespace());
         if (!(probe instanceof Probe.CannotTell)) {
             looked.incrementAndGet();

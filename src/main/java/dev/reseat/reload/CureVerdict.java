@@ -70,7 +70,7 @@ final class CureVerdict {
                                 REFUSED,
                                 r.held() ? Detail.HELD : Detail.NONE,
                                 not + ": " + why + ".",
-                                ""));
+                                r.held() ? VerdictSentences.HELD : ""));
             }
             case Answer.Failed f -> {
                 String cure =

@@ -10,6 +10,7 @@ import dev.reseat.vault.Node;
 import dev.reseat.vault.NodeRole;
 import dev.reseat.vault.Probe;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -22,6 +23,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -38,6 +40,12 @@ final class DamageSurvey {
     private final RunClock clock;
     private final Executor threads;
     private final Set<String> mute = ConcurrentHashMap.newKeySet();
+
+    /// The places at which a probe of a survey has told something. Silence there is a bad sign from then on.
+    private final Set<DownMount.Key> answered = ConcurrentHashMap.newKeySet();
+
+    /// Clauses about mounts that answer although their start failed. Only one probe shows that.
+    private final Set<String> halfStarted = ConcurrentHashMap.newKeySet();
 
     DamageSurvey(Cluster cluster, Recorder recorder, RunClock clock, Executor threads) {
         this.cluster = cluster;
@@ -137,14 +145,25 @@ final class DamageSurvey {
             List<String> gaps,
             boolean again) {
         // What was down a moment ago counts until it answers.
-        Map<DownMount.Key, DownMount> down = new ConcurrentHashMap<>();
+        Found found =
+                new Found(
+                        new ConcurrentHashMap<>(),
+                        new ConcurrentLinkedQueue<>(gaps),
+                        ConcurrentHashMap.newKeySet(),
+                        new AtomicInteger(),
+                        clock.elapsed().plus(Watcher.LATE_AFTER_TROUBLE));
         boolean activeOnly = recorder.run().plan().followsActive();
+        Set<String> names = nodes.stream().map(PlannedNode::name).collect(Collectors.toSet());
         recorder.run().outside().down().stream()
-                .filter(d -> !activeOnly || nodes.stream().anyMatch(n -> n.name().equals(d.node())))
-                .forEach(d -> down.put(d.key(), d));
-        Queue<String> untold = new ConcurrentLinkedQueue<>(gaps);
+                .filter(d -> !activeOnly || names.contains(d.node()))
+                .forEach(d -> found.down().put(d.key(), d));
+        if (spreads()) {
+            answered.stream()
+                    .map(DownMount.Key::node)
+                    .filter(n -> !names.contains(n))
+                    .forEach(found.silent()::add);
+        }
         List<Runnable> tasks = new ArrayList<>();
-        AtomicInteger looked = new AtomicInteger();
         for (PlannedNode node : nodes) {
             int column = column(node);
             Set<MountLocation> reloaded = column < 0 ? Set.of() : reloadedAt(column);
@@ -168,16 +187,34 @@ final class DamageSurvey {
                         .each(
                                 outside,
                                 node.name(),
-                                untold,
-                                (there, mount) -> probe(node, there, mount, looked, down, untold));
+                                found.untold(),
+                                (there, mount) -> probe(node, there, mount, found));
             });
         }
         recorder.perform(threads, tasks);
-        if (looked.get() > 0 || !untold.isEmpty()) {
-            List<DownMount> found = down.values().stream().sorted(DownMount.BY_NODE).toList();
-            List<String> unknown = untold.stream().distinct().sorted().toList();
-            recorder.record(
-                    (n, at) -> new ReloadEvent.Surveyed(n, at, looked.get(), found, unknown));
+        found.untold().addAll(halfStarted);
+        if (found.looked().get() > 0 || !found.untold().isEmpty() || !found.silent().isEmpty()) {
+            recorder.record(found::event);
+        }
+    }
+
+    /// The results of one survey.
+    ///
+    /// @param until the time until which a mount that should answer is asked again, by [RunClock#elapsed()]
+    private record Found(
+            Map<DownMount.Key, DownMount> down,
+            Queue<String> untold,
+            Set<String> silent,
+            AtomicInteger looked,
+            Duration until) {
+        ReloadEvent event(long number, Instant at) {
+            return new ReloadEvent.Surveyed(
+                    number,
+                    at,
+                    looked.get(),
+                    down.values().stream().sorted(DownMount.BY_NODE).toList(),
+                    untold.stream().distinct().sorted().toList(),
+                    silent.stream().sorted().toList());
         }
     }
 
@@ -219,14 +256,16 @@ final class DamageSurvey {
         ReloadRun run = recorder.run();
         String name = run.nodes().get(column).name();
         mute.remove(name);
+        Patience patience = new Patience();
         Duration end = clock.elapsed().plus(Watcher.LATE_AFTER_TROUBLE);
         for (Step step : run.plan().steps()) {
             if (step.number() < until
                     && step.nodes().contains(column)
                     && run.steps().get(step.number()).touched()
-                    && !new Watcher(cluster, recorder, clock, threads, step, column).again(end)) {
+                    && !new Watcher(cluster, recorder, clock, threads, step, column)
+                            .again(end, patience)) {
                 mute.add(name);
-                if (clock.elapsed().compareTo(end.plus(Watcher.LATE)) > 0) {
+                if (!patience.lasts() || clock.elapsed().compareTo(end.plus(Watcher.LATE)) > 0) {
                     // Each further step would wait as long.
                     return;
                 }
@@ -234,32 +273,51 @@ final class DamageSurvey {
         }
     }
 
-    private Probe probe(
-            PlannedNode node,
-            Cluster there,
-            MountLocation mount,
-            AtomicInteger looked,
-            Map<DownMount.Key, DownMount> down,
-            Queue<String> untold) {
-        Probe probe = there.probe(node.asked(), mount.path());
+    private Probe probe(PlannedNode node, Cluster there, MountLocation mount, Found found) {
+        DownMount.Key key = new DownMount.Key(mount, node.name());
+        Supplier<Probe> ask =
+                () -> new RateLimit(clock).probe(() -> there.probe(node.asked(), mount.path()));
+        Probe probe = ask.get();
+        boolean missed =
+                probe instanceof Probe.CannotTell
+                        && shouldAnswer(key)
+                        && !(there.readMount(node.asked(), mount.path())
+                                instanceof MountReading.NoMount);
+        while (missed
+                && probe instanceof Probe.CannotTell
+                && clock.elapsed().compareTo(found.until()) < 0) {
+            clock.pause(LOOK_AGAIN);
+            probe = ask.get();
+        }
         if (probe instanceof Probe.CannotTell c) {
-            untold.add(node.name() + ": " + c.why());
+            found.untold().add(node.name() + ": " + c.why());
+            if (missed) {
+                found.silent().add(node.name());
+            }
             return probe;
         }
-        looked.incrementAndGet();
-        DownMount.Key key = new DownMount.Key(mount, node.name());
-        down.remove(key);
+        found.looked().incrementAndGet();
+        found.down().remove(key);
+        answered.add(key);
         if (probe instanceof Probe.Down d) {
             // A plugin whose initialization failed refuses one request and serves the next.
-            if (!d.noBackend()
-                    && !d.silent()
-                    && there.probe(node.asked(), mount.path()) instanceof Probe.Serves) {
-                untold.add(halfStarted(mount, node.name(), d.words()));
+            if (!d.noBackend() && !d.silent() && ask.get() instanceof Probe.Serves) {
+                halfStarted.add(halfStarted(mount, node.name(), d.words()));
             } else {
-                down.put(key, new DownMount(mount, node.name(), d.words()));
+                found.down().put(key, new DownMount(mount, node.name(), d.words()));
             }
         }
         return probe;
+    }
+
+    /// Returns true if the mount has answered there before, or if the node has become active and started it.
+    private boolean shouldAnswer(DownMount.Key place) {
+        return answered.contains(place)
+                || (place.mount().namespace().equals(cluster.namespace())
+                        && recorder.run()
+                                .takenOver()
+                                .filter(t -> t.node().equals(place.node()))
+                                .isPresent());
     }
 
     private String halfStarted(MountLocation mount, String node, String words) {

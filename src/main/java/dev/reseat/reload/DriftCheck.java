@@ -29,11 +29,19 @@ final class DriftCheck {
     private final Recorder recorder;
     private final RunClock clock;
     private final Executor threads;
+    private final Map<Integer, Patience> patience;
     private final Queue<String> differences = new ConcurrentLinkedQueue<>();
     private final Queue<String> unread = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean looked = new AtomicBoolean();
 
-    DriftCheck(Cluster cluster, Recorder recorder, RunClock clock, Executor threads) {
+    /// @param patience by node, for the whole run
+    DriftCheck(
+            Cluster cluster,
+            Recorder recorder,
+            RunClock clock,
+            Executor threads,
+            Map<Integer, Patience> patience) {
+        this.patience = patience;
         this.cluster = cluster;
         this.clock = clock;
         this.recorder = recorder;
@@ -53,7 +61,8 @@ final class DriftCheck {
         recorder.perform(
                 threads,
                 atEachNode.apply((watcher, node) -> {
-                    Watcher.Before found = watcher.before();
+                    Watcher.Before found =
+                            watcher.before(patience.computeIfAbsent(node, _ -> new Patience()));
                     unread.addAll(found.unread());
                     if (node == asked) {
                         differences.addAll(found.differences());

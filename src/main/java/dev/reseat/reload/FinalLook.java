@@ -38,6 +38,11 @@ record FinalLook(
         } else if (!surveyed) {
             survey.before(last.get());
         }
+        inspect();
+    }
+
+    private void inspect() {
+        ReloadPlan plan = recorder.run().plan();
         if (plan.everywhere() && !plan.lasting().isEmpty()) {
             // After a change of the active node, the cluster lists its standbys only a moment
             // later.
@@ -45,17 +50,21 @@ record FinalLook(
         }
         Part<List<Node>> listed = new RateLimit(clock).part(cluster::readNodes);
         List<Node> nodes = listed.known().orElse(List.of());
-        List<ReloadEvent.Setting> settings =
-                new SettingsReader(cluster, recorder.run(), threads).read(nodes);
-        List<String> unconfirmed = unconfirmed(nodes, isGone(listed));
-        recorder.record((n, at) -> new ReloadEvent.Inspected(n, at, settings, unconfirmed));
+        if (!Preconditions.joined(plan, nodes).isEmpty()) {
+            // A node that returns starts every mount as it is set.
+            survey.everything();
+        }
+        SettingsReader.Settings settings =
+                new SettingsReader(cluster, recorder.run(), clock, threads).read(nodes);
+        List<String> unconfirmed = unconfirmed(nodes, isGone(listed) || !settings.complete());
+        recorder.record((n, at) -> new ReloadEvent.Inspected(n, at, settings.read(), unconfirmed));
     }
 
     private static boolean isGone(Part<List<Node>> listed) {
         return listed instanceof Part.Unreadable<List<Node>>(var why) && Succession.isGone(why);
     }
 
-    /// @param gone true if no node answers any more
+    /// @param gone true if the active node gives no answer, so that nothing is known about any node
     private List<String> unconfirmed(List<Node> nodes, boolean gone) {
         ReloadRun run = recorder.run();
         Set<String> names = new LinkedHashSet<>(Unconfirmed.nodes(run));
@@ -65,12 +74,7 @@ record FinalLook(
                 .forEach(names::add);
         names.addAll(Preconditions.left(run.plan(), nodes));
         names.addAll(Preconditions.joined(run.plan(), nodes));
-        if (run.plan().reachesAll()) {
-            nodes.stream()
-                    .filter(n -> !n.absent() && n.troubled().isPresent())
-                    .map(Node::name)
-                    .forEach(names::add);
-        }
+
         return List.copyOf(names);
     }
 }

@@ -24,10 +24,10 @@ public record Leftovers(List<Entry> entries) {
 
     /// Who has set the version.
     public enum By {
-        /// It was set before the run.
+        /// It was set before the run, or after its end.
         EARLIER,
         THIS_RUN,
-        /// The answer to the setting was lost, and nothing was read since.
+        /// The answer to the setting was lost or an error, and nothing was read since.
         PERHAPS_THIS_RUN,
         SOMEBODY_ELSE
     }
@@ -43,7 +43,7 @@ public record Leftovers(List<Entry> entries) {
             Map<Integer, ReloadEvent.Setting> read = new HashMap<>();
             run.inspected().ifPresent(i -> i.settings().forEach(s -> read.put(s.mount(), s)));
             BitSet set = run.mountsSet(s -> s instanceof StepState.Ended(_, Answer.Done _));
-            BitSet perhaps = run.mountsSet(StepState::unanswered);
+            BitSet perhaps = run.mountsSet(StepState::touched);
             for (int m = 0; m < run.plan().mounts().size(); m++) {
                 By by =
                         set.get(m)
@@ -67,12 +67,16 @@ public record Leftovers(List<Entry> entries) {
                         || (by != By.EARLIER && version.equals(after));
         if (!ours) {
             boolean pending = running == null || !running.version().equals(version);
-            return Optional.of(
-                    new Entry(
-                            mount.path(),
-                            version.isEmpty() ? "no version" : version,
-                            By.SOMEBODY_ELSE,
-                            pending));
+            // After the verdict, the user's own next run may have set it.
+            boolean later = run.endedAt().isPresent() && run.checkedAgain().isPresent();
+            return later && !pending
+                    ? Optional.empty()
+                    : Optional.of(
+                            new Entry(
+                                    mount.path(),
+                                    version.isEmpty() ? "no version" : version,
+                                    later ? By.EARLIER : By.SOMEBODY_ELSE,
+                                    pending));
         }
         if (!version.equals(after)
                 || !(mount.expectation() instanceof Expectation.Changes(var to))
@@ -103,7 +107,10 @@ public record Leftovers(List<Entry> entries) {
             boolean reached = run.touched(new CellRef(mount, n));
             // Another active node has started every mount as it is set.
             boolean restarted =
-                    run.activeChanged() || (running != null && !run.plan().choice().nodeByNode());
+                    run.takenOver()
+                                    .filter(t -> run.activeChanged() && t.asked() != null)
+                                    .isPresent()
+                            || (running != null && !run.plan().choice().nodeByNode());
             PluginBuild build = reached ? cell.seen() : restarted ? null : untouched;
             if (build != null && other(build, to)) {
                 return true;

@@ -144,21 +144,25 @@ final class NodeReader {
             return;
         }
         Duration start = clock.elapsed();
-        TestResult result = cluster.test(planned.asked(), read);
+        TestResult result = new RateLimit(clock).test(() -> cluster.test(planned.asked(), read));
         long took = clock.elapsed().minus(start).toMillis();
         recorder.record(
                 (n, at) -> new ReloadEvent.Tested(n, at, new CellRef(mount, node), result, took));
     }
 
-    /// Probes a mount, unless the node was silent in this round.
+    /// Probes a mount, unless the node was silent in this round or too many mounts hang.
     ///
     /// @return false if that told nothing about the mount
-    boolean probe(int mount) {
-        if (silent != null) {
+    boolean probe(int mount, Patience patience) {
+        if (silent != null || !patience.lasts()) {
             return false;
         }
         Duration start = clock.elapsed();
-        Probe probe = cluster.probe(planned.asked(), planned(mount).path());
+        Probe probe =
+                patience.spend(
+                        new RateLimit(clock)
+                                .probe(() ->
+                                        cluster.probe(planned.asked(), planned(mount).path())));
         long took = clock.elapsed().minus(start).toMillis();
         recorder.record(
                 (n, at) -> new ReloadEvent.Probed(n, at, new CellRef(mount, node), probe, took));

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Checks before each request that the planned node is still active, all planned nodes answer and the token is valid.
 record Preconditions(Cluster cluster, RateLimit limit, ReloadPlan plan) {
@@ -76,7 +77,7 @@ record Preconditions(Cluster cluster, RateLimit limit, ReloadPlan plan) {
         Optional<Node> active = nodes.stream().filter(Node::active).findFirst();
         if (active.isEmpty()) {
             return Optional.of(
-                    "The cluster has no active node right now. Try again in a few seconds.");
+                    "Reseat finds no active node right now. Try again in a few seconds.");
         }
         if (!active.get().asked().equals(step.asked())) {
             return Optional.of(
@@ -103,11 +104,24 @@ record Preconditions(Cluster cluster, RateLimit limit, ReloadPlan plan) {
                         .filter(n -> n.troubled().isPresent() || n.seal().closed())
                         .map(Node::asked)
                         .collect(Collectors.toSet());
-        return plan.nodes().stream()
-                .filter(n ->
-                        !plan.followsActive() && n.unseen() == null && gone.contains(n.asked()))
-                .map(PlannedNode::name)
-                .toList();
+        Set<String> accepted =
+                plan.unseen().stream().flatMap(c -> c.nodes().stream()).collect(Collectors.toSet());
+        Stream<String> planned =
+                plan.nodes().stream()
+                        .filter(n ->
+                                !plan.followsActive()
+                                        && n.unseen() == null
+                                        && gone.contains(n.asked()))
+                        .map(PlannedNode::name);
+        Stream<String> reached =
+                nodes.stream()
+                        .filter(n ->
+                                plan.reachesAll()
+                                        && n.troubled().isPresent()
+                                        && !n.absent()
+                                        && !accepted.contains(n.name()))
+                        .map(Node::name);
+        return Stream.concat(planned, reached).distinct().toList();
     }
 
     /// A node that joined or returned after the review would be reloaded too, and it has no cells.

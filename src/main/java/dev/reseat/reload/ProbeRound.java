@@ -15,13 +15,10 @@ final class ProbeRound {
     /// A probe that takes longer has waited for its time limit.
     private static final Duration SLOW = Duration.ofSeconds(5);
 
-    /// Number of mounts that may hang before the others are left out.
-    private static final int MOST_SLOW = 32;
-
     private final Cluster cluster;
     private final RunClock clock;
     private final Sweep sweep;
-    private final AtomicInteger patience = new AtomicInteger(MOST_SLOW);
+    private final Patience patience = new Patience();
 
     ProbeRound(Cluster cluster, RunClock clock, Executor threads) {
         this.cluster = cluster;
@@ -40,7 +37,7 @@ final class ProbeRound {
         sweep.each(
                 mounts,
                 mount -> {
-                    if (patience.get() <= 0) {
+                    if (!patience.lasts()) {
                         leftOut.incrementAndGet();
                         return;
                     }
@@ -49,11 +46,11 @@ final class ProbeRound {
                             mount.namespace().equals(cluster.namespace())
                                     ? cluster
                                     : cluster.in(mount.namespace());
-                    Probe result = probe.apply(there, mount);
-                    if (clock.elapsed().minus(begun).compareTo(SLOW) > 0) {
-                        // If it wasn't the mount, it was the node, and each further mount would
-                        // wait as long.
-                        patience.addAndGet(result instanceof Probe.CannotTell ? -MOST_SLOW : -1);
+                    if (patience.spend(probe.apply(there, mount)) instanceof Probe.CannotTell
+                            && clock.elapsed().minus(begun).compareTo(SLOW) > 0) {
+                        // It wasn't the mount but the node, so each further mount would wait as
+                        // long.
+                        patience.end();
                     }
                 });
         if (leftOut.get() > 0) {

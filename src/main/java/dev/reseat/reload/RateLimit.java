@@ -3,6 +3,8 @@ package dev.reseat.reload;
 import dev.reseat.vault.MountReading;
 import dev.reseat.vault.Node;
 import dev.reseat.vault.Part;
+import dev.reseat.vault.Probe;
+import dev.reseat.vault.TestResult;
 import dev.reseat.vault.VaultFailure;
 import java.time.Duration;
 import java.util.List;
@@ -12,6 +14,7 @@ import java.util.function.Supplier;
 
 /// Waits as long as a server's rate limit tells, and reads again. Requests that change something are never repeated.
 record RateLimit(RunClock clock) {
+    private static final Duration SHORTEST = Duration.ofSeconds(1);
     private static final Duration LONGEST = Duration.ofMinutes(2);
 
     <T> Part<T> part(Supplier<Part<T>> read) {
@@ -25,6 +28,15 @@ record RateLimit(RunClock clock) {
                         seen instanceof MountReading.NotReadable(var why)
                                 ? wait(why)
                                 : Optional.empty());
+    }
+
+    Probe probe(Supplier<Probe> probe) {
+        return patiently(probe, p -> Optional.of(SHORTEST).filter(_ -> p.equals(Probe.LIMITED)));
+    }
+
+    TestResult test(Supplier<TestResult> test) {
+        TestResult limited = new TestResult.Unclear(VaultFailure.RATE_LIMITED);
+        return patiently(test, result -> Optional.of(SHORTEST).filter(_ -> result.equals(limited)));
     }
 
     private <T> T patiently(Supplier<T> read, Function<T, Optional<Duration>> limited) {
@@ -53,7 +65,7 @@ record RateLimit(RunClock clock) {
 
     private static Optional<Duration> wait(VaultFailure why) {
         return why instanceof VaultFailure.RateLimited r
-                ? Optional.of(r.pause().isPositive() ? r.pause() : Duration.ofSeconds(1))
+                ? Optional.of(r.pause().isPositive() ? r.pause() : SHORTEST)
                 : Optional.empty();
     }
 }

@@ -65,9 +65,22 @@ public sealed interface ReloadEvent {
     /// @param looked number of probes, one for each mount and node
     /// @param down those that serve no requests
     /// @param untold a clause for each thing that could not be read
-    record Surveyed(long number, Instant at, int looked, List<DownMount> down, List<String> untold)
+    /// @param silent names of the nodes at which a mount should have answered, and told nothing
+    record Surveyed(
+            long number,
+            Instant at,
+            int looked,
+            List<DownMount> down,
+            List<String> untold,
+            List<String> silent)
             implements ReloadEvent {
+        public Surveyed(
+                long number, Instant at, int looked, List<DownMount> down, List<String> untold) {
+            this(number, at, looked, down, untold, List.of());
+        }
+
         public Surveyed {
+            silent = List.copyOf(silent);
             down = List.copyOf(down);
             untold = List.copyOf(untold);
         }
@@ -150,7 +163,8 @@ public sealed interface ReloadEvent {
     /// The version that a mount starts next, by its own setting or a pin.
     ///
     /// @param mount index into [ReloadPlan#mounts()]
-    /// @param running the build at the active node; null if the plan doesn't reload that node
+    /// @param running the build at the active node, or at another one that doesn't run that version; null if the plan
+    ///     doesn't reload the active node
     record Setting(int mount, String version, @Nullable PluginBuild running) {}
 
     /// A request of a rehearsal, with its answer. Its body isn't recorded, because a plugin's arguments can be secret.

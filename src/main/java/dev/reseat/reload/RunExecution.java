@@ -11,7 +11,9 @@ import dev.reseat.vault.VaultFailure;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
@@ -38,6 +40,7 @@ public final class RunExecution {
     private final Executor threads;
     private final DamageSurvey survey;
     private final SecretValues secrets;
+    private final Map<Integer, Patience> patience = new ConcurrentHashMap<>();
     private final CountDownLatch ended = new CountDownLatch(1);
     private volatile boolean stopAsked;
     private volatile boolean stopsUnseen;
@@ -161,7 +164,7 @@ public final class RunExecution {
     }
 
     private Optional<String> changed(Step step) {
-        return new DriftCheck(cluster, recorder, clock, threads)
+        return new DriftCheck(cluster, recorder, clock, threads, patience)
                 .closed(step, look -> atEachNode(step, plan().askedNode(step), look));
     }
 

@@ -3,7 +3,9 @@ package dev.reseat.reload;
 import dev.reseat.vault.Cluster;
 import dev.reseat.vault.MountPath;
 import dev.reseat.vault.MountReading;
+import dev.reseat.vault.Node;
 import dev.reseat.vault.NodeAddress;
+import dev.reseat.vault.PluginBuild;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,13 +13,14 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
-import dev.reseat.vault.Node;
+import java.util.stream.Stream;
 
 /// Reads which version each external mount of a run starts next. The active node decides that for all nodes.
-record SettingsReader(Cluster cluster, ReloadRun run, Executor threads) {
+record SettingsReader(Cluster cluster, ReloadRun run, RunClock clock, Executor threads) {
+    /// @param complete false if the active node gave no answer about some mount
+    record Settings(List<ReloadEvent.Setting> read, boolean complete) {}
 
-    /// Returns the mounts that could be read.
-    List<ReloadEvent.Setting> read(List<Node> nodes) {
+    Settings read(List<Node> nodes) {
         ReloadPlan plan = run.plan();
         Optional<Node> active =
                 nodes.stream().filter(n -> n.active() && n.troubled().isEmpty()).findFirst();
@@ -27,7 +30,7 @@ record SettingsReader(Cluster cluster, ReloadRun run, Executor threads) {
                                 plan.mounts().get(m).external() || plan.choice().changesVersions())
                         .toList();
         if (active.isEmpty() || mounts.isEmpty()) {
-            return List.of();
+            return new Settings(List.of(), mounts.isEmpty() || nodes.isEmpty());
         }
         NodeAddress asked = active.get().asked();
         boolean reloaded =
@@ -47,7 +50,8 @@ record SettingsReader(Cluster cluster, ReloadRun run, Executor threads) {
                             if (gone.get() || (pinned && pins.isEmpty())) {
                                 return;
                             }
-                            switch (cluster.readMount(asked, mount.path())) {
+                            switch (new RateLimit(clock)
+                                    .mount(() -> cluster.readMount(asked, mount.path()))) {
                                 case MountReading.Own own when !mount.isNot(own) -> {
                                     String version =
                                             pins.orElse(Map.of())
@@ -56,7 +60,15 @@ record SettingsReader(Cluster cluster, ReloadRun run, Executor threads) {
                                     found.put(
                                             m,
                                             new ReloadEvent.Setting(
-                                                    m, version, reloaded ? own.running() : null));
+                                                    m,
+                                                    version,
+                                                    reloaded
+                                                            ? running(
+                                                                    m,
+                                                                    version,
+                                                                    own.running(),
+                                                                    asked)
+                                                            : null));
                                 }
                                 // Each further mount would fail in the same way.
                                 case MountReading.NotReadable(var why) when why.leavesOpen() ->
@@ -64,7 +76,27 @@ record SettingsReader(Cluster cluster, ReloadRun run, Executor threads) {
                                 default -> {}
                             }
                         });
-        return List.copyOf(found.values());
+        return new Settings(List.copyOf(found.values()), !gone.get());
+    }
+
+    /// Returns what the active node runs, or else a standby that doesn't run the set version. A node that has become active starts
+    /// that version without a reload, and the others don't.
+    private PluginBuild running(int mount, String version, PluginBuild active, NodeAddress asked) {
+        PlannedMount planned = run.plan().mounts().get(mount);
+        if (run.touched(mount)
+                || !active.version().equals(version)
+                || active.equals(planned.before())) {
+            return active;
+        }
+        return run.nodes().stream()
+                .filter(n -> n.unseen() == null && !n.asked().equals(asked))
+                .flatMap(n ->
+                        cluster.readMount(n.asked(), planned.path()) instanceof MountReading.Own own
+                                ? Stream.of(own.running())
+                                : Stream.empty())
+                .filter(build -> !build.version().isEmpty() && !build.version().equals(version))
+                .findFirst()
+                .orElse(active);
     }
 
     /// Returns the pinned versions. Empty if they can't be read.
@@ -75,7 +107,7 @@ record SettingsReader(Cluster cluster, ReloadRun run, Executor threads) {
                 .filter(m -> !m.overridesPin())
                 .forEach(m -> plugins.put(m.path(), m.plugin()));
         return run.plan().traits().pins() && !plugins.isEmpty()
-                ? cluster.readPins(plugins).known()
+                ? new RateLimit(clock).part(() -> cluster.readPins(plugins)).known()
                 : Optional.of(Map.of());
     }
 }

@@ -16,7 +16,15 @@ final class StopConditions {
     static Optional<String> after(ReloadRun run, int number) {
         return badSign(run, number)
                 .or(() ->
-                        first(run, number, place -> unconfirmed(run, place)).map(STOPPED::concat));
+                        first(run, number, place -> unconfirmed(run, place))
+                                .or(() ->
+                                        run.outside().silent().stream()
+                                                .findFirst()
+                                                .map(node ->
+                                                        "other mounts no longer answer on "
+                                                                + node
+                                                                + "."))
+                                .map(STOPPED::concat));
     }
 
     /// Returns the first bad sign of a step as a sentence. Empty if there is none.
@@ -38,7 +46,7 @@ final class StopConditions {
                 .filter(_ -> run.activeChanged())
                 .map(t ->
                         t.asked() == null
-                                ? "the cluster has no active node."
+                                ? "Reseat finds no active node."
                                 : t.node() + " has become the active node.");
     }
 

@@ -17,20 +17,22 @@ record TakeoverVerdict(ReloadRun run, List<CellRef> touched, VerdictSentences se
         if (run.takenOver().filter(t -> t.asked() == null).isPresent()) {
             return said(
                     Verdict.Word.UNKNOWN,
-                    "The cluster has no active node, so it’s unknown what the mounts run.");
+                    "Reseat finds no active node, so it’s unknown what the mounts run.");
         }
         String node = run.nodes().getFirst().name();
-        String active = " on " + node + ", which has become the active node.";
+        String active = ", which has become the active node.";
         List<CellRef> bad = which(CellState::bad);
         if (!bad.isEmpty()) {
-            boolean down = which(s -> s instanceof CellState.Down).size() == bad.size();
+            Damage damage = Damage.of(run);
             return said(
                     bad.size() == touched.size() ? Verdict.Word.FAILED : Verdict.Word.PARTIAL,
-                    sentences.mounts(bad)
-                            + (bad.size() == 1
-                                    ? (down ? " is down" : " doesn’t run as planned")
-                                    : (down ? " are down" : " don’t run as planned"))
-                            + active);
+                    damage.none()
+                            ? sentences.mounts(bad)
+                                    + (bad.size() == 1 ? " doesn’t" : " don’t")
+                                    + " run as planned on "
+                                    + node
+                                    + active
+                            : damage.sentence(run.plan().origin().namespace()) + active);
         }
         List<CellRef> unseen =
                 touched.stream()

@@ -21,13 +21,15 @@ final class Unconfirmed {
             }
         }
         run.plan().unseen().forEach(check -> names.addAll(check.nodes()));
+        names.addAll(run.outside().silent());
         run.inspected().ifPresent(end -> names.addAll(end.unconfirmed()));
         return List.copyOf(names);
     }
 
-    /// Returns true if there is such a node, or there may be one that Reseat doesn't know.
+    /// Returns true if there is such a node, or there may be one that Reseat doesn't know, or the run ended without its [FinalLook].
     static boolean any(ReloadRun run) {
-        return !run.plan().origin().unlisted().isEmpty()
+        return run.inspected().isEmpty()
+                || !run.plan().origin().unlisted().isEmpty()
                 || !run.plan().unseen().isEmpty()
                 || run.takenOver().filter(t -> t.asked() == null).isPresent()
                 || !nodes(run).isEmpty();

@@ -16,6 +16,9 @@ import java.util.stream.Collectors;
 
 /// Builds the sentences of a verdict: the result, and additional facts.
 final class VerdictSentences {
+    static final String HELD =
+            "Only the sender can complete a held request, so send it with the CLI instead.";
+
     private static final int NAMED = 3;
 
     private final ReloadRun run;
@@ -226,11 +229,13 @@ final class VerdictSentences {
         String first =
                 !nodes.isEmpty()
                         ? Plurals.some(nodes) + " couldn’t be checked."
-                        : unlisted.isEmpty()
-                                ? "The cluster has no active node."
-                                : "Other nodes may have been reloaded too, but can’t be checked: "
-                                        + unlisted
-                                        + ".";
+                        : run.inspected().isEmpty()
+                                ? "The cluster wasn’t checked at the end."
+                                : unlisted.isEmpty()
+                                        ? "Reseat finds no active node."
+                                        : "Other nodes may have been reloaded too, but can’t be checked: "
+                                                + unlisted
+                                                + ".";
         String seen = seen();
         return first + " " + (seen.isEmpty() ? "The server reports success." : seen);
     }
@@ -354,10 +359,16 @@ final class VerdictSentences {
         if (run.steps().stream().anyMatch(StepState::touched)) {
             lines.addAll(refusals());
         }
+        if (run.steps().stream().anyMatch(StepState::held)) {
+            lines.add(HELD);
+        }
         lines.addAll(TestSentences.of(run));
         downMounts(sentence).ifPresent(lines::add);
         failedBeside().ifPresent(lines::add);
         unmounted().ifPresent(lines::add);
+        Optional.ofNullable(run.outside().now())
+                .filter(s -> !s.untold().isEmpty() && !plan.stepsDown())
+                .ifPresent(s -> lines.add("Unclear: " + Plurals.some(s.untold()) + "."));
         if (word == Verdict.Word.PARTIAL || word == Verdict.Word.FAILED) {
             away().ifPresent(lines::add);
         }
@@ -376,7 +387,7 @@ final class VerdictSentences {
                 .filter(t -> !plan.stepsDown() && !plan.followsActive())
                 .map(t ->
                         t.asked() == null
-                                ? "The cluster has no active node."
+                                ? "Reseat finds no active node."
                                 : t.node()
                                         + " has become the active node, and has restarted its plugins.")
                 .filter(line -> !sentence.startsWith(line));
@@ -387,10 +398,11 @@ final class VerdictSentences {
         return switch (stop.cause()) {
             case BAD_SIGN ->
                     run.steps().stream().noneMatch(StepState::unanswered)
-                            && (!damage.none() || someBad());
+                            && (!damage.none() || someBad() || !refusals().isEmpty());
             case CRASH ->
                     stop.why().startsWith(Recovery.CLOSED) && sentence.startsWith(Recovery.CLOSED);
-            case PERSON, GATE, DISK -> false;
+            case GATE -> newActive("").isPresent();
+            case PERSON, DISK -> false;
         };
     }
 
@@ -431,13 +443,13 @@ final class VerdictSentences {
     private Optional<String> away() {
         Set<String> unseen = new LinkedHashSet<>();
         touched.stream()
-                .filter(p -> run.cells().at(p).seen() == null && !run.confirmed(p) && !bad(p))
+                .filter(p -> !run.confirmed(p) && !bad(p) && !run.behind(p))
                 .map(p -> run.nodes().get(p.node()))
                 .filter(n -> !n.needsRestart())
                 .forEach(n -> unseen.add(n.name()));
         return unseen.isEmpty() || run.takenOver().filter(t -> t.asked() == null).isPresent()
                 ? Optional.empty()
-                : Optional.of(Plurals.some(unseen) + " couldn’t be checked.");
+                : Optional.of("Not everything could be checked on " + Plurals.some(unseen) + ".");
     }
 
     List<String> refusals() {

@@ -50,6 +50,7 @@ final class Watcher {
     private final int node;
     private final NodeReader reader;
     private final Sweep sweep;
+    private final Patience patience = new Patience();
     private final Set<Integer> probedSinceTheEnd = ConcurrentHashMap.newKeySet();
     private final Set<Integer> probedAgain = ConcurrentHashMap.newKeySet();
 
@@ -76,13 +77,15 @@ final class Watcher {
 
     /// Reads and probes every mount of the step, before it is sent. A standby learns of a change a moment after the active
     /// node, so a difference counts only if it is still there after [#HEARD].
-    Before before() {
+    ///
+    /// @param waiting for all steps at this node
+    Before before(Patience waiting) {
         List<String> differences = new ArrayList<>();
         List<String> unread = new ArrayList<>();
         Duration begun = clock.elapsed();
         for (int mount : step.checked()) {
             MountReading seen = reader.read(mount);
-            while (clock.elapsed().minus(begun).compareTo(patience(mount, seen)) < 0) {
+            while (clock.elapsed().minus(begun).compareTo(repeatFor(mount, seen)) < 0) {
                 clock.pause(SHORTEST);
                 seen = reader.read(mount);
             }
@@ -92,14 +95,14 @@ final class Watcher {
         sweep.each(
                 toProbe(),
                 mount -> {
-                    reader.probe(mount);
+                    reader.probe(mount, waiting);
                     reader.test(mount);
                 });
         return new Before(differences, unread);
     }
 
     /// Time for which a reading is repeated. A standby that restarts its core forwards requests meanwhile.
-    private Duration patience(int mount, MountReading seen) {
+    private Duration repeatFor(int mount, MountReading seen) {
         if (difference(mount, seen).isPresent()) {
             return HEARD;
         }
@@ -173,12 +176,12 @@ final class Watcher {
     ///
     /// @param end the time until which a mount that tells nothing is asked again, by [RunClock#elapsed()]
     /// @return false if one of them told nothing
-    boolean again(Duration end) {
+    boolean again(Duration end, Patience waiting) {
         AtomicBoolean told = new AtomicBoolean(true);
         sweep.each(
                 step.mounts().stream().filter(m -> planned(m).external()).toList(),
                 mount -> {
-                    if (!again(mount, end)) {
+                    if (!again(mount, end, waiting)) {
                         told.set(false);
                     }
                 });
@@ -186,18 +189,22 @@ final class Watcher {
     }
 
     /// A mount that responded a moment ago may only be restarting, so it gets some time.
-    private boolean again(int mount, Duration end) {
+    private boolean again(int mount, Duration end, Patience waiting) {
         while (true) {
             MountReading seen = reader.read(mount);
             if (seen instanceof MountReading.Own own && planned(mount).isNot(own)) {
                 return false;
             }
-            boolean told = reader.probe(mount);
+            boolean told = reader.probe(mount, waiting);
             Cell cell = recorder.run().cells().at(mount, node);
             if (told && cell.tests().unanswered()) {
                 reader.test(mount);
             }
-            if (told || !cell.responds() || reader.silent() || clock.elapsed().compareTo(end) > 0) {
+            if (told
+                    || !cell.responds()
+                    || reader.silent()
+                    || !waiting.lasts()
+                    || clock.elapsed().compareTo(end) > 0) {
                 return told || cell.alwaysForwarded();
             }
             clock.pause(AGAIN);
@@ -208,7 +215,7 @@ final class Watcher {
     /// down.
     void probeBlindly() {
         if (recorder.run().steps().get(step.number()).touched()) {
-            sweep.each(step.mounts(), reader::probe);
+            sweep.each(step.mounts(), mount -> reader.probe(mount, patience));
         }
     }
 
@@ -273,7 +280,11 @@ final class Watcher {
         if (!late && !(conclusive && probedSinceTheEnd.add(mount))) {
             return false;
         }
-        reader.probe(mount);
+        if (!patience.lasts()) {
+            giveUp(mount, "not probed, because many mounts hang");
+            return true;
+        }
+        reader.probe(mount, patience);
         if (!late && seen instanceof MountReading.Own && untold(mount) && probedAgain.add(mount)) {
             // The plugin was on its way out: it restarts, or somebody unmounts it.
             probedSinceTheEnd.remove(mount);

@@ -3,6 +3,9 @@ package dev.reseat.vault;
 /// Result of a harmless help request to a mount (`GET <mount>/?help=1`). Any valid token may send it, and the plugin itself
 /// answers.
 public sealed interface Probe {
+    /// A quota has kept the probe from the mount, so it can be sent again.
+    Probe LIMITED = new CannotTell(VaultFailure.RATE_LIMITED);
+
     record Serves() implements Probe {}
 
     /// The mount answers, but its server can't write for it until another node is active. It had no backend when this node became

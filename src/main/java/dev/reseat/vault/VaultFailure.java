@@ -9,6 +9,9 @@ public sealed interface VaultFailure {
     /// A server's answer to every request in a namespace that doesn't exist.
     String NO_NAMESPACE = "namespace not found";
 
+    /// The clause of [RateLimited].
+    String RATE_LIMITED = "the server’s rate limit was reached";
+
     FailedRequest tried();
 
     /// No server answers: connection refused, unknown host, no route, or a broken connection.
@@ -134,7 +137,7 @@ public sealed interface VaultFailure {
             case NotFound f when f.words().equals(NO_NAMESPACE) ->
                     "the server doesn’t have this namespace";
             case NotFound _ -> "the server has nothing by that name";
-            case RateLimited _ -> "the server’s rate limit was reached";
+            case RateLimited _ -> RATE_LIMITED;
             case Rejected f -> "the server refused with status " + f.status();
             case NotVault f ->
                     "something at %s responds, but not like Vault or OpenBao"

@@ -1,6 +1,7 @@
 package dev.reseat.app;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.history.SqliteJournal;
@@ -17,8 +18,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javafx.application.Platform;
+import javafx.scene.image.WritableImage;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -132,6 +135,14 @@ class TourTest {
                 assertTrue(Files.size(picture) > 10_000, picture::toString);
             }
         }
+    }
+
+    @Test
+    void aPictureOfOneColorIsNoPicture() {
+        WritableImage image = new WritableImage(40, 40);
+        assertTrue(TourStage.isBlank(image));
+        IntStream.range(0, 40).forEach(x -> image.getPixelWriter().setArgb(x, 0, 0xff000000 + x));
+        assertFalse(TourStage.isBlank(image));
     }
 
     @Test

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceAccessMode;
 import org.junit.jupiter.api.parallel.ResourceLock;
+import tools.jackson.databind.json.JsonMapper;
 
 /// Runs a reload to its exit code with the models alone, as on a machine where nothing can be drawn.
 @Tag("slow")
@@ -34,6 +35,13 @@ class UnattendedReloadTest {
                 return new Tour(options, app, models, folder, lines::add).walk();
             }
         }
+    }
+
+    private String verdict() throws IOException {
+        return new JsonMapper()
+                .readTree(Files.readAllBytes(folder.resolve("cells.json")))
+                .path("verdict")
+                .asString("");
     }
 
     private String all() {
@@ -67,9 +75,18 @@ class UnattendedReloadTest {
     @Test
     void whatIsKnownToFailOnANodeIsNotReloaded() throws Exception {
         options.badDay = "one-node-failing";
+        Files.writeString(folder.resolve("cells.json"), "{\"verdict\": \"verified\"}");
         assertEquals(ExitCode.ATTENTION, run(), this::all);
+        assertEquals("refused", verdict(), "that of an earlier tour is gone");
         assertTrue(
                 all().contains("Nothing was reloaded. v0.9.2 doesn’t start on bao-3"), this::all);
+    }
+
+    @Test
+    void aTourThatCannotConnectSaysSoInItsCells() throws Exception {
+        options.tourServer = true;
+        assertEquals(ExitCode.STUCK, run(), this::all);
+        assertEquals("refused", verdict());
     }
 
     @Test

@@ -6,6 +6,7 @@ import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.SecretValues;
 import dev.reseat.reload.Step;
+import dev.reseat.reload.StepState;
 import dev.reseat.reload.Verdict;
 import dev.reseat.reload.Verdicts;
 import dev.reseat.reload.rehearsal.PluginChange;
@@ -252,6 +253,20 @@ public final class FakeRuns implements RunService {
 
     /// Ends the run with its verdict.
     public Verdict closed() {
+        if (run().inspected().isEmpty()
+                && run().stopped().filter(s -> s.cause() == ReloadEvent.Cause.CRASH).isEmpty()
+                && !run().plan().mounts().isEmpty()
+                && run().steps().stream().anyMatch(StepState::touched)) {
+            List<String> unseen =
+                    run().placedCells()
+                            .filter(p ->
+                                    run().touched(p.place())
+                                            && !(p.cell().probe() instanceof Probe.Serves))
+                            .map(p -> p.node().name())
+                            .distinct()
+                            .toList();
+            then(i -> new ReloadEvent.Inspected(i, now, List.of(), unseen));
+        }
         Verdict verdict = Verdicts.of(run());
         then(i -> new ReloadEvent.Closed(i, now, verdict, Verdicts.RULES));
         return verdict;

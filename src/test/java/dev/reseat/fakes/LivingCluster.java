@@ -96,8 +96,10 @@ public final class LivingCluster extends PartialCluster {
                                 .failed(Example.refused()));
     }
 
+    /// Starts a node again, and with it every mount as it is set.
     public synchronized void bringBack(String node) {
         troubles.remove(node);
+        set.keySet().forEach(mount -> start(node, mount, false));
     }
 
     /// Makes a node active, which starts every mount as it is set.

@@ -129,6 +129,11 @@ public final class RecordedCalls {
         return add(new ReloadEvent.Surveyed(next(), at(), 9, List.of(down), List.of()));
     }
 
+    /// Adds the look at the end of a run, which finds nothing new.
+    public RecordedCalls inspected() {
+        return add(new ReloadEvent.Inspected(next(), at(), List.of(), List.of()));
+    }
+
     /// Adds a check after the verdict.
     public RecordedCalls checkedAgain(ReloadEvent.DownMount... down) {
         return add(new ReloadEvent.CheckedAgain(next(), at(), 9, List.of(down), List.of()));

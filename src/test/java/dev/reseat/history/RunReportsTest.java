@@ -247,11 +247,21 @@ class RunReportsTest {
     void onlyWhereEveryCellIsProvedNothingIsLeftWithoutProof() {
         RecordedCalls proved =
                 new RecordedCalls(
-                                Plans.changing(Example.BAO_2_7, ReloadScope.LOCAL, Pace.CAREFUL, 1))
+                                Plans.sameBinary(
+                                        Example.BAO_2_7, ReloadScope.LOCAL, Pace.CAREFUL, 1))
+                        .read(Plans.NEW)
+                        .step(0, RecordedCalls.DONE)
+                        .serving(Plans.OLD)
+                        .inspected();
+        RecordedCalls onVault =
+                new RecordedCalls(
+                                Plans.changing(
+                                        Example.VAULT_1_20, ReloadScope.LOCAL, Pace.CAREFUL, 1))
                         .read(Plans.OLD)
                         .step(0, RecordedCalls.DONE)
-                        .read(Plans.NEW)
-                        .probed(RecordedCalls.SERVES);
+                        .serving(Plans.NEW)
+                        .inspected();
+        assertTrue(notProved(onVault).contains("bao-1, bao-2 need docs"), notProved(onVault));
         assertTrue(
                 notProved(proved).contains("None. Every mount was verified on bao-0."),
                 notProved(proved));

@@ -247,7 +247,7 @@ class StoredJsonTest {
                         "ByName STOPS_SILENT STOPS_STRICT STOPS_WARNS CONTINUES_WARNS",
                         "Cause PERSON BAD_SIGN GATE DISK CRASH",
                         "GlobalScope IGNORED ANSWERED_WITHOUT_DOING EVERY_NODE DISPATCHED",
-                        "Code OTHER UNSEEN_NODES NEEDS_FILE ABSENT_NODES",
+                        "Code OTHER UNSEEN_NODES NEEDS_FILE ABSENT_NODES STARTS_LATER",
                         "Detail NONE NOT_SENT HELD UNFINISHED PARTLY_VERIFIED UNCONFIRMED",
                         "Level PASS NOTE WARNING STOP",
                         "NodeRole ACTIVE STANDBY PERFORMANCE_STANDBY UNKNOWN",

@@ -9,7 +9,6 @@ import static dev.reseat.fakes.RecordedCalls.DONE;
 import static dev.reseat.fakes.RecordedCalls.DOWN;
 import static dev.reseat.fakes.RecordedCalls.LOST;
 import static dev.reseat.fakes.RecordedCalls.REFUSED;
-import static dev.reseat.fakes.RecordedCalls.SERVES;
 import static dev.reseat.reload.Endings.global;
 import static dev.reseat.reload.Endings.local;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -27,7 +26,7 @@ class AttentionNeededTest {
     private static final String SILENT = "connection refused";
 
     private static RecordedCalls changed(int mounts) {
-        return local(mounts).read(OLD).step(0, DONE).read(NEW).probed(SERVES);
+        return local(mounts).read(OLD).step(0, DONE).serving(NEW).inspected();
     }
 
     static Stream<Arguments> ends() {

@@ -246,7 +246,11 @@ class RunnerDamageTest {
                         plan);
 
         assertEquals(Word.ACCEPTED, word(run));
-        assertEquals("No longer mounted: docs-0/ on bao-0.", run.verdict().orElseThrow().beside());
+        assertTrue(
+                run.verdict()
+                        .orElseThrow()
+                        .beside()
+                        .startsWith("No longer mounted: docs-0/ on bao-0. The other"));
     }
 
     @Test
@@ -265,7 +269,7 @@ class RunnerDamageTest {
         Duration took = Duration.between(Example.START, stage.clock.now());
         assertTrue(took.toSeconds() < 20, took.toString());
         assertTrue(
-                run.verdict().orElseThrow().beside().contains("bao-2 couldn’t be checked"),
+                run.verdict().orElseThrow().beside().contains("could be checked on bao-2"),
                 run.verdict().get().beside());
     }
 

@@ -60,7 +60,7 @@ class RunnerTest {
                 kinds());
         assertEquals(Word.ACCEPTED, word(run));
         assertEquals(
-                List.of(1L, 2L, 3L, 4L, 5L, 6L, 7L, 8L),
+                List.of(1L, 2L, 3L, 4L, 5L, 6L, 7L, 8L, 9L),
                 stage.journal.events().stream().map(ReloadEvent::number).toList());
     }
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.fakes.Example;
 import dev.reseat.fakes.FakeClock;
 import dev.reseat.fakes.LivingCluster;
 import dev.reseat.fakes.LivingCluster.Program;
@@ -19,6 +20,7 @@ import dev.reseat.vault.ClusterSnapshot;
 import dev.reseat.vault.Mount;
 import dev.reseat.vault.MountPath;
 import dev.reseat.vault.Probe;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -211,6 +213,8 @@ class SilenceTest {
         assertEquals(Word.PARTIAL, verdict(run).word());
         assertEquals(6, Damage.of(run).at("bao-1"));
         assertEquals("bao-1", run.takenOver().orElseThrow().node());
+        assertEquals(
+                5, left(run, Leftovers.By.THIS_RUN).size(), "the other nodes don’t run them yet");
     }
 
     @Test
@@ -243,6 +247,12 @@ class SilenceTest {
             assertEquals(five, left(run, Leftovers.By.THIS_RUN));
             assertTrue(AttentionNeeded.after(run));
         }
+    }
+
+    @Test
+    void whatIsOnlySetIsNamedAlsoIfTheActiveNodeGetsOutOfReach() throws Exception {
+        ReloadRun run = move(vault.after(4, () -> vault.hide("bao-0")));
+        assertEquals(List.of("docs-1/", "docs-2/"), left(run, Leftovers.By.THIS_RUN));
     }
 
     @Test
@@ -316,6 +326,62 @@ class SilenceTest {
         assertEquals(Word.VERIFIED, verdict(back).word());
         assertEquals("reload docs-0/ docs-1/ docs-2/", three.requests().getLast());
         assertEquals(9, three.silentProbes() - waited, "each mount once on each node");
+    }
+
+    @Test
+    void aNodeThatReturnsWithoutTheFileIsLookedAtAndCheckedAgain() throws Exception {
+        bao.with(Program.MISSING, "bao-2").stop("bao-2");
+        ReloadRun run = move(bao.after(11, () -> bao.bringBack("bao-2")));
+        assertEquals(8, Damage.of(run).at("bao-2"));
+        assertEquals(8, checkAgain(bao, run).down().size());
+    }
+
+    @Test
+    void standbysThatAReloadSpreadsToHaveToAnswerToo() throws Exception {
+        LivingCluster spreads = new LivingCluster(Example.BAO_2_7_1, 8, clock);
+        ReloadRun run = move(spreads.after(2, () -> spreads.seal("bao-2")));
+        assertEquals(CANARY, spreads.requests());
+        assertEquals(List.of("bao-2"), run.outside().silent());
+    }
+
+    @Test
+    void aNewLeaderOutsideThePlanHasToAnswer() throws Exception {
+        LivingCluster one = new LivingCluster(Example.BAO_2_6, 1, clock);
+        ReloadRun run =
+                move(one.after(2, () -> one.with(Program.GIVES_NO_SIGN, "bao-1").lead("bao-1")));
+        assertFalse(verdict(run).confirmed());
+    }
+
+    @Test
+    void hundredsOfMountsThatHangAreNotWaitedForOneByOne() throws Exception {
+        LivingCluster many = new LivingCluster(VAULT_1_20, 200, clock);
+        int last = many.move().steps().size();
+        ReloadRun run = move(many.after(last, () -> many.with(Program.HANGS, ALL).lead("bao-1")));
+        assertFalse(Damage.of(run).none());
+        assertTrue(
+                verdict(run).beside().contains("Not everything could be checked on bao-1"),
+                verdict(run)::beside);
+        int waited = many.silentProbes();
+
+        assertTrue(run(many, next(many, run, NextStep.Kind.GO_BACK)).finished());
+        assertTrue(many.silentProbes() - waited < 30, () -> "" + (many.silentProbes() - waited));
+    }
+
+    @Test
+    void afterGoingBackNobodyElseIsBlamedForTheOldVersion() throws Exception {
+        ReloadRun run = move(bao);
+        run(bao, next(bao, run, NextStep.Kind.GO_BACK));
+        for (ReloadEvent e : CheckAgain.of(run, bao, clock, clock.threads())) {
+            run = run.after(e);
+        }
+        assertTrue(Leftovers.of(run).none());
+    }
+
+    @Test
+    void aProbeThatAQuotaRefusesIsSentAgain() {
+        Iterator<Probe> answers =
+                List.of(Probe.LIMITED, Probe.LIMITED, RecordedCalls.SERVES).iterator();
+        assertEquals(RecordedCalls.SERVES, new RateLimit(clock).probe(answers::next));
     }
 
     @Test

@@ -43,10 +43,9 @@ class StandbyFilesTest {
         Check check = files("docs_v2");
 
         assertEquals(
-                "bao-1, bao-2 need docs v2.0.0 too, or its mounts go down when the active node"
-                        + " changes. Reseat can’t check that: docs_v2 with sha256 "
+                "bao-1, bao-2 need docs v2.0.0 too (docs_v2, sha256 "
                         + sha.substring(0, 8)
-                        + ".",
+                        + "…), or its mounts go down when the active node changes. Reseat can’t check that.",
                 check.text());
         assertTrue(
                 check.command().contains("for host in SSH_HOST_OF_bao-1 SSH_HOST_OF_bao-2; do"),

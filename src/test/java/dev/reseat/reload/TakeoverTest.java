@@ -250,8 +250,7 @@ class TakeoverTest {
 
         assertEquals(Verdict.Word.UNKNOWN, SimulatedRun.word(run));
         assertEquals(
-                "The cluster has no active node, so it’s unknown what the mounts run.",
-                sentence(run));
+                "Reseat finds no active node, so it’s unknown what the mounts run.", sentence(run));
     }
 
     /// After more than the 30 s for which Reseat waits each time.

@@ -45,7 +45,7 @@ class VerdictSentencesTest {
                 "Stopped after 1 of 3 mounts. 1 mount now runs v2.0.0 on 1 node.",
                 verdict.sentence());
         assertEquals(
-                "2 mounts not reloaded. 2 mounts are set to v2.0.0 but don’t run it: docs-1/, docs-2/. The next restart or change of the active node starts it. Stopped by you before step 2.",
+                "2 mounts not reloaded. 2 mounts are set to v2.0.0 but don’t run it: docs-1/, docs-2/. The next restart or change of the active node starts it. Stopped by you before step 2. The other nodes aren’t reloaded and keep running what they run now. They start the new version at their next restart.",
                 verdict.beside());
     }
 
@@ -61,6 +61,7 @@ class VerdictSentencesTest {
                                                 1))
                                 .step(0, DONE)
                                 .serving(OLD)
+                                .inspected()
                                 .run());
         assertTrue(verdict.confirmed());
         assertEquals(
@@ -69,8 +70,11 @@ class VerdictSentencesTest {
     }
 
     @Test
-    void nothingIsSaidBesideAWholeRun() {
-        assertEquals("", Verdicts.of(local(1).read(OLD).step(0, DONE).read(NEW).run()).beside());
+    void besideAWholeRunOnOneNodeStandsOnlyWhatTheOthersStartLater() {
+        ReloadRun run = local(1).read(OLD).step(0, DONE).serving(NEW).inspected().run();
+        Check later = run.plan().lasting().getFirst();
+        assertEquals(Check.Code.STARTS_LATER, later.code());
+        assertEquals(later.text(), Verdicts.of(run).beside());
     }
 
     @Test
@@ -175,7 +179,7 @@ class VerdictSentencesTest {
                                 .run());
 
         assertEquals(Word.UNKNOWN, verdict.word());
-        assertTrue(verdict.beside().endsWith(why), verdict.beside());
+        assertTrue(verdict.beside().contains(why), verdict.beside());
     }
 
     @Test

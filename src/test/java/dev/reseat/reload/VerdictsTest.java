@@ -181,7 +181,12 @@ class VerdictsTest {
                                 .read(0, 1, NEW)
                                 .probed(0, 1, SERVES)
                                 .read(0, 2, NEW)
-                                .probed(0, 2, SERVES)),
+                                .probed(0, 2, SERVES)
+                                .inspected()),
+                row(
+                        Word.ACCEPTED,
+                        "every cell proved, but the run ended before its last look",
+                        local(1).read(OLD).step(0, DONE).serving(NEW)),
                 row(
                         Word.ACCEPTED,
                         "one node was read, but no probe answered there",

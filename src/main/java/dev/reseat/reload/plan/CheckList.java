@@ -39,6 +39,11 @@ final class CheckList {
         warnings.add(new Warning(risk, new Check(Check.Level.WARNING, text, false, null, command)));
     }
 
+    /// Adds a warning that other rules can find.
+    void warn(Risk risk, Check.Code code, String text) {
+        warnings.add(new Warning(risk, new Check(Check.Level.WARNING, code, List.of(), text, "")));
+    }
+
     void stop(String text) {
         stops.add(new Check(Check.Level.STOP, text));
     }

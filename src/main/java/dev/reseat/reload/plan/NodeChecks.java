@@ -172,10 +172,16 @@ record NodeChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) {
                     plan.choice().nodeByNode()
                             ? "Not in this plan: " + leftOut() + ". What runs there doesn’t change."
                             : "The other nodes aren’t reloaded and keep running what they run now.";
+            boolean later =
+                    plan.mounts().stream().anyMatch(PlannedMount::changes)
+                            && (plan.choice().nodes().isEmpty() || plan.choice().changesVersions());
+            Check.Code code = later ? Check.Code.STARTS_LATER : Check.Code.OTHER;
+            String text =
+                    kept + (later ? " They start the new version at their next restart." : "");
             if (plan.traits().offersGlobal()) {
-                found.warn(Risk.PARTIAL, kept);
+                found.warn(Risk.PARTIAL, code, text);
             } else {
-                found.note(kept);
+                found.add(new Check(Check.Level.NOTE, code, List.of(), text, ""));
             }
         }
     }

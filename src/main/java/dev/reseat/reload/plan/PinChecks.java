@@ -1,5 +1,6 @@
 package dev.reseat.reload.plan;
 
+import dev.reseat.reload.Check;
 import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.Plurals;
 import dev.reseat.reload.ReloadPlan;
@@ -66,6 +67,7 @@ record PinChecks(Assessment assessment, ReloadPlan plan, CheckList found) {
         if (!others.isEmpty()) {
             found.warn(
                     Risk.HITS_OTHERS,
+                    Check.Code.STARTS_LATER,
                     "The pin also changes what "
                             + Plurals.of(others.size(), "other mount")
                             + (others.size() == 1 ? " starts" : " start")

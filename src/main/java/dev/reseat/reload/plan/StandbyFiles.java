@@ -65,7 +65,7 @@ final class StandbyFiles {
         }
         for (Plugin p : programs) {
             String text =
-                    "%s %s %s too, or its mounts go down when the active node changes. Reseat can’t check that: %s."
+                    "%s %s %s too (%s), or its mounts go down when the active node changes. Reseat can’t check that."
                             .formatted(
                                     Plurals.some(standbys),
                                     standbys.size() == 1 ? "needs" : "need",
@@ -101,7 +101,7 @@ final class StandbyFiles {
         }
         for (Plugin p : programs) {
             String text =
-                    "%s Before %s %s: %s."
+                    "%s Before %s %s (%s)."
                             .formatted(
                                     state,
                                     one ? "it returns, it needs" : "they return, they need",
@@ -119,7 +119,7 @@ final class StandbyFiles {
 
     private String described(Plugin row) {
         String file = file(row);
-        return (file.equals("FILE") ? "the file" : file) + " with sha256 " + row.build().shortSha();
+        return (file.equals("FILE") ? "" : file + ", ") + "sha256 " + row.build().shortSha() + "…";
     }
 
     /// Adds a warning about all programs, because the next active node starts every mount.

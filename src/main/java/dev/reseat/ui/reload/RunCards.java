@@ -197,10 +197,18 @@ final class RunCards {
 
     /// A write to a mount that is down endangers its standby (OpenBao 2.7).
     private Card warning() {
-        boolean crashes = plan.traits().hazards().failureRestartsNode() && now.known();
+        boolean crashes =
+                plan.traits().hazards().failureRestartsNode()
+                        && now.known()
+                        && !RunFacts.hangs(run);
+        String newActive = run.takenOver().map(ReloadEvent.TakenOver::node).orElse("");
         List<String> standbys =
                 run.nodes().stream()
-                        .filter(n -> crashes && n.role() != NodeRole.ACTIVE)
+                        .filter(n ->
+                                crashes
+                                        && (newActive.isEmpty()
+                                                ? n.role() != NodeRole.ACTIVE
+                                                : !n.name().equals(newActive)))
                         .map(PlannedNode::name)
                         .filter(n -> damage.at(n) > 0)
                         .toList();

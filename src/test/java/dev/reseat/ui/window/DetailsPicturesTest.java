@@ -76,8 +76,16 @@ class DetailsPicturesTest {
                         "details-plugin",
                         w -> w.open(plugin(PluginType.AUTH, "corp-sso")),
                         "2 mounts need a reload"),
-                small("details-node", w -> w.open(node(4)), "Why is it unreachable?"),
-                small("details-node-large-text", w -> w.large().open(node(4)), "Hide this node"),
+                small(
+                        "details-node",
+                        SampleWindow::troubled,
+                        w -> w.open(node(4)),
+                        "Why is it unreachable?"),
+                small(
+                        "details-node-large-text",
+                        SampleWindow::troubled,
+                        w -> w.large().open(node(4)),
+                        "Hide this node"),
                 small(
                         "details-large-text",
                         w -> w.large().open(mount("auth/corp/")),
@@ -104,6 +112,7 @@ class DetailsPicturesTest {
                         "Details of oracle-db: external"),
                 picture(
                         "details-node-trouble",
+                        SampleWindow::troubled,
                         w -> w.open(node(4)),
                         "38 s before the leader’s last check"),
                 picture(

@@ -48,7 +48,7 @@ class NodeByNodePicturesTest {
                         "each-older-server",
                         () ->
                                 SampleWindow.staging(
-                                        SampleCluster.reachable().withTraits(Example.BAO_2_6)),
+                                        SampleCluster.full().withTraits(Example.BAO_2_6)),
                         w -> plan(w, "each"),
                         "Restart bao-1, bao-2, bao-3: on this version"),
                 small("each-one-node", w -> plan(w, "local"), "On bao-0."),
@@ -56,13 +56,13 @@ class NodeByNodePicturesTest {
                         "each-confirm",
                         w -> plan(w, "each").desk.reload().review(),
                         "One node at a time, bao-1 first."),
-                small("each-run", w -> middle(begin(w)), "1 / 4"),
+                small("each-run", w -> middle(begin(w)), "1 / 5"),
                 picture("each-run-board", w -> middle(begin(w.go(Screen.BOARD))), "on bao-2"),
-                small("each-failed", w -> failed(begin(w)), "3 mounts on bao-3, bao-0"),
+                small("each-failed", w -> failed(begin(w)), "3 mounts on bao-3, bao-4, bao-0"),
                 picture("each-failed", w -> failed(begin(w)), "Continue…"),
                 picture(
                         "each-failed-board",
                         w -> failed(begin(w.go(Screen.BOARD))),
-                        "3 mounts on bao-3, bao-0"));
+                        "3 mounts on bao-3, bao-4, bao-0"));
     }
 }

@@ -39,10 +39,14 @@ class PicturesTest {
                 small("board", w -> w.go(Screen.BOARD), "Mount auth/corp-ci/ of plugin corp-sso"),
                 small("mounts", w -> w.go(Screen.MOUNTS), "3 mounts need a reload"),
                 small("plugins", w -> w.go(Screen.PLUGINS), "corp-sso"),
-                small("nodes", w -> w.go(Screen.NODES), "voter, 292 behind"),
+                small(
+                        "nodes",
+                        SampleWindow::troubled,
+                        w -> w.go(Screen.NODES),
+                        "voter, 292 behind"),
                 Gallery.narrow(
                         "nodes-large-text",
-                        SampleWindow::connected,
+                        SampleWindow::troubled,
                         w -> w.large().go(Screen.NODES),
                         "unreachable"),
                 small("evidence", w -> w.go(Screen.EVIDENCE), "5 reloads, stored on this computer"),

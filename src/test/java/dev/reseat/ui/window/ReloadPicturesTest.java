@@ -261,7 +261,11 @@ class ReloadPicturesTest {
                         "connections",
                         ReloadPicturesTest::connections,
                         "Mount db-ledger/ of plugin database: as configured, selected."),
-                board("changed", SampleWindow::change, "1 change since 14:02"),
+                picture(
+                        "board-changed",
+                        () -> SampleWindow.troubled().go(Screen.BOARD),
+                        SampleWindow::change,
+                        "1 change since 14:02"),
                 small(
                         "board-run",
                         w -> middle(w.go(Screen.BOARD).begin(THREE).runs),
@@ -273,7 +277,7 @@ class ReloadPicturesTest {
     @TestFactory
     Stream<DynamicTest> largeBoards() {
         ClusterSnapshot large = LargeCluster.of(14_000);
-        ClusterSnapshot some = SampleCluster.large(300);
+        ClusterSnapshot some = SampleCluster.reachable(SampleCluster.large(300));
         return Stream.of(
                 picture(
                         "board-14000",

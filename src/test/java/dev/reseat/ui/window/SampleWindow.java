@@ -74,6 +74,11 @@ final class SampleWindow {
         return connected(SampleCluster.reachable(), Environment.PRODUCTION, past());
     }
 
+    /// One node doesn't answer.
+    static SampleWindow troubled() {
+        return connected(SampleCluster.full(), Environment.PRODUCTION, past());
+    }
+
     static SampleWindow connected(FakePast past) {
         return connected(SampleCluster.reachable(), Environment.PRODUCTION, past);
     }

@@ -129,7 +129,7 @@ class UncutDetailsTest {
                 Toolkit.on(() -> {
                     SampleWindow window = window(100);
                     window.show(
-                            SampleCluster.full()
+                            SampleCluster.reachable()
                                     .withAuths(new Part.Known<>(mounts, SampleCluster.READ)));
                     window.begin(mounts.stream().map(Mount::path).toList()).go(Screen.EVIDENCE);
                     return cells(window.laidOut(), "Before").stream().sorted().toList();

@@ -324,4 +324,9 @@ public final class BoardState {
         opened.foldAll();
         renew();
     }
+
+    /// Returns true if the shown reload has results for a node.
+    public boolean reloadsAt(Element node) {
+        return run().flatMap(r -> r.placeOfNode(node)).isPresent();
+    }
 }

@@ -76,7 +76,7 @@ record RunOnBoard(RunView view, RunRows rows, Instant now) {
                 : Optional.empty();
     }
 
-    private Optional<Integer> placeOfNode(Element element) {
+    Optional<Integer> placeOfNode(Element element) {
         return element instanceof Element.OfNode(NodeCard card)
                 ? view.places().node(card.name(), card.address())
                 : Optional.empty();

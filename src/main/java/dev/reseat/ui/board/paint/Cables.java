@@ -188,7 +188,7 @@ public record Cables(BoardState desk, Columns columns, Highlighting light) {
         boolean run = rows.stream().anyMatch(s -> desk.sign(s.element()).isPresent());
         List<BoardColumn.Slot> nodes =
                 seen(plan().nodes()).stream()
-                        .filter(s -> run ? desk.sign(s.element()).isPresent() : runs(s.element()))
+                        .filter(s -> run ? desk.reloadsAt(s.element()) : runs(s.element()))
                         .filter(s -> node.isEmpty() || node.get().key().equals(s.element().key()))
                         .toList();
         boolean apart =
