@@ -129,7 +129,11 @@ class FollowTheActiveNodeRealTest {
         cluster.stop(active);
 
         assertServedBy(next, run);
-        new Findings(run).is(Verdict.Word.VERIFIED);
+        // Unknown if the answer counted as lost before the node went on, otherwise unfinished.
+        Findings found = new Findings(run);
+        assertTrue(
+                List.of(Verdict.Word.UNKNOWN, Verdict.Word.PARTIAL).contains(found.word()),
+                found::whole);
     }
 
     @Test
