@@ -1,19 +1,16 @@
 package dev.reseat.app;
 
-import java.nio.charset.StandardCharsets;
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
-import java.util.stream.Stream;
-import dev.reseat.vault.Product;
-import dev.reseat.vault.HiddenCharacters;
 import dev.reseat.practice.ClusterCopy;
 import dev.reseat.practice.ClusterCopy.CopiedMount;
 import dev.reseat.practice.Flavour;
 import dev.reseat.ui.state.Practice;
 import dev.reseat.vault.Assessment;
+import dev.reseat.vault.HiddenCharacters;
+import dev.reseat.vault.Product;
 import dev.reseat.vault.ServerTraits;
 import dev.reseat.vault.TextFile;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -21,7 +18,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The copy of a cluster in a file, for a colleague, a training or a bug report.
 ///

@@ -1,9 +1,9 @@
 package dev.reseat.app;
 
-import java.io.File;
 import dev.reseat.vault.ServerAddress;
 import dev.reseat.vault.TextFile;
 import dev.reseat.vault.signin.ProxyAddress;
+import java.io.File;
 import java.io.IOException;
 import java.io.StringReader;
 import java.net.InetSocketAddress;

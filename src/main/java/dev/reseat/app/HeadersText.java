@@ -1,9 +1,9 @@
 package dev.reseat.app;
 
-import java.io.IOException;
-import java.util.List;
 import dev.reseat.vault.ExtraHeaders;
+import java.io.IOException;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -1,10 +1,10 @@
 package dev.reseat.app;
 
-import dev.reseat.vault.NodeAddress;
 import dev.reseat.ui.state.ConnectionFiles;
 import dev.reseat.ui.state.SavedConnection;
 import dev.reseat.ui.state.SavedConnections;
 import dev.reseat.ui.state.Threads;
+import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.TextFile;
 import java.io.IOException;
 import java.lang.System.Logger.Level;

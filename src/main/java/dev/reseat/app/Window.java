@@ -1,6 +1,5 @@
 package dev.reseat.app;
 
-import javafx.beans.InvalidationListener;
 import dev.reseat.ui.connect.FirstPicture;
 import dev.reseat.ui.kit.Appearance;
 import dev.reseat.ui.kit.OpenLink;
@@ -12,6 +11,7 @@ import dev.reseat.ui.window.WindowModel;
 import java.util.List;
 import java.util.Objects;
 import javafx.application.Platform;
+import javafx.beans.InvalidationListener;
 import javafx.event.EventHandler;
 import javafx.geometry.Rectangle2D;
 import javafx.scene.Scene;

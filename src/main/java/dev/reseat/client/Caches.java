@@ -1,11 +1,11 @@
 package dev.reseat.client;
 
-import java.util.Set;
-import dev.reseat.vault.EntrySource;
 import dev.reseat.vault.Catalog;
+import dev.reseat.vault.EntrySource;
 import dev.reseat.vault.Plugin;
 import java.time.InstantSource;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /// What is kept between refreshes. To forget it, use new ones: a reading in progress then can't bring old data back.

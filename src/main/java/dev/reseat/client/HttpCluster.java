@@ -1,9 +1,9 @@
 package dev.reseat.client;
 
-import dev.reseat.vault.Catalog;
 import dev.reseat.vault.AllNamespaces;
 import dev.reseat.vault.AllNamespaces.NamespaceMounts;
 import dev.reseat.vault.Answer;
+import dev.reseat.vault.Catalog;
 import dev.reseat.vault.Cluster;
 import dev.reseat.vault.ClusterSnapshot;
 import dev.reseat.vault.ExternalMounts;

@@ -1,17 +1,17 @@
 package dev.reseat.client;
 
-import java.util.Locale;
-import tools.jackson.core.TokenStreamContext;
-import tools.jackson.core.exc.JacksonIOException;
 import dev.reseat.vault.HiddenCharacters;
 import java.io.InputStream;
+import java.util.Locale;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.TokenStreamContext;
 import tools.jackson.core.TokenStreamFactory;
 import tools.jackson.core.TreeNode;
+import tools.jackson.core.exc.JacksonIOException;
 import tools.jackson.core.json.JsonFactory;
 import tools.jackson.core.util.JsonParserDelegate;
 import tools.jackson.databind.JsonNode;

@@ -1,6 +1,5 @@
 package dev.reseat.client;
 
-import java.util.Comparator;
 import dev.reseat.vault.Catalog;
 import dev.reseat.vault.ClusterSnapshot;
 import dev.reseat.vault.Databases;
@@ -21,6 +20,7 @@ import dev.reseat.vault.ServerVersion;
 import dev.reseat.vault.TraitsTable;
 import dev.reseat.vault.VaultFailure;
 import java.time.InstantSource;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -1,10 +1,10 @@
 package dev.reseat.client;
 
-import dev.reseat.vault.Plugin;
 import dev.reseat.vault.HiddenCharacters;
 import dev.reseat.vault.Mount;
 import dev.reseat.vault.Namespace;
 import dev.reseat.vault.NodeAddress;
+import dev.reseat.vault.Plugin;
 import dev.reseat.vault.Rights;
 import dev.reseat.vault.Token;
 import dev.reseat.vault.TokenFacts;

@@ -1,6 +1,5 @@
 package dev.reseat.client;
 
-import tools.jackson.core.JsonToken;
 import dev.reseat.vault.MountPath;
 import dev.reseat.vault.Namespace;
 import dev.reseat.vault.Node;
@@ -18,6 +17,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
 import tools.jackson.databind.JsonNode;
 
 /// Reads the server's own JSON about one item, without values that may be secrets.

@@ -1,9 +1,9 @@
 package dev.reseat.practice;
 
-import tools.jackson.databind.util.RawValue;
 import dev.reseat.practice.http.Answer;
 import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.util.RawValue;
 
 /// Serves the mount tables. Lists wait for a reload if the real server's do. Single mounts never wait, except under
 /// `sys/auth`.

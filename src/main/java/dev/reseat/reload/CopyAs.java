@@ -1,9 +1,9 @@
 package dev.reseat.reload;
 
-import java.util.List;
 import dev.reseat.vault.HiddenCharacters;
 import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.PlannedRequest;
+import java.util.List;
 import java.util.stream.Collectors;
 
 /// Formats a request for pasting elsewhere. The token and the values of a registration are always variables. Commands pass

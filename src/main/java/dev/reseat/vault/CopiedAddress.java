@@ -1,13 +1,13 @@
 package dev.reseat.vault;
 
-import java.util.List;
-import java.util.stream.Stream;
 import java.net.IDN;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.text.Normalizer;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// Finds a server's address in text that was copied from a script, a message or the browser's address bar. Leaves a
 /// well-formed address as it is, because a gateway may serve the server below any path.

@@ -1,8 +1,8 @@
 package dev.reseat.vault;
 
-import java.util.List;
 import java.net.IDN;
 import java.net.URI;
+import java.util.List;
 import java.util.Locale;
 
 /// A node's API address without a trailing slash, such as `https://bao-0.example.com:8200`. User name and password are

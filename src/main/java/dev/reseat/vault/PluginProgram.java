@@ -1,7 +1,7 @@
 package dev.reseat.vault;
 
-import java.util.regex.Pattern;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /// The program of a catalog row.
 ///

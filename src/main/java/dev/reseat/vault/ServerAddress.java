@@ -1,9 +1,9 @@
 package dev.reseat.vault;
 
-import java.util.Locale;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;

@@ -1,36 +1,36 @@
 package dev.reseat.app;
 
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import java.util.stream.IntStream;
-import java.time.InstantSource;
-import dev.reseat.client.HttpSignIn;
-import dev.reseat.vault.signin.SignIn;
-import dev.reseat.vault.Cluster;
-import dev.reseat.vault.MountReading;
-import dev.reseat.vault.MountPath;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.client.HttpSignIn;
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.practice.ClusterCopy;
 import dev.reseat.practice.Flavour;
 import dev.reseat.ui.state.Practice;
 import dev.reseat.ui.state.PracticeStart;
 import dev.reseat.vault.Assessment;
+import dev.reseat.vault.Cluster;
+import dev.reseat.vault.MountPath;
+import dev.reseat.vault.MountReading;
+import dev.reseat.vault.signin.SignIn;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class CopyFileTest {
     private static final Assessment REAL = Assessment.of(SampleCluster.full());

@@ -1,7 +1,5 @@
 package dev.reseat.app;
 
-import javafx.stage.Screen;
-import javafx.geometry.Rectangle2D;
 import static dev.reseat.app.OpenProgram.complete;
 import static dev.reseat.app.OpenProgram.stages;
 import static dev.reseat.ui.window.QuickRobot.until;
@@ -23,9 +21,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import javafx.geometry.Rectangle2D;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
+import javafx.stage.Screen;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

@@ -1,9 +1,9 @@
 package dev.reseat.client;
 
-import dev.reseat.vault.EntrySource;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.reseat.vault.Catalog;
+import dev.reseat.vault.EntrySource;
 import dev.reseat.vault.Namespace;
 import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.PluginProgram;

@@ -1,8 +1,8 @@
 package dev.reseat.fakes;
 
-import dev.reseat.vault.Catalog;
 import dev.reseat.vault.AllNamespaces;
 import dev.reseat.vault.Answer;
+import dev.reseat.vault.Catalog;
 import dev.reseat.vault.Cluster;
 import dev.reseat.vault.MountPath;
 import dev.reseat.vault.Namespace;

@@ -1,10 +1,10 @@
 package dev.reseat.fakes;
 
-import dev.reseat.vault.Catalog;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.Step;
 import dev.reseat.servers.Await;
 import dev.reseat.vault.Answer;
+import dev.reseat.vault.Catalog;
 import dev.reseat.vault.ClusterSnapshot;
 import dev.reseat.vault.ExternalMounts;
 import dev.reseat.vault.MountPath;

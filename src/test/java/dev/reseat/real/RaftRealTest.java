@@ -15,16 +15,14 @@ import dev.reseat.vault.Node;
 import dev.reseat.vault.Part;
 import dev.reseat.vault.Raft;
 import dev.reseat.vault.VaultFailure;
-
+import java.util.List;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
-
-import java.util.List;
-import java.util.OptionalLong;
 
 /// Members of a cluster's raft storage, before and after one of them is killed.
 @RealServer

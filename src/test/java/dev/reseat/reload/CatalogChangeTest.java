@@ -1,6 +1,5 @@
 package dev.reseat.reload;
 
-import dev.reseat.vault.EntrySource;
 import static dev.reseat.fakes.Example.BAO_2_7;
 import static dev.reseat.fakes.Plans.NEW;
 import static dev.reseat.fakes.Plans.OLD;
@@ -16,6 +15,7 @@ import dev.reseat.reload.ReloadTarget.Connections;
 import dev.reseat.vault.Answer;
 import dev.reseat.vault.Catalog;
 import dev.reseat.vault.ClusterSnapshot;
+import dev.reseat.vault.EntrySource;
 import dev.reseat.vault.ExternalMounts;
 import dev.reseat.vault.MountPath;
 import dev.reseat.vault.Part;

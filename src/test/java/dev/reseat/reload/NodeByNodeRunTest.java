@@ -6,7 +6,6 @@ import static dev.reseat.fakes.RecordedCalls.DOWN;
 import static dev.reseat.fakes.RecordedCalls.SERVES;
 import static java.util.stream.Collectors.joining;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.Example;

@@ -1,6 +1,5 @@
 package dev.reseat.reload.plan;
 
-import dev.reseat.vault.ServerTraits;
 import dev.reseat.reload.CatalogGuard;
 import dev.reseat.reload.Check;
 import dev.reseat.reload.Plurals;
@@ -18,6 +17,7 @@ import dev.reseat.vault.Plugin;
 import dev.reseat.vault.PluginBuild;
 import dev.reseat.vault.PluginType;
 import dev.reseat.vault.Rights;
+import dev.reseat.vault.ServerTraits;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -1,6 +1,5 @@
 package dev.reseat.ui.connect;
 
-import java.util.ArrayList;
 import dev.reseat.ui.state.Connection;
 import dev.reseat.ui.state.Practice;
 import dev.reseat.ui.state.PracticeStart;
@@ -18,6 +17,7 @@ import dev.reseat.vault.signin.Login;
 import dev.reseat.vault.signin.SignIn;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

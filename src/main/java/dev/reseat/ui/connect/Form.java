@@ -1,6 +1,5 @@
 package dev.reseat.ui.connect;
 
-import java.util.List;
 import dev.reseat.ui.state.SavedConnection;
 import dev.reseat.ui.state.SavedConnections;
 import dev.reseat.ui.text.Messages;
@@ -18,6 +17,7 @@ import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -1,6 +1,5 @@
 package dev.reseat.ui.practice;
 
-import java.io.IOException;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.ui.kit.FileQuestion;
 import dev.reseat.ui.state.Connection;
@@ -10,6 +9,7 @@ import dev.reseat.ui.state.PracticeStart;
 import dev.reseat.ui.state.UiServices;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.vault.Assessment;
+import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
 import javafx.beans.property.ReadOnlyObjectProperty;

@@ -1,7 +1,7 @@
 package dev.reseat.ui.practice;
 
-import dev.reseat.ui.kit.FittedScroll;
 import dev.reseat.ui.kit.FileQuestion;
+import dev.reseat.ui.kit.FittedScroll;
 import dev.reseat.ui.kit.Fold;
 import dev.reseat.ui.kit.Overlay;
 import dev.reseat.ui.kit.PanelWidgets;

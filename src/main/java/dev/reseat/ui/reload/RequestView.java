@@ -1,7 +1,5 @@
 package dev.reseat.ui.reload;
 
-import java.util.List;
-import javafx.scene.control.SeparatorMenuItem;
 import dev.reseat.reload.CopyAs;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.Step;
@@ -9,10 +7,12 @@ import dev.reseat.ui.kit.PanelWidgets;
 import dev.reseat.ui.kit.TextClipboard;
 import dev.reseat.ui.kit.Visibility;
 import dev.reseat.ui.text.Messages;
+import java.util.List;
 import java.util.function.Function;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
+import javafx.scene.control.SeparatorMenuItem;
 import javafx.scene.control.TextArea;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;

@@ -1,10 +1,10 @@
 package dev.reseat.ui.state;
 
-import java.io.IOException;
 import dev.reseat.vault.Assessment;
 import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.ServerAddress;
 import dev.reseat.vault.Token;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 

@@ -1,18 +1,18 @@
 package dev.reseat.ui.state;
 
-import java.util.HashMap;
-import java.util.stream.Stream;
-import java.util.stream.Collectors;
 import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.ServerAddress;
 import dev.reseat.vault.TextFile;
 import dev.reseat.vault.signin.AuthMethod;
 import dev.reseat.vault.signin.Environment;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// A connection to use again. It has no secrets, not even in its address.
 ///

@@ -1,6 +1,5 @@
 package dev.reseat.ui.window;
 
-import javafx.css.PseudoClass;
 import dev.reseat.ui.connect.ConnectView;
 import dev.reseat.ui.kit.EnvironmentBadge;
 import dev.reseat.ui.kit.FileDialogs;
@@ -15,6 +14,7 @@ import java.util.Optional;
 import javafx.animation.Animation;
 import javafx.animation.KeyFrame;
 import javafx.animation.Timeline;
+import javafx.css.PseudoClass;
 import javafx.scene.Scene;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.BorderPane;

@@ -1,6 +1,5 @@
 package dev.reseat.ui.window;
 
-import javafx.geometry.Pos;
 import dev.reseat.ui.board.BoardView;
 import dev.reseat.ui.kit.Lazy;
 import dev.reseat.ui.kit.Page;
@@ -10,6 +9,7 @@ import dev.reseat.ui.table.Row;
 import dev.reseat.ui.table.TableModel;
 import dev.reseat.ui.table.TablePage;
 import java.util.Optional;
+import javafx.geometry.Pos;
 import javafx.scene.layout.Pane;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;

@@ -1,6 +1,5 @@
 package dev.reseat.ui.window;
 
-import javafx.scene.layout.Region;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.ui.kit.Icon;
 import dev.reseat.ui.kit.PanelWidgets;
@@ -24,6 +23,7 @@ import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.HBox;
+import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 import org.controlsfx.control.MasterDetailPane;
 import org.jspecify.annotations.Nullable;

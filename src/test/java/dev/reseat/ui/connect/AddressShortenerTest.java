@@ -1,6 +1,5 @@
 package dev.reseat.ui.connect;
 
-import dev.reseat.vault.signin.Environment;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -9,6 +8,7 @@ import dev.reseat.vault.FailedRequest;
 import dev.reseat.vault.ServerAddress;
 import dev.reseat.vault.VaultFailure;
 import dev.reseat.vault.signin.ConnectionStep;
+import dev.reseat.vault.signin.Environment;
 import dev.reseat.vault.signin.Login;
 import dev.reseat.vault.signin.SignIn;
 import dev.reseat.vault.signin.SignInQuestion;

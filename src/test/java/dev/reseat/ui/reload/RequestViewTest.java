@@ -1,15 +1,15 @@
 package dev.reseat.ui.reload;
 
-import dev.reseat.fakes.SampleCluster;
-import dev.reseat.reload.ReloadChoice;
-import dev.reseat.reload.ReloadScope;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.Plans;
+import dev.reseat.fakes.SampleCluster;
 import dev.reseat.reload.Pace;
+import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget.CatalogEntry;
 import dev.reseat.ui.window.Headless;
 import dev.reseat.ui.window.Toolkit;

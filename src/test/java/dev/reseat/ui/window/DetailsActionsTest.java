@@ -1,9 +1,5 @@
 package dev.reseat.ui.window;
 
-import javafx.scene.input.Clipboard;
-import java.util.HashMap;
-import java.util.Map;
-import dev.reseat.vault.EntrySource;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -14,14 +10,18 @@ import dev.reseat.reload.ReloadTarget;
 import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.vault.Catalog;
 import dev.reseat.vault.ClusterSnapshot;
+import dev.reseat.vault.EntrySource;
 import dev.reseat.vault.MountPath;
 import dev.reseat.vault.Plugin;
 import dev.reseat.vault.PluginType;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.control.Button;
+import javafx.scene.input.Clipboard;
 import org.junit.jupiter.api.Test;
 
 /// The buttons of the details lead to a plan in the Reload panel.

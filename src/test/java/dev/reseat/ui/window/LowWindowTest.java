@@ -1,12 +1,12 @@
 package dev.reseat.ui.window;
 
-import dev.reseat.vault.Answer;
 import static dev.reseat.ui.window.SampleWindow.THREE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.screen.Shown;
 import dev.reseat.ui.state.DetailsTarget;
+import dev.reseat.vault.Answer;
 import dev.reseat.vault.EntrySource;
 import dev.reseat.vault.PluginType;
 import java.util.List;
@@ -64,7 +64,7 @@ class LowWindowTest {
     }
 
     private static void reload(SampleWindow w) {
-        w.choose(THREE).arrange();
+        w.show(SampleCluster.reachable()).choose(THREE).arrange();
         assertUsable(w.press("#reload-change"), "#reload-review");
         assertUsable(w.review(THREE), "#reload-confirm-send");
         w.desk.reload().send("bao.eu.example.com");

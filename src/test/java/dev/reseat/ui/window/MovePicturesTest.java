@@ -1,7 +1,6 @@
 package dev.reseat.ui.window;
 
 import static dev.reseat.ui.window.Gallery.picture;
-import dev.reseat.vault.EntrySource;
 import static dev.reseat.ui.window.Gallery.small;
 import static dev.reseat.ui.window.SampleWindow.THREE;
 
@@ -11,6 +10,7 @@ import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.vault.Catalog;
 import dev.reseat.vault.Catalog.Pin;
 import dev.reseat.vault.ClusterSnapshot;
+import dev.reseat.vault.EntrySource;
 import dev.reseat.vault.Plugin;
 import dev.reseat.vault.PluginType;
 import java.util.List;

@@ -1,8 +1,5 @@
 package dev.reseat.ui.reload.version;
 
-import dev.reseat.vault.Assessment;
-import dev.reseat.vault.Catalog;
-import dev.reseat.vault.EntrySource;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadPlan;
@@ -17,6 +14,9 @@ import dev.reseat.ui.state.Practice;
 import dev.reseat.ui.state.Threads;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.VerdictBadge;
+import dev.reseat.vault.Assessment;
+import dev.reseat.vault.Catalog;
+import dev.reseat.vault.EntrySource;
 import dev.reseat.vault.PluginType;
 import dev.reseat.vault.ProgramFile;
 import dev.reseat.vault.signin.Environment;

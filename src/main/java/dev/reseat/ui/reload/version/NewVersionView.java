@@ -1,25 +1,23 @@
 package dev.reseat.ui.reload.version;
 
-import org.jspecify.annotations.Nullable;
-import javafx.scene.layout.Priority;
-import dev.reseat.ui.kit.Visibility;
-import dev.reseat.ui.kit.TextClipboard;
-import dev.reseat.ui.kit.FittedScroll;
-import dev.reseat.vault.PluginBlock;
-import dev.reseat.vault.EntrySource;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.ui.kit.Card;
 import dev.reseat.ui.kit.CardStack;
 import dev.reseat.ui.kit.FileQuestion;
+import dev.reseat.ui.kit.FittedScroll;
 import dev.reseat.ui.kit.Fold;
 import dev.reseat.ui.kit.Line;
 import dev.reseat.ui.kit.Overlay;
 import dev.reseat.ui.kit.PanelWidgets;
 import dev.reseat.ui.kit.SteadyCaret;
+import dev.reseat.ui.kit.TextClipboard;
+import dev.reseat.ui.kit.Visibility;
 import dev.reseat.ui.reload.PlanCards;
 import dev.reseat.ui.reload.version.NewVersionModel.Subject;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.Tone;
+import dev.reseat.vault.EntrySource;
+import dev.reseat.vault.PluginBlock;
 import dev.reseat.vault.ProgramFile;
 import java.io.File;
 import java.util.ArrayList;
@@ -35,7 +33,9 @@ import javafx.scene.control.TextInputControl;
 import javafx.scene.input.DragEvent;
 import javafx.scene.input.TransferMode;
 import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
+import org.jspecify.annotations.Nullable;
 
 /// The dialog that registers a new version of a plugin, or gives the block that declares it.
 public final class NewVersionView extends Overlay {

@@ -1,10 +1,10 @@
 package dev.reseat.ui.reload.version;
 
-import dev.reseat.vault.PluginBlock;
-import dev.reseat.vault.EntrySource;
 import dev.reseat.reload.ReloadTarget.CatalogEntry;
 import dev.reseat.reload.SecretValues;
 import dev.reseat.ui.text.Messages;
+import dev.reseat.vault.EntrySource;
+import dev.reseat.vault.PluginBlock;
 import dev.reseat.vault.PluginBuild;
 import dev.reseat.vault.PluginType;
 import java.util.LinkedHashMap;

@@ -1,16 +1,10 @@
 package dev.reseat.ui.reload.version;
 
-import dev.reseat.vault.PluginBuild;
-import dev.reseat.vault.Plugin;
-import dev.reseat.vault.EntrySource;
-import dev.reseat.vault.Catalog;
-import dev.reseat.fakes.Example;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.Map;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.fakes.Example;
 import dev.reseat.fakes.FakeClock;
 import dev.reseat.fakes.FakeCluster;
 import dev.reseat.fakes.FakePractice;
@@ -23,6 +17,10 @@ import dev.reseat.ui.state.Connection;
 import dev.reseat.ui.state.CurrentSnapshot;
 import dev.reseat.ui.state.Threads;
 import dev.reseat.vault.Answer;
+import dev.reseat.vault.Catalog;
+import dev.reseat.vault.EntrySource;
+import dev.reseat.vault.Plugin;
+import dev.reseat.vault.PluginBuild;
 import dev.reseat.vault.PluginType;
 import dev.reseat.vault.ProgramFile;
 import dev.reseat.vault.signin.Environment;
@@ -31,7 +29,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
