@@ -34,7 +34,12 @@ final class NodeHealth {
     /// A request in the background.
     ///
     /// @param briefly completes when the request ends, or once it has taken [#BRIEFLY]
-    private record Asking(CompletableFuture<Boolean> ended, CompletableFuture<Boolean> briefly) {}
+    private record Asking(
+            CompletableFuture<Boolean> ended, CompletableFuture<Boolean> briefly, long begun) {
+        boolean slow() {
+            return !ended.isDone() && System.nanoTime() - begun > SLOW.toNanos();
+        }
+    }
 
     NodeHealth(Source source) {
         this.source = source;
@@ -48,7 +53,7 @@ final class NodeHealth {
 
     /// Fails if the node hung when it was last asked, and still does.
     void requireAnswering(NodeAddress node) throws RequestFailedException {
-        Optional<VaultFailure> why = hangs(node);
+        Optional<VaultFailure> why = hangs(node, true);
         if (why.isPresent()) {
             throw new RequestFailedException(why.get());
         }
@@ -58,7 +63,7 @@ final class NodeHealth {
     ///
     /// @param unsent the result for a node that hangs
     <T> T at(NodeAddress node, Supplier<T> request, Function<VaultFailure, T> unsent) {
-        Optional<VaultFailure> why = hangs(node);
+        Optional<VaultFailure> why = hangs(node, true);
         if (why.isPresent()) {
             return unsent.apply(why.get());
         }
@@ -80,12 +85,17 @@ final class NodeHealth {
     /// Checks a node in the background. Returns true if an earlier check has found that it hangs.
     boolean doubt(NodeAddress node) {
         check(node);
-        return hangs(node).isPresent();
+        return hangs(node, false).isPresent();
     }
 
-    private Optional<VaultFailure> hangs(NodeAddress node) {
+    /// @param waits true to wait for a check that is slow already
+    private Optional<VaultFailure> hangs(NodeAddress node, boolean waits) {
+        Asking last = asking.get(node);
         if (hanging.containsKey(node)) {
             check(node).briefly().join();
+        } else if (waits && last != null && last.slow()) {
+            // That check ends sooner than a new request would.
+            last.ended().join();
         }
         return Optional.ofNullable(hanging.get(node));
     }
@@ -110,7 +120,8 @@ final class NodeHealth {
                 });
         return new Asking(
                 ended,
-                ended.copy().completeOnTimeout(false, BRIEFLY.toMillis(), TimeUnit.MILLISECONDS));
+                ended.copy().completeOnTimeout(false, BRIEFLY.toMillis(), TimeUnit.MILLISECONDS),
+                System.nanoTime());
     }
 
     private JsonNode ask(NodeAddress node) throws RequestFailedException {

@@ -226,8 +226,7 @@ final class MarkdownReport {
             out.item(words("Other nodes, if there are any: " + unlisted));
         }
         reasons.forEach((why, count) -> out.item(words(Plurals.of(count, "mount") + " on " + why)));
-        List<Check> others =
-                Stream.concat(plan.unseen().stream(), plan.lasting().stream()).toList();
+        List<Check> others = Stream.concat(plan.unseen().stream(), run.lasting().stream()).toList();
         others.forEach(check -> out.item(words(check.text())));
         boolean confirmed =
                 run.verdict().filter(v -> v.detail() == Verdict.Detail.UNCONFIRMED).isEmpty();

@@ -198,6 +198,15 @@ public final class ReloadRun {
         return Optional.ofNullable(latest.inspected());
     }
 
+    /// The checks of the plan that still hold. A new active node has already started what was left for later.
+    public List<Check> lasting() {
+        return plan.lasting().stream()
+                .filter(c ->
+                        c.code() != Check.Code.STARTS_LATER
+                                || takenOver().filter(t -> t.asked() != null).isEmpty())
+                .toList();
+    }
+
     /// Returns true if every request of the plan was sent, and none was refused.
     public boolean finished() {
         return steps.stream().allMatch(StepState::touched);

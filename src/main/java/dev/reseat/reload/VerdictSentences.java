@@ -375,7 +375,7 @@ final class VerdictSentences {
         run.stopped().filter(s -> !told(s, sentence)).ifPresent(s -> lines.add(s.why()));
         newActive(sentence).ifPresent(lines::add);
         if (!touched.isEmpty()) {
-            plan.lasting().forEach(check -> lines.add(check.text()));
+            run.lasting().forEach(check -> lines.add(check.text()));
         }
         lines.removeIf(String::isEmpty);
         return String.join(" ", lines);

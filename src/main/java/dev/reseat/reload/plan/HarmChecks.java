@@ -262,7 +262,9 @@ record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, Findi
         TreeSet<String> needed = new TreeSet<>();
         for (PlannedMount m : plan.mounts()) {
             PluginBuild before = m.before();
-            if (before != null && m.changes() && WayBack.concerns(before)) {
+            // Nobody wants to go back to a build with which the mount is down.
+            boolean down = assessment.mount(m.path()).filter(Assessment.Assessed::down).isPresent();
+            if (before != null && m.changes() && WayBack.concerns(before) && !down) {
                 String build = m.plugin() + " " + before.label();
                 if (catalog.filter(
                                 c ->

@@ -129,7 +129,7 @@ final class RunCards {
         String rest = old ? "" : VerdictBadge.sentences(verdict)[1];
         String remarks = (untold ? verdict.sentence() : rest) + " " + verdict.beside();
         shown.add(leftovers);
-        plan.lasting().forEach(c -> shown.add(c.text()));
+        run.lasting().forEach(c -> shown.add(c.text()));
         shown.add(damage.list(home));
         shown.add(", but " + damage.sentence(home));
         for (String s : shown) {
@@ -175,7 +175,7 @@ final class RunCards {
 
     private Card lasting() {
         boolean sent = now.view().over() && run.mountsNotTouched() < plan.mounts().size();
-        return PlanCards.lasting("run-lasting", sent ? plan.lasting() : List.of());
+        return PlanCards.lasting("run-lasting", sent ? run.lasting() : List.of());
     }
 
     private Card elsewhere() {

@@ -4,6 +4,7 @@ import static dev.reseat.ui.window.SampleWindow.THREE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.fakes.SampleCluster;
 import dev.reseat.screen.Shown;
 import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.vault.Answer;
