@@ -170,6 +170,7 @@ final class MarkedSession {
                 "the request is shown",
                 () -> window.scene().lookup("#reload-copy") instanceof MenuButton);
         stage.run(this::copyRequests);
+        stage.press("reload-confirm-unseen");
         stage.press("reload-confirm-send");
         stage.await("the verdict is said", () -> run() != null);
         stage.press("shell-go-evidence");
