@@ -1,10 +1,10 @@
 package dev.reseat.app;
 
+import dev.reseat.profile.SavedConnection;
+import dev.reseat.session.Connection;
 import dev.reseat.ui.refresh.LiveState;
 import dev.reseat.ui.reload.ReloadModel;
-import dev.reseat.ui.state.Connection;
 import dev.reseat.ui.state.OpenConnection;
-import dev.reseat.ui.state.SavedConnection;
 import dev.reseat.ui.state.UiServices;
 import dev.reseat.ui.text.Notice;
 import dev.reseat.ui.window.ExternalRequest;

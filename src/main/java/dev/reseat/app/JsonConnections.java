@@ -1,7 +1,7 @@
 package dev.reseat.app;
 
+import dev.reseat.profile.SavedConnection;
 import dev.reseat.ui.state.ConnectionFiles;
-import dev.reseat.ui.state.SavedConnection;
 import dev.reseat.ui.state.SavedConnections;
 import dev.reseat.ui.state.Threads;
 import dev.reseat.vault.NodeAddress;

@@ -6,7 +6,7 @@ import com.microsoft.credentialstorage.SecretStore;
 import com.microsoft.credentialstorage.StorageProvider;
 import com.microsoft.credentialstorage.StorageProvider.SecureOption;
 import com.microsoft.credentialstorage.model.StoredCredential;
-import dev.reseat.ui.state.Keychain;
+import dev.reseat.profile.Keychain;
 import java.io.IOException;
 import java.net.URLDecoder;
 import java.net.URLEncoder;

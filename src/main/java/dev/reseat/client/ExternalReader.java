@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 /// Reads external mounts of many namespaces, as each node that runs plugins lists them. Create a new reader for each
 /// reading.
 final class ExternalReader {
-    private final Connection connection;
+    private final HttpConnection connection;
     private final ServerTraits traits;
     private final InstantSource clock;
     private final Set<String> gaps = new ConcurrentSkipListSet<>();
@@ -34,7 +34,7 @@ final class ExternalReader {
 
     private record Place(Node node, Namespace namespace) {}
 
-    ExternalReader(Connection connection, ServerTraits traits, InstantSource clock) {
+    ExternalReader(HttpConnection connection, ServerTraits traits, InstantSource clock) {
         this.connection = connection;
         this.traits = traits;
         this.clock = clock;

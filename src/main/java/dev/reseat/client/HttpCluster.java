@@ -46,7 +46,7 @@ final class HttpCluster implements Cluster {
     /// OpenBao's developers have tested 20,000 namespaces, but a window can't show that many usefully.
     private static final int MOST_NAMESPACES = 5_000;
 
-    private final Connection connection;
+    private final HttpConnection connection;
     private final InstantSource clock;
     private final AtomicReference<ServerTraits> traits;
     private final Nodes nodes;
@@ -55,7 +55,7 @@ final class HttpCluster implements Cluster {
     private volatile Caches caches;
 
     /// @param traits the traits known before sign-in
-    HttpCluster(Connection connection, ServerTraits traits, InstantSource clock) {
+    HttpCluster(HttpConnection connection, ServerTraits traits, InstantSource clock) {
         this.connection = connection;
         this.clock = clock;
         this.traits = new AtomicReference<>(traits);

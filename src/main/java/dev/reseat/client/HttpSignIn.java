@@ -176,8 +176,8 @@ public final class HttpSignIn implements SignIn {
                                 .get()
                                 .filter(t -> t.reveal().equals(token.reveal()))
                                 .isPresent();
-        Connection connection =
-                new Connection(
+        HttpConnection connection =
+                new HttpConnection(
                         clients,
                         addresses,
                         token,

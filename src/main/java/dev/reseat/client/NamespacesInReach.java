@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /// Finds all namespaces that the token can see, including those above and next to its own.
-record NamespacesInReach(Connection connection) {
+record NamespacesInReach(HttpConnection connection) {
     /// Each costs two requests per node, and so lines in the audit log.
     static final int MOST = 200;
 

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 /// Reads all parts of a snapshot in parallel. Corrects the traits if the server behaves differently than its version
 /// suggests.
 record SnapshotReader(
-        Connection connection,
+        HttpConnection connection,
         AtomicReference<ServerTraits> sharedTraits,
         InstantSource clock,
         Nodes nodes,

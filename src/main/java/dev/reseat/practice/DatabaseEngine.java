@@ -10,8 +10,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /// Answers requests for connections of database engines. Never connects to a database.
 final class DatabaseEngine {
-    private final Map<String, NavigableMap<String, Connection>> byEngine =
-            new ConcurrentHashMap<>();
+    private final Map<String, NavigableMap<String, Database>> byEngine = new ConcurrentHashMap<>();
 
     /// A connection as it was configured.
     ///
@@ -19,10 +18,10 @@ final class DatabaseEngine {
     /// @param plugin its plugin's name in the catalog
     /// @param version the configured version; empty for unversioned or builtin
     /// @param url without a password
-    record Connection(String name, String plugin, String version, String url) {}
+    record Database(String name, String plugin, String version, String url) {}
 
     /// @param connections that exist from the start, by full mount path
-    DatabaseEngine(Map<String, List<Connection>> connections) {
+    DatabaseEngine(Map<String, List<Database>> connections) {
         connections.forEach((engine, all) -> all.forEach(c -> of(engine).put(c.name(), c)));
     }
 
@@ -32,7 +31,7 @@ final class DatabaseEngine {
                 .anyMatch(connection -> connection.plugin().equals(plugin));
     }
 
-    private NavigableMap<String, Connection> of(String engine) {
+    private NavigableMap<String, Database> of(String engine) {
         return byEngine.computeIfAbsent(engine, key -> new ConcurrentSkipListMap<>());
     }
 
@@ -60,15 +59,15 @@ final class DatabaseEngine {
         return Replies.data(call, describe(call, found));
     }
 
-    private static Connection configured(String name, ApiCall call) {
-        return new Connection(
+    private static Database configured(String name, ApiCall call) {
+        return new Database(
                 name,
                 call.text("plugin_name"),
                 call.text("plugin_version"),
                 call.text("connection_url"));
     }
 
-    private static Answer list(ApiCall call, NavigableMap<String, Connection> connections) {
+    private static Answer list(ApiCall call, NavigableMap<String, Database> connections) {
         if (connections.isEmpty()) {
             throw new Refused(404);
         }
@@ -77,7 +76,7 @@ final class DatabaseEngine {
         return Replies.data(call, data);
     }
 
-    private static ObjectNode describe(ApiCall call, Connection connection) {
+    private static ObjectNode describe(ApiCall call, Database connection) {
         var data = Replies.object();
         data.putArray("allowed_roles").add("*");
         data.putObject("connection_details")

@@ -79,18 +79,18 @@ final class EverydayInventory {
             team-search certs/ pki - service mesh of search
             """;
 
-    private static final Map<String, List<DatabaseEngine.Connection>> CONNECTIONS =
+    private static final Map<String, List<DatabaseEngine.Database>> CONNECTIONS =
             Map.of(
                     "database/",
                     List.of(
                             postgres("orders"),
                             postgres("shop"),
-                            new DatabaseEngine.Connection(
+                            new DatabaseEngine.Database(
                                     "sessions", "redis-database-plugin", "", "")),
                     "db-ledger/",
                     List.of(
                             postgres("archive"),
-                            new DatabaseEngine.Connection(
+                            new DatabaseEngine.Database(
                                     "oracle-main",
                                     "oracle-db",
                                     "v0.11.0",
@@ -98,8 +98,8 @@ final class EverydayInventory {
 
     private EverydayInventory() {}
 
-    private static DatabaseEngine.Connection postgres(String name) {
-        return new DatabaseEngine.Connection(
+    private static DatabaseEngine.Database postgres(String name) {
+        return new DatabaseEngine.Database(
                 name,
                 "postgresql-database-plugin",
                 "",

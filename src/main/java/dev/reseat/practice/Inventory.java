@@ -17,4 +17,4 @@ record Inventory(
         List<Mount> mounts,
         Map<String, Backend.Running> started,
         Map<String, PluginFile> files,
-        Map<String, List<DatabaseEngine.Connection>> connections) {}
+        Map<String, List<DatabaseEngine.Database>> connections) {}

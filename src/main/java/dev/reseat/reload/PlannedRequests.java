@@ -41,7 +41,7 @@ public final class PlannedRequests {
 
     /// Sets the plugin version of a database connection. The server keeps all other settings.
     public static PlannedRequest ofConnection(
-            ReloadTarget.Connections.Connection connection, String version, Namespace namespace) {
+            ReloadTarget.Connections.Config connection, String version, Namespace namespace) {
         return request(
                 "POST",
                 "/v1/%sconfig/%s"

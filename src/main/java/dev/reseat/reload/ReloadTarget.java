@@ -51,14 +51,14 @@ public sealed interface ReloadTarget {
     }
 
     /// Connections of database engines that move to another version of their plugin. Reloads no mounts.
-    record Connections(String plugin, String version, List<Connection> connections)
+    record Connections(String plugin, String version, List<Config> connections)
             implements ReloadTarget {
         public Connections {
             connections = List.copyOf(connections);
         }
 
         /// A connection, by the mount of its engine and its name there.
-        public record Connection(MountPath engine, String name) {
+        public record Config(MountPath engine, String name) {
             @Override
             public String toString() {
                 return engine + DatabaseConnection.BELOW + name;

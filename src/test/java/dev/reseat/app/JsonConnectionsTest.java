@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.reseat.ui.state.SavedConnection;
+import dev.reseat.profile.SavedConnection;
 import dev.reseat.ui.state.SavedConnections;
 import dev.reseat.ui.state.Threads;
 import dev.reseat.vault.signin.Environment;

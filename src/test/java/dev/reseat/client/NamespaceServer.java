@@ -110,8 +110,8 @@ final class NamespaceServer extends Dispatcher implements AutoCloseable {
         return new NamespaceReader(connection().client(), address(), limit);
     }
 
-    private Connection connection() {
-        return new Connection(
+    private HttpConnection connection() {
+        return new HttpConnection(
                 PlainLines.make(),
                 new Addresses(address()),
                 new Token("s.test"),

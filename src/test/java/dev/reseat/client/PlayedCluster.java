@@ -131,8 +131,8 @@ final class PlayedCluster implements AutoCloseable {
     private static HttpCluster cluster(
             Addresses addresses, Namespace namespace, ServerTraits traits, InstantSource clock) {
         HttpClients clients = PlainLines.make();
-        Connection connection =
-                new Connection(
+        HttpConnection connection =
+                new HttpConnection(
                         clients,
                         addresses,
                         new Token("s.test"),

@@ -1,6 +1,6 @@
 package dev.reseat.fakes;
 
-import dev.reseat.ui.state.Connection;
+import dev.reseat.session.Connection;
 import dev.reseat.vault.AllNamespaces;
 import dev.reseat.vault.Cluster;
 import dev.reseat.vault.ClusterSnapshot;

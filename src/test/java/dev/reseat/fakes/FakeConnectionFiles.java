@@ -1,7 +1,7 @@
 package dev.reseat.fakes;
 
+import dev.reseat.profile.SavedConnection;
 import dev.reseat.ui.state.ConnectionFiles;
-import dev.reseat.ui.state.SavedConnection;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package dev.reseat.fakes;
 
-import dev.reseat.ui.state.Keychain;
+import dev.reseat.profile.Keychain;
 import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

@@ -1,8 +1,8 @@
 package dev.reseat.fakes;
 
+import dev.reseat.profile.SavedConnection;
 import dev.reseat.ui.state.OpenWindows;
 import dev.reseat.ui.state.PracticeStart;
-import dev.reseat.ui.state.SavedConnection;
 import dev.reseat.ui.text.Notice;
 import java.util.ArrayList;
 import java.util.List;

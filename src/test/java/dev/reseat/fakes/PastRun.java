@@ -117,7 +117,7 @@ public final class PastRun {
                         .plan(
                                 Assessment.of(SampleCluster.reachable()),
                                 new ReloadChoice(three, ReloadScope.GLOBAL, Pace.CAREFUL),
-                                new Planner.Connection("prod-eu", SampleCluster.ADDRESS));
+                                new Planner.Destination("prod-eu", SampleCluster.ADDRESS));
         return new ReloadPlan(
                 new RunId("9d2f4b1a-0000-4000-8000-0000000000aa"),
                 origin,

@@ -32,8 +32,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Creates plans with the real planner.
 public final class Plans {
-    public static final Planner.Connection CONNECTION =
-            new Planner.Connection("practice", new NodeAddress("https://bao.example.com:8200"));
+    public static final Planner.Destination CONNECTION =
+            new Planner.Destination("practice", new NodeAddress("https://bao.example.com:8200"));
 
     /// Builds of changing mounts, before and after.
     public static final PluginBuild OLD = Example.build("v1.0.0");

@@ -235,7 +235,7 @@ final class Samples {
                                         "hello-db",
                                         "v1.1.0",
                                         List.of(
-                                                new ReloadTarget.Connections.Connection(
+                                                new ReloadTarget.Connections.Config(
                                                         MountPath.secret("ledger"), "main"))),
                                 ReloadScope.LOCAL,
                                 Pace.CAREFUL),

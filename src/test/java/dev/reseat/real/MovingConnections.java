@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
-import dev.reseat.reload.ReloadTarget.Connections.Connection;
 import dev.reseat.reload.Verdict;
 import dev.reseat.servers.DevServer;
 import dev.reseat.servers.LabPlugins;

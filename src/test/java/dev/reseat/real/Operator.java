@@ -122,7 +122,7 @@ public final class Operator implements AutoCloseable {
 
     public ReloadPlan plan(ReloadChoice choice) {
         return Plans.planner(InstantSource.system())
-                .plan(Assessment.of(read()), choice, new Planner.Connection("test", address));
+                .plan(Assessment.of(read()), choice, new Planner.Destination("test", address));
     }
 
     /// Creates a careful plan that tests each mount by a read of `info`.
@@ -132,7 +132,7 @@ public final class Operator implements AutoCloseable {
                 .plan(
                         Assessment.of(read()),
                         new ReloadChoice(target, scope, Pace.CAREFUL),
-                        new Planner.Connection("test", address));
+                        new Planner.Destination("test", address));
     }
 
     /// Creates a careful plan, which is the window's default.

@@ -251,7 +251,7 @@ class CatalogChangeTest {
                         "store",
                         "v2.0.0",
                         Stream.of("a", "b", "c")
-                                .map(n -> new Connections.Connection(MountPath.secret("db"), n))
+                                .map(n -> new Connections.Config(MountPath.secret("db"), n))
                                 .toList());
         ReloadChoice choice = new ReloadChoice(three, ReloadScope.LOCAL, Pace.CAREFUL);
         Plugin row = new Plugin(PluginType.DATABASE, "store", NEW, false, "");

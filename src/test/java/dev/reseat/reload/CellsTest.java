@@ -35,7 +35,7 @@ class CellsTest {
                 .plan(
                         Assessment.of(snapshot),
                         new ReloadChoice(all, ReloadScope.GLOBAL, Pace.CAREFUL),
-                        new Planner.Connection("prod-eu", SampleCluster.ADDRESS));
+                        new Planner.Destination("prod-eu", SampleCluster.ADDRESS));
     }
 
     @Test

@@ -219,8 +219,7 @@ class CopyAsTest {
     void aMountIsNeverAnOptionOfTheCommandLine() throws Exception {
         PlannedRequest wire =
                 PlannedRequests.ofConnection(
-                        new ReloadTarget.Connections.Connection(
-                                new MountPath("-format=json/"), "a"),
+                        new ReloadTarget.Connections.Config(new MountPath("-format=json/"), "a"),
                         "v1.0.0",
                         Namespace.ROOT);
 

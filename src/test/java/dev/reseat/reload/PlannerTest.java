@@ -205,8 +205,8 @@ class PlannerTest {
 
     @Test
     void aReadOnlyConnectionMakesPlansThatCannotBeSent() {
-        Planner.Connection readOnly =
-                new Planner.Connection("prod", Plans.CONNECTION.address(), true);
+        Planner.Destination readOnly =
+                new Planner.Destination("prod", Plans.CONNECTION.address(), true);
         ReloadPlan writes = plan(snapshot(BAO_2_7, tuned("docs", 1), rows("docs")), Pace.CAREFUL);
         ReloadPlan reads =
                 Plans.planner(InstantSource.system())

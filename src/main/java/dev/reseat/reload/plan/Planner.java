@@ -43,8 +43,8 @@ public final class Planner {
     ///
     /// @param name the user's name for it
     /// @param readOnly true if it sends no request that changes the server
-    public record Connection(String name, NodeAddress address, boolean readOnly) {
-        public Connection(String name, NodeAddress address) {
+    public record Destination(String name, NodeAddress address, boolean readOnly) {
+        public Destination(String name, NodeAddress address) {
             this(name, address, false);
         }
     }
@@ -65,7 +65,7 @@ public final class Planner {
     }
 
     /// Creates the plan. Never fails: problems become checks or left-out mounts of the plan.
-    public ReloadPlan plan(Assessment assessment, ReloadChoice choice, Connection connection) {
+    public ReloadPlan plan(Assessment assessment, ReloadChoice choice, Destination connection) {
         ClusterSnapshot snapshot = assessment.snapshot();
         ServerTraits traits = snapshot.traits();
         List<LeftOut> leftOut = new ArrayList<>();

@@ -1,9 +1,10 @@
 package dev.reseat.ui.connect;
 
+import dev.reseat.profile.SavedConnection;
+import dev.reseat.session.Connection;
 import dev.reseat.ui.state.Connection;
 import dev.reseat.ui.state.Practice;
 import dev.reseat.ui.state.PracticeStart;
-import dev.reseat.ui.state.SavedConnection;
 import dev.reseat.ui.state.UiServices;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.vault.NodeAddress;

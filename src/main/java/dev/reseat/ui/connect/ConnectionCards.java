@@ -1,12 +1,12 @@
 package dev.reseat.ui.connect;
 
+import dev.reseat.profile.SavedConnection;
 import dev.reseat.ui.kit.EnvironmentBadge;
 import dev.reseat.ui.kit.PairPane;
 import dev.reseat.ui.kit.PanelWidgets;
 import dev.reseat.ui.kit.Visibility;
 import dev.reseat.ui.state.OpenConnection;
 import dev.reseat.ui.state.OpenWindows;
-import dev.reseat.ui.state.SavedConnection;
 import dev.reseat.ui.state.SavedConnections;
 import dev.reseat.ui.text.BadgeText;
 import dev.reseat.ui.text.Messages;

@@ -1,8 +1,8 @@
 package dev.reseat.ui.connect;
 
+import dev.reseat.profile.SavedConnection;
 import dev.reseat.ui.state.OpenWindows;
 import dev.reseat.ui.state.Preferences;
-import dev.reseat.ui.state.SavedConnection;
 import dev.reseat.ui.state.SavedConnections;
 import dev.reseat.ui.state.UiServices;
 import dev.reseat.vault.NodeAddress;

@@ -1,7 +1,7 @@
 package dev.reseat.ui.connect;
 
+import dev.reseat.profile.SavedConnection;
 import dev.reseat.ui.kit.FileQuestion;
-import dev.reseat.ui.state.SavedConnection;
 import dev.reseat.ui.state.UiServices;
 import dev.reseat.ui.text.Messages;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package dev.reseat.ui.connect;
 
-import dev.reseat.ui.state.ConnectionExtras;
-import dev.reseat.ui.state.SavedConnection;
+import dev.reseat.profile.ConnectionExtras;
+import dev.reseat.profile.SavedConnection;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.vault.ExtraHeaders;
 import dev.reseat.vault.NodeAddress;

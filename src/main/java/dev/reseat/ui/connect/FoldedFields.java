@@ -1,10 +1,10 @@
 package dev.reseat.ui.connect;
 
+import dev.reseat.profile.ConnectionExtras;
+import dev.reseat.profile.SavedConnection;
+import dev.reseat.profile.SavedTls;
 import dev.reseat.ui.kit.Fold;
 import dev.reseat.ui.kit.PanelWidgets;
-import dev.reseat.ui.state.ConnectionExtras;
-import dev.reseat.ui.state.SavedConnection;
-import dev.reseat.ui.state.SavedTls;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.vault.Namespace;
 import dev.reseat.vault.NodeAddress;

@@ -1,5 +1,6 @@
 package dev.reseat.ui.connect;
 
+import dev.reseat.profile.SavedConnection;
 import dev.reseat.ui.state.SavedConnection;
 import dev.reseat.ui.state.SavedConnections;
 import dev.reseat.ui.text.Messages;

@@ -1,10 +1,10 @@
 package dev.reseat.ui.connect;
 
+import dev.reseat.profile.SavedConnection;
 import dev.reseat.ui.kit.Card;
 import dev.reseat.ui.kit.CardStack;
 import dev.reseat.ui.kit.PanelWidgets;
 import dev.reseat.ui.kit.Visibility;
-import dev.reseat.ui.state.SavedConnection;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.Tone;
 import dev.reseat.vault.ServerAddress;

@@ -1,7 +1,7 @@
 package dev.reseat.ui.connect;
 
-import dev.reseat.ui.state.Keychain;
-import dev.reseat.ui.state.SavedConnection;
+import dev.reseat.profile.Keychain;
+import dev.reseat.profile.SavedConnection;
 import dev.reseat.ui.state.UiServices;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.vault.ExtraHeaders;

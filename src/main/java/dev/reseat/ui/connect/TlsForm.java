@@ -1,6 +1,6 @@
 package dev.reseat.ui.connect;
 
-import dev.reseat.ui.state.SavedTls;
+import dev.reseat.profile.SavedTls;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.vault.ClientCertificate;
 import dev.reseat.vault.TextFile;

@@ -142,9 +142,7 @@ record ConnectionFacts(
                         others.getFirst().plugin(),
                         version,
                         others.stream()
-                                .map(c ->
-                                        new ReloadTarget.Connections.Connection(
-                                                c.engine(), c.name()))
+                                .map(c -> new ReloadTarget.Connections.Config(c.engine(), c.name()))
                                 .toList());
         return Optional.of(
                 Action.link(

@@ -1,10 +1,10 @@
 package dev.reseat.ui.details;
 
 import dev.reseat.reload.NextStep;
+import dev.reseat.session.Connection;
 import dev.reseat.ui.kit.Action;
 import dev.reseat.ui.kit.Card;
 import dev.reseat.ui.kit.TextClipboard;
-import dev.reseat.ui.state.Connection;
 import dev.reseat.ui.state.CurrentSnapshot;
 import dev.reseat.ui.state.DetailsHistory;
 import dev.reseat.ui.state.DetailsTarget;

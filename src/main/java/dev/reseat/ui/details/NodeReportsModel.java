@@ -1,6 +1,6 @@
 package dev.reseat.ui.details;
 
-import dev.reseat.ui.state.Connection;
+import dev.reseat.session.Connection;
 import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.ui.state.UiServices;
 import dev.reseat.vault.Cluster;

@@ -1,7 +1,7 @@
 package dev.reseat.ui.details;
 
+import dev.reseat.session.Connection;
 import dev.reseat.ui.kit.Fact;
-import dev.reseat.ui.state.Connection;
 import dev.reseat.ui.state.UiServices;
 import dev.reseat.ui.text.Durations;
 import dev.reseat.ui.text.Messages;

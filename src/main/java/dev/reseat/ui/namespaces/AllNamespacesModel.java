@@ -1,6 +1,6 @@
 package dev.reseat.ui.namespaces;
 
-import dev.reseat.ui.state.Connection;
+import dev.reseat.session.Connection;
 import dev.reseat.ui.state.FxValue;
 import dev.reseat.ui.state.ShownMounts;
 import dev.reseat.ui.state.UiServices;

@@ -1,6 +1,6 @@
 package dev.reseat.ui.namespaces;
 
-import dev.reseat.ui.state.Connection;
+import dev.reseat.session.Connection;
 import dev.reseat.ui.state.OtherNamespace;
 import dev.reseat.ui.state.Threads;
 import dev.reseat.ui.text.Messages;

@@ -1,8 +1,8 @@
 package dev.reseat.ui.practice;
 
 import dev.reseat.reload.ReloadPlan;
+import dev.reseat.session.Connection;
 import dev.reseat.ui.kit.FileQuestion;
-import dev.reseat.ui.state.Connection;
 import dev.reseat.ui.state.CurrentSnapshot;
 import dev.reseat.ui.state.Practice;
 import dev.reseat.ui.state.PracticeStart;

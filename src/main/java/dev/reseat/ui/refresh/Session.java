@@ -1,6 +1,6 @@
 package dev.reseat.ui.refresh;
 
-import dev.reseat.ui.state.Connection;
+import dev.reseat.session.Connection;
 import dev.reseat.ui.state.CurrentSnapshot;
 import dev.reseat.ui.state.Threads;
 import dev.reseat.vault.Cluster;

@@ -1,13 +1,13 @@
 package dev.reseat.ui.reload;
 
 import dev.reseat.reload.ReloadPlan;
+import dev.reseat.session.Connection;
 import dev.reseat.ui.kit.CardStack;
 import dev.reseat.ui.kit.EnvironmentBadge;
 import dev.reseat.ui.kit.Overlay;
 import dev.reseat.ui.kit.PanelWidgets;
 import dev.reseat.ui.kit.SteadyCaret;
 import dev.reseat.ui.kit.Visibility;
-import dev.reseat.ui.state.Connection;
 import dev.reseat.ui.text.Messages;
 import java.util.Optional;
 import javafx.scene.Node;

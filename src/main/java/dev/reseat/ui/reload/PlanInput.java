@@ -8,7 +8,7 @@ import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.plan.Planner;
-import dev.reseat.ui.state.Connection;
+import dev.reseat.session.Connection;
 import dev.reseat.ui.state.TestReads;
 import dev.reseat.vault.Assessment;
 import dev.reseat.vault.MountPath;
@@ -55,8 +55,8 @@ record PlanInput(
             ReloadPlan plan) {}
 
     Planned answer(InstantSource clock, TestReads reads) {
-        Planner.Connection to =
-                new Planner.Connection(
+        Planner.Destination to =
+                new Planner.Destination(
                         connection.name(), connection.address(), connection.cluster().readOnly());
         Optional<ReloadTarget.OfPlugin> whole =
                 SelectionRules.wholePlugin(assessment, wanted.mounts());

@@ -7,7 +7,7 @@ import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.SecretValues;
 import dev.reseat.reload.Verdict;
-import dev.reseat.ui.state.Connection;
+import dev.reseat.session.Connection;
 import dev.reseat.ui.state.CurrentSnapshot;
 import dev.reseat.ui.state.FxValue;
 import dev.reseat.ui.state.LatestOnlyWorker;

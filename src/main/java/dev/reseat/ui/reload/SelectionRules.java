@@ -5,7 +5,7 @@ import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.Step;
-import dev.reseat.ui.state.Connection;
+import dev.reseat.session.Connection;
 import dev.reseat.vault.Assessment;
 import dev.reseat.vault.Mount;
 import dev.reseat.vault.MountPath;

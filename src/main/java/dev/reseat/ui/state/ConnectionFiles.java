@@ -1,5 +1,6 @@
 package dev.reseat.ui.state;
 
+import dev.reseat.profile.SavedConnection;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

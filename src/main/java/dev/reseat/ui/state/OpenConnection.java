@@ -1,5 +1,6 @@
 package dev.reseat.ui.state;
 
+import dev.reseat.session.Connection;
 import dev.reseat.ui.text.BadgeText;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.NodeBadge;

@@ -1,5 +1,6 @@
 package dev.reseat.ui.state;
 
+import dev.reseat.profile.SavedConnection;
 import dev.reseat.ui.text.Notice;
 import dev.reseat.vault.NodeAddress;
 import java.util.Optional;

@@ -1,5 +1,6 @@
 package dev.reseat.ui.state;
 
+import dev.reseat.profile.SavedConnection;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;

@@ -1,5 +1,6 @@
 package dev.reseat.ui.state;
 
+import dev.reseat.session.Connection;
 import dev.reseat.vault.MountPath;
 import dev.reseat.vault.TestRead;
 import java.util.Optional;

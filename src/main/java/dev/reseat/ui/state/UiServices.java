@@ -1,5 +1,6 @@
 package dev.reseat.ui.state;
 
+import dev.reseat.profile.Keychain;
 import java.time.Clock;
 
 /// Services that the window's models need from the program.

@@ -1,6 +1,6 @@
 package dev.reseat.ui.window;
 
-import dev.reseat.ui.state.Connection;
+import dev.reseat.session.Connection;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.vault.Cluster;
 import dev.reseat.vault.TokenHelper;

@@ -1,7 +1,7 @@
 package dev.reseat.ui.window;
 
-import dev.reseat.ui.state.Connection;
-import dev.reseat.ui.state.SavedConnection;
+import dev.reseat.profile.SavedConnection;
+import dev.reseat.session.Connection;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.Notice;
 import dev.reseat.ui.text.Tone;

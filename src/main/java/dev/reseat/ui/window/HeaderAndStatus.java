@@ -1,9 +1,9 @@
 package dev.reseat.ui.window;
 
+import dev.reseat.session.Connection;
 import dev.reseat.ui.refresh.LiveModel;
 import dev.reseat.ui.refresh.LiveState;
 import dev.reseat.ui.refresh.LiveText;
-import dev.reseat.ui.state.Connection;
 import dev.reseat.ui.state.CurrentSnapshot;
 import dev.reseat.ui.state.SnapshotAge;
 import dev.reseat.vault.Assessment;

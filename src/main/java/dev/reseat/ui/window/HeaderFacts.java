@@ -1,6 +1,6 @@
 package dev.reseat.ui.window;
 
-import dev.reseat.ui.state.Connection;
+import dev.reseat.session.Connection;
 import dev.reseat.ui.text.BadgeText;
 import dev.reseat.ui.text.Durations;
 import dev.reseat.ui.text.Messages;

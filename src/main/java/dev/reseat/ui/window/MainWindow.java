@@ -1,5 +1,7 @@
 package dev.reseat.ui.window;
 
+import dev.reseat.profile.SavedConnection;
+import dev.reseat.session.Connection;
 import dev.reseat.ui.connect.ConnectView;
 import dev.reseat.ui.kit.EnvironmentBadge;
 import dev.reseat.ui.kit.FileDialogs;
@@ -7,8 +9,6 @@ import dev.reseat.ui.kit.Lazy;
 import dev.reseat.ui.kit.OpenLink;
 import dev.reseat.ui.refresh.Attention;
 import dev.reseat.ui.search.Command;
-import dev.reseat.ui.state.Connection;
-import dev.reseat.ui.state.SavedConnection;
 import java.util.List;
 import java.util.Optional;
 import javafx.animation.Animation;

@@ -1,11 +1,11 @@
 package dev.reseat.ui.window;
 
+import dev.reseat.session.Connection;
 import dev.reseat.ui.namespaces.AllNamespacesModel;
 import dev.reseat.ui.namespaces.NamespacesModel;
 import dev.reseat.ui.refresh.Session;
 import dev.reseat.ui.search.SearchItem;
 import dev.reseat.ui.search.Section;
-import dev.reseat.ui.state.Connection;
 import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.ui.state.OtherNamespace;
 import dev.reseat.ui.state.UiServices;

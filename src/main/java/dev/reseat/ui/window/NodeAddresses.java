@@ -1,7 +1,7 @@
 package dev.reseat.ui.window;
 
+import dev.reseat.session.Connection;
 import dev.reseat.ui.refresh.Session;
-import dev.reseat.ui.state.Connection;
 import dev.reseat.ui.state.CurrentSnapshot;
 import dev.reseat.ui.state.Preferences;
 import dev.reseat.vault.Assessment;

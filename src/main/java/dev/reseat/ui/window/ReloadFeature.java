@@ -1,6 +1,7 @@
 package dev.reseat.ui.window;
 
 import dev.reseat.reload.ReloadPlan;
+import dev.reseat.session.Connection;
 import dev.reseat.ui.kit.Lazy;
 import dev.reseat.ui.kit.Page;
 import dev.reseat.ui.practice.CopyModel;
@@ -19,7 +20,6 @@ import dev.reseat.ui.reload.version.NewVersionModel;
 import dev.reseat.ui.reload.version.NewVersionView;
 import dev.reseat.ui.search.SearchItem;
 import dev.reseat.ui.search.Section;
-import dev.reseat.ui.state.Connection;
 import dev.reseat.ui.state.RunView;
 import dev.reseat.ui.state.UiServices;
 import java.time.ZoneId;

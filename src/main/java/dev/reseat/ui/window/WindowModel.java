@@ -1,5 +1,7 @@
 package dev.reseat.ui.window;
 
+import dev.reseat.profile.SavedConnection;
+import dev.reseat.session.Connection;
 import dev.reseat.ui.board.model.BoardModel;
 import dev.reseat.ui.changes.ChangesModel;
 import dev.reseat.ui.connect.ConnectModel;
@@ -12,12 +14,10 @@ import dev.reseat.ui.practice.CopyModel;
 import dev.reseat.ui.refresh.LiveModel;
 import dev.reseat.ui.refresh.Session;
 import dev.reseat.ui.search.PaletteModel;
-import dev.reseat.ui.state.Connection;
 import dev.reseat.ui.state.CurrentSnapshot;
 import dev.reseat.ui.state.DetailsHistory;
 import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.ui.state.Practice;
-import dev.reseat.ui.state.SavedConnection;
 import dev.reseat.ui.state.Selection;
 import dev.reseat.ui.state.UiServices;
 import dev.reseat.ui.text.Messages;

@@ -3,6 +3,7 @@ package dev.reseat.ui.connect;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.profile.SavedConnection;
 import dev.reseat.ui.state.SavedConnection;
 import dev.reseat.vault.FailedRequest;
 import dev.reseat.vault.ServerAddress;

@@ -2,7 +2,7 @@ package dev.reseat.ui.connect;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.reseat.ui.state.SavedConnection;
+import dev.reseat.profile.SavedConnection;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.FakeKeychain;
 import dev.reseat.fakes.FakeSignIn;
-import dev.reseat.ui.state.SavedConnection;
+import dev.reseat.profile.SavedConnection;
 import dev.reseat.ui.state.UiServices;
 import dev.reseat.vault.VaultFailure;
 import java.util.List;

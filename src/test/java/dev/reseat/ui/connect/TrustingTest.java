@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import dev.reseat.fakes.FakeSignIn;
-import dev.reseat.ui.state.SavedConnection;
+import dev.reseat.profile.SavedConnection;
 import dev.reseat.ui.window.Headless;
 import dev.reseat.ui.window.Toolkit;
 import dev.reseat.vault.FailedRequest;

@@ -8,7 +8,7 @@ import dev.reseat.practice.BadDay;
 import dev.reseat.practice.Flavour;
 import dev.reseat.practice.PracticeCluster;
 import dev.reseat.real.Operator;
-import dev.reseat.ui.state.Connection;
+import dev.reseat.session.Connection;
 import dev.reseat.ui.state.CurrentSnapshot;
 import dev.reseat.ui.state.DetailsHistory;
 import dev.reseat.ui.state.DetailsTarget;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.reseat.fakes.FakeCluster;
 import dev.reseat.fakes.FakeServices;
 import dev.reseat.fakes.SampleCluster;
-import dev.reseat.ui.state.Connection;
+import dev.reseat.session.Connection;
 import dev.reseat.ui.state.Preferences;
 import dev.reseat.ui.state.Threads;
 import dev.reseat.vault.MountPath;

@@ -10,7 +10,7 @@ import dev.reseat.fakes.HandClock;
 import dev.reseat.fakes.QueuedTasks;
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.fakes.SpreadCluster;
-import dev.reseat.ui.state.Connection;
+import dev.reseat.session.Connection;
 import dev.reseat.ui.state.CurrentSnapshot;
 import dev.reseat.ui.state.Threads;
 import dev.reseat.ui.text.Notice;

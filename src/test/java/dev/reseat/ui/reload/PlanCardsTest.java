@@ -132,8 +132,8 @@ class PlanCardsTest {
 
     @Test
     void aReadOnlyConnectionIsAStop() {
-        Planner.Connection connection =
-                new Planner.Connection("audit", SampleCluster.ADDRESS, true);
+        Planner.Destination connection =
+                new Planner.Destination("audit", SampleCluster.ADDRESS, true);
         ReloadPlan plan =
                 Plans.planner(InstantSource.fixed(SampleCluster.READ))
                         .plan(

@@ -8,7 +8,7 @@ import dev.reseat.fakes.FakeServices;
 import dev.reseat.fakes.QueuedTasks;
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.reload.ReloadPlan;
-import dev.reseat.ui.state.Connection;
+import dev.reseat.session.Connection;
 import dev.reseat.ui.state.CurrentSnapshot;
 import dev.reseat.ui.state.Selection;
 import dev.reseat.ui.state.Threads;

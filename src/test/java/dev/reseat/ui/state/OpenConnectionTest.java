@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.reseat.fakes.FakeCluster;
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.fakes.TroubledCluster;
+import dev.reseat.profile.SavedConnection;
+import dev.reseat.session.Connection;
 import dev.reseat.ui.text.BadgeText;
 import dev.reseat.ui.text.Tone;
 import dev.reseat.vault.Assessment;

@@ -2,6 +2,7 @@ package dev.reseat.ui.state;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.reseat.profile.SavedTls;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -7,7 +7,7 @@ import dev.reseat.fakes.FakeCluster;
 import dev.reseat.fakes.FakeServices;
 import dev.reseat.fakes.FakeSignIn;
 import dev.reseat.fakes.SampleCluster;
-import dev.reseat.ui.state.SavedConnection;
+import dev.reseat.profile.SavedConnection;
 import dev.reseat.ui.text.Notice;
 import dev.reseat.ui.text.Tone;
 import dev.reseat.vault.signin.Environment;

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.reseat.fakes.FakeCluster;
 import dev.reseat.fakes.FakeSignIn;
 import dev.reseat.fakes.SampleCluster;
-import dev.reseat.ui.state.SavedConnection;
+import dev.reseat.profile.SavedConnection;
 import dev.reseat.vault.signin.EnvironmentDefaults;
 import java.util.List;
 import java.util.Map;

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.fakes.TroubledCluster;
+import dev.reseat.profile.SavedConnection;
 import dev.reseat.ui.kit.Theme;
-import dev.reseat.ui.state.SavedConnection;
 import dev.reseat.vault.ClusterSnapshot;
 import dev.reseat.vault.MountPath;
 import java.util.Comparator;

@@ -5,7 +5,7 @@ import static dev.reseat.ui.window.Gallery.small;
 
 import dev.reseat.fakes.FakeSignIn;
 import dev.reseat.fakes.SampleCluster;
-import dev.reseat.ui.state.SavedConnection;
+import dev.reseat.profile.SavedConnection;
 import dev.reseat.vault.ServerCertificate;
 import dev.reseat.vault.VaultFailure;
 import java.time.Instant;

@@ -6,9 +6,9 @@ import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.plan.Planner;
+import dev.reseat.session.Connection;
 import dev.reseat.ui.reload.RunFeed;
 import dev.reseat.ui.reload.RunService;
-import dev.reseat.ui.state.Connection;
 import dev.reseat.ui.state.CurrentSnapshot;
 import dev.reseat.ui.state.Practice;
 import dev.reseat.ui.state.Threads;
@@ -196,7 +196,7 @@ public final class NewVersionModel {
                                                                 form.entry(),
                                                                 ReloadScope.LOCAL,
                                                                 Pace.CAREFUL),
-                                                        new Planner.Connection(
+                                                        new Planner.Destination(
                                                                 on.name(),
                                                                 on.address(),
                                                                 on.cluster().readOnly()))));

@@ -57,7 +57,7 @@ class RunOverlayTest {
                                 Assessment.of(snapshot),
                                 new ReloadChoice(
                                         new ReloadTarget.OfMounts(paths), ReloadScope.GLOBAL, pace),
-                                new Planner.Connection("prod-eu", SampleCluster.ADDRESS));
+                                new Planner.Destination("prod-eu", SampleCluster.ADDRESS));
         runs.start(
                 plan,
                 p ->

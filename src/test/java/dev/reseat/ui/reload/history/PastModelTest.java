@@ -14,7 +14,7 @@ import dev.reseat.fakes.SampleCluster;
 import dev.reseat.reload.Journal;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.RunId;
-import dev.reseat.ui.state.Connection;
+import dev.reseat.session.Connection;
 import dev.reseat.ui.state.Threads;
 import dev.reseat.vault.Answer;
 import dev.reseat.vault.Namespace;

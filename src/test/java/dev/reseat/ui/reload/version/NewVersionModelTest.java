@@ -13,7 +13,7 @@ import dev.reseat.fakes.SampleCluster;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadTarget.CatalogEntry;
-import dev.reseat.ui.state.Connection;
+import dev.reseat.session.Connection;
 import dev.reseat.ui.state.CurrentSnapshot;
 import dev.reseat.ui.state.Threads;
 import dev.reseat.vault.Answer;

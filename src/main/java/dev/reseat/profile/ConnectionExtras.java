@@ -1,4 +1,4 @@
-package dev.reseat.ui.state;
+package dev.reseat.profile;
 
 import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.ServerAddress;

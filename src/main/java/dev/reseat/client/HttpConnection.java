@@ -6,7 +6,7 @@ import dev.reseat.vault.ServerTraits;
 import dev.reseat.vault.Token;
 
 /// Shared parts of a signed-in connection.
-record Connection(
+record HttpConnection(
         HttpClients http,
         Addresses addresses,
         ReadClient client,
@@ -17,7 +17,7 @@ record Connection(
         TokenRenewal renewal)
         implements AutoCloseable {
 
-    Connection(
+    HttpConnection(
             HttpClients http,
             Addresses addresses,
             Token token,
@@ -37,8 +37,8 @@ record Connection(
     }
 
     /// Returns a connection for another namespace with the same sockets and token.
-    Connection in(Namespace other) {
-        return new Connection(
+    HttpConnection in(Namespace other) {
+        return new HttpConnection(
                 http, addresses, client, reloads, other, clusterName, readOnly, renewal);
     }
 

@@ -1,5 +1,6 @@
-package dev.reseat.ui.state;
+package dev.reseat.session;
 
+import dev.reseat.profile.SavedConnection;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.vault.Cluster;
 import dev.reseat.vault.Namespace;

@@ -1,4 +1,4 @@
-package dev.reseat.ui.state;
+package dev.reseat.profile;
 
 import dev.reseat.vault.TextFile;
 import java.nio.file.InvalidPathException;

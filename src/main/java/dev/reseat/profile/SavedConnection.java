@@ -1,4 +1,4 @@
-package dev.reseat.ui.state;
+package dev.reseat.profile;
 
 import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.ServerAddress;
@@ -151,7 +151,7 @@ public record SavedConnection(
     }
 
     /// Returns what all connections have in common that are alike.
-    SavedConnection likeness() {
+    public SavedConnection likeness() {
         return named("").keepingSecret(false);
     }
 
