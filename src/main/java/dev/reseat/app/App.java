@@ -23,6 +23,10 @@ import dev.reseat.vault.ServerAddress;
 import dev.reseat.vault.signin.EnvironmentDefaults;
 import dev.reseat.vault.signin.EnvironmentDefaults.Sourced;
 import dev.reseat.vault.signin.SignIn;
+
+import javafx.scene.image.Image;
+import javafx.stage.WindowEvent;
+
 import java.time.Clock;
 import java.time.ZoneId;
 import java.util.ArrayDeque;
@@ -35,8 +39,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
-import javafx.scene.image.Image;
-import javafx.stage.WindowEvent;
 
 /// Creates all parts of the program by constructor and closes them in reverse order. Shows the first window before it uses
 /// the network, the journal or a practice server.
@@ -112,7 +114,7 @@ final class App implements AutoCloseable {
                                 new JsonFile(folders.connectionsFile()), threads, trouble));
         seen = opened(new SeenClusters(folders.seenClusters(), io));
         first = make();
-        dress(first.model());
+        restoreLook(first.model());
     }
 
     private AppWindow make() {
@@ -146,14 +148,14 @@ final class App implements AutoCloseable {
     Window open(Options options, CompletableFuture<Integer> end) {
         ended = end;
         Window made = first.stage(settings);
-        made.whenPainted("painted", () -> furnish(made, options));
+        made.whenPainted("painted", () -> addContent(made, options));
         show(first, made);
         return made;
     }
 
-    private void furnish(Window made, Options options) {
+    private void addContent(Window made, Options options) {
         try {
-            first.furnish(made);
+            first.addContent(made);
         } catch (RuntimeException | Error e) {
             // The thread that waits for the end needs every error.
             ended.completeExceptionally(e);
@@ -260,7 +262,7 @@ final class App implements AutoCloseable {
             AppWindow made = openAnother();
             made.model()
                     .connect()
-                    .startCopy(copy, () -> copy.plan().ifPresent(made.desk()::planLike));
+                    .startCopy(copy, () -> copy.plan().ifPresent(made.reloadFeature()::planLike));
         }
 
         @Override
@@ -279,9 +281,10 @@ final class App implements AutoCloseable {
         Optional<AppWindow> last =
                 windows.isEmpty() ? Optional.empty() : Optional.of(windows.getLast());
         AppWindow made = make();
-        last.ifPresentOrElse(l -> made.model().lookLike(l.model()), () -> dress(made.model()));
+        last.ifPresentOrElse(
+                l -> made.model().lookLike(l.model()), () -> restoreLook(made.model()));
         Window window = made.stage(Settings.of(settingsFile.all()));
-        made.furnish(window);
+        made.addContent(window);
         last.ifPresent(l -> l.makeRoom(window));
         show(made, window);
         threads.background()
@@ -294,7 +297,7 @@ final class App implements AutoCloseable {
         return made;
     }
 
-    private void dress(WindowModel model) {
+    private void restoreLook(WindowModel model) {
         Settings kept = Settings.of(settingsFile.all());
         model.themeProperty().set(Theme.valueOf(kept.theme()));
         model.textPercentProperty().set(kept.textPercent());
@@ -348,14 +351,14 @@ final class App implements AutoCloseable {
     /// Creates a window with its content without showing it. Call it on the window's thread.
     Window window(int width, int height) {
         Window made = first.stage(width, height);
-        first.furnish(made);
+        first.addContent(made);
         return made;
     }
 
     /// Closes a window at once if its run has nothing more to send. Otherwise asks the user.
     private void close(WindowEvent event, AppWindow owner, Window window) {
         event.consume();
-        if (owner.desk().leave().mayLeave(() -> end(owner, window))) {
+        if (owner.reloadFeature().leave().mayLeave(() -> end(owner, window))) {
             end(owner, window);
         }
     }

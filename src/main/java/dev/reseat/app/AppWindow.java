@@ -14,9 +14,11 @@ import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.VaultFailure;
 import dev.reseat.vault.signin.EnvironmentDefaults;
 import dev.reseat.vault.signin.SignIn;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.Objects;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /// One of the program's windows, with its own connection and its own practice cluster.
 final class AppWindow implements AutoCloseable {
@@ -24,7 +26,7 @@ final class AppWindow implements AutoCloseable {
     private final PracticeHost practice = new PracticeHost();
     private final WindowModel model;
     private final ExternalRequest asked;
-    private final ReloadFeature desk;
+    private final ReloadFeature reloadFeature;
     private @Nullable Window shown;
 
     AppWindow(
@@ -34,7 +36,7 @@ final class AppWindow implements AutoCloseable {
         model = new WindowModel(services, signIn, offer, practice);
         model.connectionProperty().subscribe(runs::connected);
         asked = new ExternalRequest(model);
-        desk = new ReloadFeature(model, runs);
+        reloadFeature = new ReloadFeature(model, runs);
         model.snapshots().mounts().shownProperty().subscribe(_ -> tellOthers());
         model.live().stateProperty().subscribe(_ -> tellOthers());
         model.connectionProperty().subscribe(_ -> tellOthers());
@@ -81,8 +83,8 @@ final class AppWindow implements AutoCloseable {
         }
     }
 
-    void furnish(Window made) {
-        made.furnish(desk, asked);
+    void addContent(Window made) {
+        made.addContent(reloadFeature, asked);
     }
 
     void comeUp() {
@@ -140,12 +142,12 @@ final class AppWindow implements AutoCloseable {
         return model;
     }
 
-    ReloadFeature desk() {
-        return desk;
+    ReloadFeature reloadFeature() {
+        return reloadFeature;
     }
 
     ReloadModel reload() {
-        return desk.reload();
+        return reloadFeature.reload();
     }
 
     /// Ends the connection once its run has ended, and then the practice cluster. Call it on the window's thread.

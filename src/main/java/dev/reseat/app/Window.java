@@ -8,8 +8,7 @@ import dev.reseat.ui.window.ExternalRequest;
 import dev.reseat.ui.window.MainWindow;
 import dev.reseat.ui.window.ReloadFeature;
 import dev.reseat.ui.window.WindowModel;
-import java.util.List;
-import java.util.Objects;
+
 import javafx.application.Platform;
 import javafx.beans.InvalidationListener;
 import javafx.event.EventHandler;
@@ -20,7 +19,11 @@ import javafx.scene.shape.Rectangle;
 import javafx.stage.Screen;
 import javafx.stage.Stage;
 import javafx.stage.WindowEvent;
+
 import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.Objects;
 
 /// The program's window. It can be shown before its content exists. Use it only on the window's thread.
 final class Window {
@@ -90,9 +93,9 @@ final class Window {
     }
 
     /// Adds the content, then passes on keys that the user typed before it had the focus.
-    void furnish(ReloadFeature desk, ExternalRequest asked) {
-        look.dress(scene);
-        MainWindow made = new MainWindow(model, desk, asked);
+    void addContent(ReloadFeature reloadFeature, ExternalRequest asked) {
+        look.applyTo(scene);
+        MainWindow made = new MainWindow(model, reloadFeature, asked);
         Threads threads = model.services().threads();
         made.addEventHandler(
                 OpenLink.ASKED,

@@ -15,11 +15,7 @@ import dev.reseat.ui.window.WindowModel;
 import dev.reseat.vault.Catalog;
 import dev.reseat.vault.ClusterSnapshot;
 import dev.reseat.vault.Part;
-import java.time.Clock;
-import java.util.Arrays;
-import java.util.List;
-import java.util.function.Consumer;
-import java.util.function.IntConsumer;
+
 import javafx.event.Event;
 import javafx.geometry.Point2D;
 import javafx.scene.Node;
@@ -31,6 +27,12 @@ import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.input.ScrollEvent;
 import javafx.stage.Stage;
+
+import java.time.Clock;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 
 /// How long the window's thread is busy with a frame of the board: scrolling, pointing and folding among very many mounts,
 /// beside the same window with an empty board in the same run.
@@ -105,7 +107,7 @@ public final class BoardBenchmark {
             work.all();
             model.go(Screen.BOARD);
             Scene scene = new Scene(Pictures.window(model), 1440, 900);
-            Appearance.of(Theme.DARK).dress(scene);
+            Appearance.of(Theme.DARK).applyTo(scene);
             Stage stage = new Stage();
             stage.setScene(scene);
             stage.show();

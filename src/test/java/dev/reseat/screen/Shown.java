@@ -8,25 +8,27 @@ import dev.reseat.ui.kit.FileQuestion;
 import dev.reseat.ui.kit.Theme;
 import dev.reseat.ui.state.Preferences;
 import dev.reseat.ui.state.UiServices;
-import dev.reseat.ui.window.Desk;
 import dev.reseat.ui.window.MainWindow;
 import dev.reseat.ui.window.Pictures;
 import dev.reseat.ui.window.Screen;
 import dev.reseat.ui.window.Toolkit;
 import dev.reseat.ui.window.WindowModel;
+import dev.reseat.ui.window.WindowParts;
 import dev.reseat.vault.ClusterSnapshot;
 import dev.reseat.vault.signin.Environment;
+
+import javafx.scene.Node;
+import javafx.scene.control.TableView;
+import javafx.scene.control.Tooltip;
+import javafx.stage.Stage;
+import javafx.stage.Window;
+
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
-import javafx.scene.Node;
-import javafx.scene.control.TableView;
-import javafx.scene.control.Tooltip;
-import javafx.stage.Stage;
-import javafx.stage.Window;
 
 /// The whole window on the screen, connected to a cluster that shows one snapshot, with real threads.
 public final class Shown implements AutoCloseable {
@@ -39,7 +41,7 @@ public final class Shown implements AutoCloseable {
         UiServices host =
                 FakeServices.of(Toolkit.THREADS, Pictures.CLOCK, remembered, Shown::write);
         model = Toolkit.on(() -> Pictures.model(host, FakeSignIn.to(new FakeCluster(snapshot))));
-        stage = Toolkit.on(() -> show(Desk.of(model, runs).window()));
+        stage = Toolkit.on(() -> show(WindowParts.of(model, runs).window()));
         Eyes.until("the window with the keyboard", stage::isFocused);
         Toolkit.run(() -> {
             model.connect().environmentProperty().set(Environment.LOCAL);

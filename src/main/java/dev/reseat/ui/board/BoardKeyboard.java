@@ -7,36 +7,37 @@ import dev.reseat.ui.board.model.BoardColumn;
 import dev.reseat.ui.board.model.BoardPlan;
 import dev.reseat.ui.board.model.BoardState;
 import dev.reseat.ui.board.model.ScrollPosition;
+
 import java.util.Optional;
 import java.util.function.Consumer;
 
 /// Keyboard navigation on the board: along columns, across cables, and from problem to problem.
 public final class BoardKeyboard {
-    private final BoardState desk;
+    private final BoardState board;
 
-    public BoardKeyboard(BoardState desk) {
-        this.desk = desk;
+    public BoardKeyboard(BoardState board) {
+        this.board = board;
     }
 
     private BoardPlan plan() {
-        return desk.scrolled().plan();
+        return board.scrolled().plan();
     }
 
     /// Moves the focus to the first mount or group, unless an element has it.
     public void begin() {
-        if (desk.focused().isEmpty()) {
+        if (board.focused().isEmpty()) {
             plan().mounts().from(-1, 1).or(() -> plan().plugins().from(-1, 1)).ifPresent(this::to);
         }
     }
 
     private void to(BoardColumn.Slot slot) {
-        desk.focus(slot.element());
-        desk.model().follow(slot.element());
+        board.focus(slot.element());
+        board.model().follow(slot.element());
     }
 
     /// Runs an action for the focused element. Without one, the first gets the focus.
     private void from(Consumer<BoardColumn.Slot> action) {
-        desk.focused().flatMap(e -> plan().slot(e.key())).ifPresentOrElse(action, this::begin);
+        board.focused().flatMap(e -> plan().slot(e.key())).ifPresentOrElse(action, this::begin);
     }
 
     /// Moves the focus along a column.
@@ -49,7 +50,7 @@ public final class BoardKeyboard {
 
     void page(int direction) {
         int rows =
-                (int) (desk.scrolled().height() / (plan().sizes().mount() + plan().sizes().gap()));
+                (int) (board.scrolled().height() / (plan().sizes().mount() + plan().sizes().gap()));
         along(direction * Math.max(1, rows - 1));
     }
 
@@ -61,7 +62,7 @@ public final class BoardKeyboard {
             if (e instanceof Element.OfPlugin) {
                 e.plugin().flatMap(this::firstOf).ifPresent(this::to);
             } else if (e.folds().isPresent() && !e.open()) {
-                desk.fold(e.folds().get(), true);
+                board.fold(e.folds().get(), true);
             } else if (!(e instanceof Element.OfNode)) {
                 across(here, plan().mounts(), plan().nodes());
             }
@@ -76,7 +77,7 @@ public final class BoardKeyboard {
             if (e instanceof Element.OfNode) {
                 across(here, plan().nodes(), plan().mounts());
             } else if (e.folds().isPresent() && e.open()) {
-                desk.fold(e.folds().get(), false);
+                board.fold(e.folds().get(), false);
             } else {
                 e.left().flatMap(plan()::slot).ifPresent(this::to);
             }
@@ -94,19 +95,19 @@ public final class BoardKeyboard {
     }
 
     private void across(BoardColumn.Slot from, BoardColumn here, BoardColumn there) {
-        ScrollPosition scrolled = desk.scrolled();
+        ScrollPosition scrolled = board.scrolled();
         there.nearest(from.middle() - scrolled.of(here) + scrolled.of(there)).ifPresent(this::to);
     }
 
     /// Runs the Enter action: expands or collapses rows, or opens details.
     public void enter(Element element) {
         switch (element) {
-            case Element.OfMore r -> desk.more(r, r.group());
-            case Element.OfRest r -> desk.turn(r.engine().mount());
+            case Element.OfMore r -> board.more(r, r.group());
+            case Element.OfRest r -> board.turn(r.engine().mount());
             case Element e ->
                     e.folds()
                             .ifPresentOrElse(
-                                    group -> desk.fold(group, !e.open()), () -> desk.open(e));
+                                    group -> board.fold(group, !e.open()), () -> board.open(e));
         }
     }
 
@@ -115,12 +116,12 @@ public final class BoardKeyboard {
     ///
     /// @param step 1 for forward, -1 for backward
     public void nextProblem(int step) {
-        plan().all().nextProblem(number(step), step).ifPresent(desk::show);
+        plan().all().nextProblem(number(step), step).ifPresent(board::show);
     }
 
     /// Returns the number of the focused row, or of the one next to the focused element.
     private int number(int step) {
-        Element at = desk.focused().orElse(null);
+        Element at = board.focused().orElse(null);
         if (at instanceof Element.OfPlugin p) {
             int first = plan().all().of(p.card().name()).nextSetBit(0);
             return first >= 0 && step > 0 ? first - 1 : first;

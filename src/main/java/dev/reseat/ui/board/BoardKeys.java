@@ -1,18 +1,20 @@
 package dev.reseat.ui.board;
 
 import dev.reseat.ui.board.model.BoardState;
-import java.util.function.Consumer;
+
 import javafx.scene.input.KeyEvent;
+
+import java.util.function.Consumer;
 
 /// Keyboard shortcuts of the board. Letters and digits start typing in the filter.
 final class BoardKeys {
-    private final BoardState desk;
+    private final BoardState board;
     private final BoardKeyboard walk;
     private final Consumer<String> search;
 
     /// @param search passes the typed text to the filter
     BoardKeys(BoardSurface surface, BoardKeyboard walk, Consumer<String> search) {
-        this.desk = surface.desk();
+        this.board = surface.state();
         this.walk = walk;
         this.search = search;
         surface.setOnKeyPressed(this::pressed);
@@ -31,7 +33,7 @@ final class BoardKeys {
                     case HOME -> done(() -> walk.along(Integer.MIN_VALUE));
                     case END -> done(() -> walk.along(Integer.MAX_VALUE));
                     case SPACE -> done(() -> space(e.isShiftDown()));
-                    case ENTER -> done(() -> desk.focused().ifPresent(walk::enter));
+                    case ENTER -> done(() -> board.focused().ifPresent(walk::enter));
                     case F8 -> done(() -> walk.nextProblem(e.isShiftDown() ? -1 : 1));
                     case A -> e.isShortcutDown() && done(() -> all(e.isShiftDown()));
                     case ESCAPE -> back();
@@ -48,29 +50,29 @@ final class BoardKeys {
     }
 
     private void space(boolean shift) {
-        desk.focused()
+        board.focused()
                 .ifPresent(e -> {
                     if (shift) {
-                        desk.choosing().plugin();
+                        board.choosing().plugin();
                     } else {
-                        desk.choosing().toggle(e);
+                        board.choosing().toggle(e);
                     }
                 });
     }
 
     private void all(boolean none) {
         if (none) {
-            desk.model().choice().clear();
+            board.model().choice().clear();
         } else {
-            desk.model().chooseShown();
+            board.model().chooseShown();
         }
     }
 
     private boolean back() {
-        if (desk.model().filterProperty().get().isEmpty()) {
+        if (board.model().filterProperty().get().isEmpty()) {
             return false;
         }
-        desk.model().filterProperty().set("");
+        board.model().filterProperty().set("");
         return true;
     }
 

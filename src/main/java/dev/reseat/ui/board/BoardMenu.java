@@ -7,33 +7,35 @@ import dev.reseat.ui.kit.PanelWidgets;
 import dev.reseat.ui.kit.TextClipboard;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.MountFilter;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
+
 import javafx.scene.control.ContextMenu;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.SeparatorMenuItem;
 import javafx.scene.input.ContextMenuEvent;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
 /// The context menu of the element under the mouse, or of the focused one if opened by keyboard.
 final class BoardMenu {
     private final BoardSurface surface;
-    private final BoardState desk;
+    private final BoardState board;
     private final BoardKeyboard walk;
     private final ContextMenu menu = new ContextMenu();
 
     BoardMenu(BoardSurface surface, BoardKeyboard walk) {
         this.surface = surface;
-        this.desk = surface.desk();
+        this.board = surface.state();
         this.walk = walk;
         surface.setOnContextMenuRequested(this::requested);
     }
 
     private void requested(ContextMenuEvent e) {
         Optional<Element> at =
-                e.isKeyboardTrigger() ? desk.focused() : surface.at(e.getX(), e.getY());
+                e.isKeyboardTrigger() ? board.focused() : surface.at(e.getX(), e.getY());
         at.ifPresent(element -> {
-            desk.focus(element);
+            board.focus(element);
             menu.getItems().setAll(items(element));
             menu.show(surface, e.getScreenX(), e.getScreenY());
         });
@@ -49,17 +51,17 @@ final class BoardMenu {
                         PanelWidgets.menuItem(
                                 "board-menu-filter",
                                 Messages.text("board.menu.filter", text),
-                                () -> desk.model().filterProperty().set(text)))
+                                () -> board.model().filterProperty().set(text)))
                 .ifPresent(items::add);
         if (!element.paths().isEmpty()) {
-            BoardSelection choosing = desk.choosing();
+            BoardSelection choosing = board.choosing();
             items.add(new SeparatorMenuItem());
             items.add(item("toggle", "board.menu.toggle", () -> choosing.toggle(element)));
             if (element.plugin().isPresent()) {
                 items.add(item("plugin", "board.choose.plugin", choosing::plugin));
             }
         }
-        items.add(item("due", "board.choose.due", () -> desk.model().choose(MountFilter.DUE)));
+        items.add(item("due", "board.choose.due", () -> board.model().choose(MountFilter.DUE)));
         return items;
     }
 

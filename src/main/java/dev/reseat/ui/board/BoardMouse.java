@@ -2,6 +2,7 @@ package dev.reseat.ui.board;
 
 import dev.reseat.ui.board.content.Element;
 import dev.reseat.ui.board.model.BoardState;
+
 import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.input.ScrollEvent;
@@ -11,13 +12,13 @@ final class BoardMouse {
     private static final int ZOOM_STEP = 10;
 
     private final BoardSurface surface;
-    private final BoardState desk;
+    private final BoardState board;
     private final BoardKeyboard walk;
     private boolean onStrip;
 
     BoardMouse(BoardSurface surface, BoardKeyboard walk) {
         this.surface = surface;
-        this.desk = surface.desk();
+        this.board = surface.state();
         this.walk = walk;
         surface.setOnMouseMoved(e -> surface.point(e.getX(), e.getY()));
         surface.setOnMouseExited(_ -> surface.point(-1, -1));
@@ -29,9 +30,9 @@ final class BoardMouse {
 
     private void scrolled(ScrollEvent e) {
         if (e.isShortcutDown() || e.isControlDown()) {
-            desk.model().look().zoom((int) Math.signum(e.getDeltaY()) * ZOOM_STEP);
+            board.model().look().zoom((int) Math.signum(e.getDeltaY()) * ZOOM_STEP);
         } else {
-            desk.scroll(-e.getDeltaY() / surface.unit());
+            board.scroll(-e.getDeltaY() / surface.unit());
             surface.point(e.getX(), e.getY());
         }
         e.consume();
@@ -45,7 +46,7 @@ final class BoardMouse {
 
     private void dragged(MouseEvent e) {
         if (onStrip && e.isPrimaryButtonDown()) {
-            surface.strip().ifPresent(s -> desk.centre(s.number(e.getY())));
+            surface.strip().ifPresent(s -> board.centre(s.number(e.getY())));
         }
     }
 
@@ -59,22 +60,22 @@ final class BoardMouse {
     private void clicked(Element element, MouseEvent e) {
         boolean twice = e.getClickCount() == 2;
         if (e.isShiftDown()) {
-            desk.choosing().to(element);
+            board.choosing().to(element);
         } else if (e.isShortcutDown() || e.isControlDown()) {
-            desk.choosing().toggle(element);
+            board.choosing().toggle(element);
         } else if (element.turns()) {
             walk.enter(element);
         } else if (twice) {
             if (element instanceof Element.OfMount) {
                 // undo the selection change of the first click
-                desk.choosing().toggle(element);
+                board.choosing().toggle(element);
             }
             walk.enter(element);
         } else if (element instanceof Element.OfPlugin) {
-            desk.choosing().only(element);
+            board.choosing().only(element);
         } else {
-            desk.choosing().toggle(element);
+            board.choosing().toggle(element);
         }
-        desk.focus(element);
+        board.focus(element);
     }
 }

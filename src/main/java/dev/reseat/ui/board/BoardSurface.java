@@ -18,7 +18,7 @@ import dev.reseat.ui.board.paint.BoardPainter;
 import dev.reseat.ui.board.paint.ElementTooltip;
 import dev.reseat.ui.board.paint.Minimap;
 import dev.reseat.ui.text.Messages;
-import java.util.Optional;
+
 import javafx.geometry.Orientation;
 import javafx.scene.AccessibleAttribute;
 import javafx.scene.AccessibleRole;
@@ -28,6 +28,8 @@ import javafx.scene.control.ScrollBar;
 import javafx.scene.control.Tooltip;
 import javafx.scene.image.WritableImage;
 import javafx.scene.layout.Region;
+
+import java.util.Optional;
 
 /// Draws the board and its scroll bar. Draws at most once per frame, and only the visible part.
 final class BoardSurface extends Region {
@@ -41,15 +43,15 @@ final class BoardSurface extends Region {
     private final Canvas canvas = new Canvas();
     private final ScrollBar bar = new ScrollBar();
     private final Tooltip tooltip = new Tooltip();
-    private final BoardState desk;
+    private final BoardState board;
     private final ElementTooltip reasons;
     private boolean following;
     // tooltip of the minimap at the mouse position
     private String tick = "";
 
     BoardSurface(BoardModel model) {
-        this.desk = new BoardState(model, this::changed);
-        this.reasons = new ElementTooltip(desk);
+        this.board = new BoardState(model, this::changed);
+        this.reasons = new ElementTooltip(board);
         setId("board-surface");
         getStyleClass().add("board-surface");
         setFocusTraversable(true);
@@ -66,17 +68,17 @@ final class BoardSurface extends Region {
         // changes are skipped while the board isn't in a scene
         sceneProperty().addListener((_, _, _) -> changed());
         model.choice().mountsProperty().addListener((_, _, _) -> changed());
-        model.shownProperty().addListener((_, _, _) -> desk.renew());
+        model.shownProperty().addListener((_, _, _) -> board.renew());
         model.changedProperty().addListener((_, _, _) -> changed());
         model.runProperty()
                 .addListener((_, before, now) -> {
                     if (before.isPresent() && now.filter(before.get()::isSameRun).isPresent()) {
                         changed();
                     } else {
-                        desk.renew();
+                        board.renew();
                     }
                 });
-        model.look().denseProperty().addListener((_, _, _) -> desk.renew());
+        model.look().denseProperty().addListener((_, _, _) -> board.renew());
         model.look().zoomProperty().addListener((_, _, _) -> zoomed());
         zoomed();
     }
@@ -87,8 +89,8 @@ final class BoardSurface extends Region {
         return canvas.snapshot(how, null);
     }
 
-    BoardState desk() {
-        return desk;
+    BoardState state() {
+        return board;
     }
 
     /// Screen pixels per layout unit.
@@ -107,10 +109,10 @@ final class BoardSurface extends Region {
 
     /// Applies the user's zoom, but limits it to the width of the window, because the board doesn't scroll horizontally.
     private void zoom() {
-        int wish = desk.model().look().zoomProperty().get();
+        int wish = board.model().look().zoomProperty().get();
         // whole percents, so that resizing the window doesn't create a font for each pixel
         double room = Math.floor(100 * Columns.largest(getWidth()) / textUnit());
-        desk.model().look().room(getWidth() > 0 ? (int) room : BoardSettings.LARGEST);
+        board.model().look().room(getWidth() > 0 ? (int) room : BoardSettings.LARGEST);
         letters.zoom(getWidth() > 0 ? Math.clamp(room, LEAST_PERCENT, wish) / 100 : wish / 100.0);
     }
 
@@ -121,21 +123,21 @@ final class BoardSurface extends Region {
 
     /// Sets the zoom so that the longest column just fits.
     void fit() {
-        double tall = desk.scrolled().height() + desk.scrolled().range();
-        desk.model().look().fit(getHeight(), tall * textUnit());
+        double tall = board.scrolled().height() + board.scrolled().range();
+        board.model().look().fit(getHeight(), tall * textUnit());
     }
 
     Optional<Minimap> strip() {
-        return Minimap.of(desk, columns());
+        return Minimap.of(board, columns());
     }
 
     Optional<Element> at(double x, double y) {
         Columns columns = columns();
-        BoardPlan plan = desk.scrolled().plan();
+        BoardPlan plan = board.scrolled().plan();
         return plan.lanes().stream()
                 .filter(l -> columns.of(plan, l).has(x))
                 .findFirst()
-                .flatMap(l -> l.at(y / unit() + desk.scrolled().of(l)))
+                .flatMap(l -> l.at(y / unit() + board.scrolled().of(l)))
                 .filter(BoardColumn.Slot::reachable)
                 .map(BoardColumn.Slot::element)
                 .filter(e -> e.indent() == 0 || x >= columns.mounts().left() + e.indent() * unit());
@@ -146,7 +148,7 @@ final class BoardSurface extends Region {
         if (getScene() == null) {
             return;
         }
-        Optional<Element> focused = desk.focused();
+        Optional<Element> focused = board.focused();
         String said = focused.map(reasons::spoken).orElse(Messages.text("board.say.nothing"));
         if (!said.equals(getAccessibleText())) {
             setAccessibleRoleDescription(focused.map(AccessibleText::role).orElse(null));
@@ -161,14 +163,14 @@ final class BoardSurface extends Region {
 
     void point(double x, double y) {
         tick = strip().filter(s -> s.band().has(x)).map(s -> reasons.of(s, y)).orElse("");
-        desk.point(at(x, y));
+        board.point(at(x, y));
         // the hovered element stays the same between minimap ticks, so update the tooltip here
         say();
     }
 
     /// Shows a tooltip with the state of the hovered element.
     private void say() {
-        String why = desk.pointedAt().map(reasons::of).orElse(tick);
+        String why = board.pointedAt().map(reasons::of).orElse(tick);
         if (why.isEmpty()) {
             tooltip.hide();
             Tooltip.uninstall(this, tooltip);
@@ -180,7 +182,7 @@ final class BoardSurface extends Region {
 
     private void barMoved(double value) {
         if (!following) {
-            desk.scroll(value - desk.scrolled().offset());
+            board.scroll(value - board.scrolled().offset());
         }
     }
 
@@ -189,14 +191,14 @@ final class BoardSurface extends Region {
         zoom();
         double unit = unit();
         CardRoom room = new CardRoom(columns(), letters);
-        if (!room.equals(desk.room()) || desk.scrolled().height() != getHeight() / unit) {
-            desk.resize(getHeight() / unit, room);
+        if (!room.equals(board.room()) || board.scrolled().height() != getHeight() / unit) {
+            board.resize(getHeight() / unit, room);
         }
         canvas.setWidth(getWidth());
         canvas.setHeight(getHeight());
         double wide = bar.prefWidth(-1);
         bar.resizeRelocate(getWidth() - wide, 0, wide, getHeight());
-        ScrollPosition scrolled = desk.scrolled();
+        ScrollPosition scrolled = board.scrolled();
         following = true;
         bar.setVisible(scrolled.range() > 0);
         bar.setMax(Math.max(1, scrolled.range()));
@@ -211,6 +213,6 @@ final class BoardSurface extends Region {
         bar.setValue(scrolled.offset());
         following = false;
         BoardCanvas brush = new BoardCanvas(canvas.getGraphicsContext2D(), inks::of, letters, unit);
-        new BoardPainter(brush, desk, columns(), isFocused()).paint(getWidth(), getHeight());
+        new BoardPainter(brush, board, columns(), isFocused()).paint(getWidth(), getHeight());
     }
 }

@@ -9,9 +9,7 @@ import dev.reseat.ui.kit.Segmented;
 import dev.reseat.ui.kit.Visibility;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.MountFilter;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.stream.Stream;
+
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.ContentDisplay;
@@ -21,6 +19,10 @@ import javafx.scene.control.SeparatorMenuItem;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
 
 /// The controls above the board: filter, grouping, facets, next problem, selection and view.
 ///
@@ -157,7 +159,7 @@ final class BoardTools extends FlowPane {
         chooseDown.setVisible(false);
         MenuItem shown = item("choose-shown", "board.choose.shown", model::chooseShown);
         MenuItem plugin =
-                item("choose-plugin", "board.choose.plugin", surface.desk().choosing()::plugin);
+                item("choose-plugin", "board.choose.plugin", surface.state().choosing()::plugin);
         MenuItem none = item("choose-none", "board.choose.none", model.choice()::clear);
         MenuButton menu = menu("board-choose", Icon.CHECK, "board.choose");
         menu.getItems().setAll(chooseDown, due, plugin, shown, new SeparatorMenuItem(), none);

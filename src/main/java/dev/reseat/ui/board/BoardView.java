@@ -10,6 +10,7 @@ import dev.reseat.ui.kit.Page;
 import dev.reseat.ui.kit.PanelWidgets;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.MountFilter;
+
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
@@ -30,9 +31,9 @@ public final class BoardView extends VBox implements Page {
         this.model = model;
         this.surface = new BoardSurface(model);
         this.filter = new FilterField("board-filter", model.filterProperty(), this::focusContent);
-        this.walk = new BoardKeyboard(surface.desk());
+        this.walk = new BoardKeyboard(surface.state());
         this.tools = new BoardTools(model, surface, walk, filter);
-        this.stageCard = new StageCard(surface.desk(), closeRun, openEvidence);
+        this.stageCard = new StageCard(surface.state(), closeRun, openEvidence);
         new BoardMouse(surface, walk);
         new BoardMenu(surface, walk);
         new BoardKeys(surface, walk, this::search);
@@ -63,7 +64,7 @@ public final class BoardView extends VBox implements Page {
         boolean noMounts = picture.plugins().isEmpty() && picture.all().unread().isEmpty();
         empty.setVisible(noMounts);
         boolean nothing =
-                noMounts && (filtered || surface.desk().scrolled().plan().nodeCards().isEmpty());
+                noMounts && (filtered || surface.state().scrolled().plan().nodeCards().isEmpty());
         // hide it by opacity, so that it keeps the focus
         surface.setOpacity(nothing ? 0 : 1);
         if (surface.isFocused()) {
@@ -78,7 +79,7 @@ public final class BoardView extends VBox implements Page {
     }
 
     public void tick() {
-        surface.desk().tick();
+        surface.state().tick();
         if (model.runProperty().get().filter(run -> !run.over()).isPresent()) {
             showStage();
             surface.requestLayout();

@@ -12,15 +12,16 @@ import dev.reseat.ui.text.RunCount;
 import dev.reseat.ui.text.Tone;
 import dev.reseat.ui.text.VerdictBadge;
 import dev.reseat.vault.MountPath;
+
 import java.util.ArrayList;
 import java.util.List;
 
 /// The line above the board during a reload: progress and mounts that are down, then the verdict until the user closes it.
-record StageCard(BoardState desk, Runnable close, Runnable openEvidence) {
+record StageCard(BoardState board, Runnable close, Runnable openEvidence) {
     Card of(RunView shown) {
         BadgeText now = shown.run().verdict().isPresent() ? verdict(shown) : progress(shown);
         List<Action> actions = new ArrayList<>();
-        desk.reloading().map(this::find).ifPresent(actions::add);
+        board.reloading().map(this::find).ifPresent(actions::add);
         String results = Messages.text("reload.evidence");
         actions.add(Action.link("board-stage-evidence", results, openEvidence));
         if (shown.over()) {
@@ -36,7 +37,7 @@ record StageCard(BoardState desk, Runnable close, Runnable openEvidence) {
 
     private Action find(MountPath reloading) {
         String text = Messages.text("board.stage.find");
-        return Action.link("board-stage-find", text, desk::showReloading)
+        return Action.link("board-stage-find", text, board::showReloading)
                 .about(Messages.text("board.stage.find.why", reloading));
     }
 
@@ -50,7 +51,7 @@ record StageCard(BoardState desk, Runnable close, Runnable openEvidence) {
     }
 
     private BadgeText progress(RunView shown) {
-        String time = NodeFact.seconds(shown.elapsed(desk.model().now()));
+        String time = NodeFact.seconds(shown.elapsed(board.model().now()));
         String so = Messages.text("board.stage.count", RunCount.progress(shown.run()), time);
         int down = shown.damage().mounts().size();
         return new BadgeText(

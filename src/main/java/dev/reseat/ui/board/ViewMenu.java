@@ -5,9 +5,7 @@ import dev.reseat.ui.board.model.BoardModel;
 import dev.reseat.ui.kit.Icon;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.MountFilter;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.stream.Stream;
+
 import javafx.beans.property.IntegerProperty;
 import javafx.scene.control.Button;
 import javafx.scene.control.CheckMenuItem;
@@ -17,6 +15,10 @@ import javafx.scene.control.MenuItem;
 import javafx.scene.control.RadioMenuItem;
 import javafx.scene.control.SeparatorMenuItem;
 import javafx.scene.control.ToggleGroup;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
 
 /// The view menu: how the board is drawn, and the controls above it, which don't always fit there.
 final class ViewMenu {
@@ -31,7 +33,7 @@ final class ViewMenu {
     /// @param beside the button for the next problem, which isn't always visible
     ViewMenu(BoardSurface surface, Button beside) {
         this.surface = surface;
-        this.model = surface.desk().model();
+        this.model = surface.state().model();
         this.button = BoardTools.menu("board-view", Icon.SLIDERS, "board.view");
         this.facets = choices("facet", MountFilter.ids(), model.facetProperty());
         this.groupings =
@@ -84,7 +86,7 @@ final class ViewMenu {
                 BoardTools.item("usual", "board.usual", model.look()::usual),
                 BoardTools.item("fit", "board.fit", surface::fit),
                 new SeparatorMenuItem(),
-                BoardTools.item("fold-all", "board.foldAll", surface.desk()::foldAll),
+                BoardTools.item("fold-all", "board.foldAll", surface.state()::foldAll),
                 new SeparatorMenuItem());
     }
 

@@ -2,9 +2,7 @@ package dev.reseat.ui.kit;
 
 import atlantafx.base.theme.PrimerDark;
 import atlantafx.base.theme.PrimerLight;
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
-import java.util.Objects;
+
 import javafx.application.Application;
 import javafx.application.ColorScheme;
 import javafx.application.ConditionalFeature;
@@ -14,6 +12,10 @@ import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.value.ChangeListener;
 import javafx.beans.value.WeakChangeListener;
 import javafx.scene.Scene;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.Objects;
 
 /// Applies theme and text size to scenes, and updates them on changes. Needs the toolkit.
 public final class Appearance {
@@ -35,7 +37,7 @@ public final class Appearance {
 
     /// Styles a scene now, and again when the theme, text size or followed system theme changes. Call it before creating the
     /// first control: otherwise the toolkit loads its own default theme.
-    public void dress(Scene scene) {
+    public void applyTo(Scene scene) {
         Fonts.load();
         apply(scene);
         theme.addListener((_, _, _) -> apply(scene));

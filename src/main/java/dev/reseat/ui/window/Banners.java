@@ -21,6 +21,10 @@ import dev.reseat.ui.text.RunCount;
 import dev.reseat.ui.text.Tone;
 import dev.reseat.ui.text.VerdictBadge;
 import dev.reseat.vault.NodeAddress;
+
+import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.beans.property.ReadOnlyObjectWrapper;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -29,8 +33,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import javafx.beans.property.ReadOnlyObjectProperty;
-import javafx.beans.property.ReadOnlyObjectWrapper;
 
 /// What the window has to tell above its screens, the gravest first. A closed message stays hidden until its text changes.
 final class Banners {
@@ -59,7 +61,7 @@ final class Banners {
                         model.addresses().elsewhereProperty(),
                         model.addresses().askedProperty(),
                         model.snapshots().shownProperty(),
-                        model.whereabouts().all().noticesProperty())
+                        model.navigation().all().noticesProperty())
                 .forEach(source -> source.subscribe(_ -> update()));
     }
 
@@ -108,7 +110,7 @@ final class Banners {
         return Stream.concat(
                         model.snapshots().shownProperty().get().stream()
                                 .flatMap(a -> ClusterNotices.of(a.snapshot()).stream()),
-                        model.whereabouts().all().noticesProperty().getValue().stream())
+                        model.navigation().all().noticesProperty().getValue().stream())
                 .toList();
     }
 

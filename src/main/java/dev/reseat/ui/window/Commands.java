@@ -11,6 +11,7 @@ import dev.reseat.vault.Assessment.Assessed;
 import dev.reseat.vault.Mount;
 import dev.reseat.vault.MountPath;
 import dev.reseat.vault.Namespace;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -94,7 +95,7 @@ final class Commands {
 
     /// Lets the user choose namespaces, or says that the server has no others.
     private void choose(Runnable namespaces) {
-        if (model.whereabouts().namespaces().offered()) {
+        if (model.navigation().namespaces().offered()) {
             namespaces.run();
         } else {
             String only = Messages.text("shell.namespace.only", Namespace.ROOT.label());
@@ -130,7 +131,7 @@ final class Commands {
     private void picture() {
         group = Messages.text("commands.picture");
         add("commands.refresh", Icon.RELOAD, connected(model::refresh), "F5");
-        AllNamespacesModel all = model.whereabouts().all();
+        AllNamespacesModel all = model.navigation().all();
         Doing cancel = connected(all::running, all::cancel);
         add("commands.namespaces.cancel", Icon.CLOSE, cancel, "Shift+F5");
         add("commands.live", Icon.RELOAD, connected(model.live()::pauseOrGoOn), "F9");

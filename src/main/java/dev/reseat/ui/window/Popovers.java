@@ -8,9 +8,11 @@ import dev.reseat.ui.search.Command;
 import dev.reseat.ui.search.PaletteView;
 import dev.reseat.ui.search.ShortcutsView;
 import dev.reseat.ui.text.Messages;
-import java.util.List;
+
 import javafx.scene.Node;
 import javafx.scene.control.CheckBox;
+
+import java.util.List;
 
 /// The popups over the screens: search, namespaces, changes and shortcut overview.
 final class Popovers {
@@ -29,7 +31,7 @@ final class Popovers {
         shortcuts = new ShortcutsView(commands, ScreenKeys.all(), new LegendView(), elsewhere);
         namespaces =
                 new NamespacesView(
-                        model.whereabouts().namespaces(),
+                        model.navigation().namespaces(),
                         model.choice(),
                         allNamespaces(),
                         elsewhere);
@@ -40,7 +42,7 @@ final class Popovers {
         CheckBox all = new CheckBox(Messages.text("namespaces.all"));
         all.setId("shell-all-namespaces");
         PanelWidgets.explain(all, Messages.text("namespaces.all.why"));
-        model.whereabouts().all().shownProperty().subscribe(all::setSelected);
+        model.navigation().all().shownProperty().subscribe(all::setSelected);
         all.setOnAction(_ -> {
             model.toggleAllNamespaces();
             namespaces.close();

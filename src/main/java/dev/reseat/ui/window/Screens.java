@@ -32,7 +32,7 @@ final class Screens extends StackPane {
         this.mounts = new Lazy<>(() -> table(Screen.MOUNTS, model.mounts().table(), choice));
         this.plugins = new Lazy<>(() -> table(Screen.PLUGINS, model.plugins().table(), choice));
         this.nodes = new Lazy<>(() -> table(Screen.NODES, model.nodes().table(), Optional.empty()));
-        this.allNamespaces = new AllNamespacesBar(model.whereabouts().all());
+        this.allNamespaces = new AllNamespacesBar(model.navigation().all());
         setMinSize(0, 0);
         setAlignment(Pos.TOP_LEFT);
         model.placeProperty().subscribe(this::show);

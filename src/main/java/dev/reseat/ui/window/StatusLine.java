@@ -5,6 +5,7 @@ import dev.reseat.ui.kit.Visibility;
 import dev.reseat.ui.refresh.LiveText;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.MountFilter;
+
 import javafx.beans.binding.Bindings;
 import javafx.beans.value.ObservableValue;
 import javafx.css.PseudoClass;
@@ -76,7 +77,7 @@ final class StatusLine extends HBox {
     }
 
     private static ObservableValue<String> waiting(WindowModel model) {
-        return model.whereabouts()
+        return model.navigation()
                 .namespaces()
                 .waitingProperty()
                 .map(w ->

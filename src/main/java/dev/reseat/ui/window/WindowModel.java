@@ -25,13 +25,15 @@ import dev.reseat.ui.text.MountFilter;
 import dev.reseat.vault.signin.Environment;
 import dev.reseat.vault.signin.EnvironmentDefaults;
 import dev.reseat.vault.signin.SignIn;
-import java.time.Clock;
-import java.util.Optional;
-import java.util.function.Predicate;
+
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
+
+import java.time.Clock;
+import java.util.Optional;
+import java.util.function.Predicate;
 
 /// The window's state without its scene graph: connection, current screen and the models of all screens.
 public final class WindowModel {
@@ -51,7 +53,7 @@ public final class WindowModel {
     private final NodesModel nodes;
     private final DetailsModel details;
     private final PaletteModel palette;
-    private final NamespaceNavigation whereabouts;
+    private final NamespaceNavigation navigation;
     private final NodeAddresses addresses;
     private final SignInAgain signInAgain = new SignInAgain(this);
     private final SignOut signOut = new SignOut(this);
@@ -86,7 +88,7 @@ public final class WindowModel {
         this.nodes = new NodesModel(snapshots, host);
         this.details = new DetailsModel(choice, snapshots, opening, host);
         this.palette = new PaletteModel(snapshots, host, this::open);
-        this.whereabouts = new NamespaceNavigation(this, session, host);
+        this.navigation = new NamespaceNavigation(this, session, host);
         this.addresses = new NodeAddresses(session, snapshots, host.remembered());
         addresses.elsewhereProperty().addListener((_, _, _) -> facts.tick());
         details.connectionProperty().bind(session.connectionProperty());
@@ -127,25 +129,25 @@ public final class WindowModel {
         changes.tick();
         nodes.tick();
         details.tick();
-        whereabouts.all().tick();
+        navigation.all().tick();
     }
 
     /// Reads everything that doesn't have to wait for a running reload. Includes the other namespaces if they are shown.
     public void refresh() {
         session.refresh();
-        if (whereabouts.all().shownProperty().get()) {
-            whereabouts.all().read();
+        if (navigation.all().shownProperty().get()) {
+            navigation.all().read();
         }
     }
 
     /// Reads the current namespace again after a change. Reading all others would take too long.
     void readAgain() {
         session.refresh();
-        whereabouts.all().reloaded();
+        navigation.all().reloaded();
     }
 
-    NamespaceNavigation whereabouts() {
-        return whereabouts;
+    NamespaceNavigation navigation() {
+        return navigation;
     }
 
     /// Switches between the mounts of all namespaces and of the current one. Goes to a screen that shows mounts.
@@ -153,7 +155,7 @@ public final class WindowModel {
         if (place.get() != Screen.BOARD) {
             go(Screen.MOUNTS);
         }
-        whereabouts.all().toggle();
+        navigation.all().toggle();
     }
 
     /// What the user says to addresses that only the cluster names.
@@ -267,8 +269,8 @@ public final class WindowModel {
                         .get()
                         .filter(a -> a.downEverywhere() > a.down())
                         .isPresent();
-        if (mounts == MountFilter.DOWN && elsewhere && !whereabouts.all().shownProperty().get()) {
-            whereabouts.all().toggle();
+        if (mounts == MountFilter.DOWN && elsewhere && !navigation.all().shownProperty().get()) {
+            navigation.all().toggle();
         }
         board.facetProperty().set(mounts.place());
         go(Screen.BOARD);

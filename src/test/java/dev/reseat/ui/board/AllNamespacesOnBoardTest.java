@@ -14,30 +14,32 @@ import dev.reseat.ui.board.paint.ElementTooltip;
 import dev.reseat.ui.state.OtherNamespace;
 import dev.reseat.ui.text.MountFilter;
 import dev.reseat.vault.MountPath;
+
+import org.junit.jupiter.api.Test;
+
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.junit.jupiter.api.Test;
 
 /// The board with the mounts of all namespaces. All are visible, and those of the current namespace are selectable.
 class AllNamespacesOnBoardTest {
     private static final MountPath CORP = MountPath.auth("corp");
 
     private final List<OtherNamespace> gone = new ArrayList<>();
-    private BoardState desk = Desks.ofAll(SampleCluster.full(), SpreadCluster.all(), gone::add);
-    private final BoardModel model = desk.model();
-    private final BoardKeyboard walk = new BoardKeyboard(desk);
+    private BoardState board = Boards.ofAll(SampleCluster.full(), SpreadCluster.all(), gone::add);
+    private final BoardModel model = board.model();
+    private final BoardKeyboard walk = new BoardKeyboard(board);
 
     private Element below() {
-        return Desks.element(desk, List.of(SpreadCluster.EU, CORP));
+        return Boards.element(board, List.of(SpreadCluster.EU, CORP));
     }
 
     @Test
     void mountsStandByNamespaceEachNamespaceBeforeThoseBelowIt() {
-        List<String> column = Desks.column(desk);
+        List<String> column = Boards.column(board);
         assertEquals("team-payments", column.getFirst());
         int eu = column.indexOf("team-payments/eu");
         assertEquals(
@@ -53,25 +55,25 @@ class AllNamespacesOnBoardTest {
 
     @Test
     void theSamePathInTwoNamespacesIsTwoMounts() {
-        assertFalse(Desks.element(desk, CORP).key().equals(below().key()));
-        desk.focus(below());
-        assertEquals("team-payments/eu/auth/corp/", Desks.focus(desk));
+        assertFalse(Boards.element(board, CORP).key().equals(below().key()));
+        board.focus(below());
+        assertEquals("team-payments/eu/auth/corp/", Boards.focus(board));
     }
 
     @Test
     void onlyMountsOfTheWindowsNamespaceCanBeSelectedWhicheverWay() {
-        desk.focus(below());
-        desk.choosing().toggle(below());
+        board.focus(below());
+        board.choosing().toggle(below());
         assertEquals(Set.of(), model.choice().mounts());
-        desk.choosing().plugin();
+        board.choosing().plugin();
         model.choose(MountFilter.DUE);
         model.chooseShown();
         Set<MountPath> here = new HashSet<>();
         SampleCluster.full().mounts().forEach(m -> here.add(m.path()));
         assertTrue(model.choice().mounts().contains(CORP));
         assertTrue(here.containsAll(model.choice().mounts()));
-        assertFalse(desk.choosing().chosen(below()));
-        String why = new ElementTooltip(desk).of(below());
+        assertFalse(board.choosing().chosen(below()));
+        String why = new ElementTooltip(board).of(below());
         assertTrue(why.contains("Enter goes to team-payments/eu"), why);
     }
 
@@ -79,18 +81,18 @@ class AllNamespacesOnBoardTest {
     void enterGoesToTheMountInItsNamespace() {
         walk.enter(below());
         assertEquals(List.of(new OtherNamespace(SpreadCluster.EU, Optional.of(CORP))), gone);
-        assertEquals("team-payments/auth/corp/", Desks.focus(desk), "as if it was there now");
-        walk.enter(Desks.element(desk, CORP));
+        assertEquals("team-payments/auth/corp/", Boards.focus(board), "as if it was there now");
+        walk.enter(Boards.element(board, CORP));
         assertEquals(1, gone.size(), "its details open where it is");
     }
 
     @Test
     void theFilterFindsAMountByItsNamespace() {
         model.filterProperty().set("eu/cards");
-        desk.renew();
+        board.renew();
         assertEquals(
                 List.of("team-payments/eu/cards", "team-payments/eu/cards/transit/"),
-                Desks.column(desk));
+                Boards.column(board));
     }
 
     @Test
@@ -98,7 +100,7 @@ class AllNamespacesOnBoardTest {
         Set<String> visited = new LinkedHashSet<>();
         for (int i = 0; i < model.picture().all().problems().cardinality(); i++) {
             walk.nextProblem(1);
-            visited.add(Desks.focus(desk));
+            visited.add(Boards.focus(board));
         }
         assertTrue(visited.contains("team-payments/auth/corp/"), visited::toString);
         assertTrue(visited.contains("team-payments/eu/auth/corp-guests/"), visited::toString);
@@ -107,17 +109,17 @@ class AllNamespacesOnBoardTest {
 
     @Test
     void thousandsOfNamespacesFoldIntoARowEachOrStandByPath() {
-        desk = Desks.ofAll(SpreadCluster.wide(3_000), gone::add);
-        assertEquals(15_000, desk.model().picture().all().size());
-        List<String> column = Desks.column(desk);
+        board = Boards.ofAll(SpreadCluster.wide(3_000), gone::add);
+        assertEquals(15_000, board.model().picture().all().size());
+        List<String> column = Boards.column(board);
         assertEquals("NAMESPACES", column.getFirst());
         assertEquals("[team-payments/n00000]", column.get(1));
         assertEquals(3_001, column.size());
-        Desks.group(desk, Grouping.PATH);
-        desk.renew();
-        assertTrue(Desks.column(desk).size() < 200, () -> Desks.column(desk).size() + " rows");
-        Desks.group(desk, Grouping.PLUGIN);
-        desk.renew();
-        assertTrue(Desks.column(desk).size() < 20);
+        Boards.group(board, Grouping.PATH);
+        board.renew();
+        assertTrue(Boards.column(board).size() < 200, () -> Boards.column(board).size() + " rows");
+        Boards.group(board, Grouping.PLUGIN);
+        board.renew();
+        assertTrue(Boards.column(board).size() < 20);
     }
 }

@@ -31,13 +31,15 @@ import dev.reseat.vault.Mount;
 import dev.reseat.vault.MountPath;
 import dev.reseat.vault.Part;
 import dev.reseat.vault.PluginType;
+
+import org.junit.jupiter.api.Test;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
 
 /// Relative times and recent changes on the board.
 class BoardChangesTest {
@@ -51,7 +53,7 @@ class BoardChangesTest {
     private final BoardModel model =
             new BoardModel(new Selection(), snapshots, host, new DetailsHistory());
     private final AtomicInteger drawn = new AtomicInteger();
-    private final BoardState desk = new BoardState(model, drawn::incrementAndGet);
+    private final BoardState board = new BoardState(model, drawn::incrementAndGet);
 
     private static <T> Part<T> known(T value) {
         return new Part.Known<>(value, SampleCluster.READ.plusSeconds(60));
@@ -59,7 +61,7 @@ class BoardChangesTest {
 
     private void show(ClusterSnapshot snapshot) {
         snapshots.publish(snapshot);
-        desk.renew();
+        board.renew();
     }
 
     /// The sample with a new version of corp-sso in the catalog, which one mount already runs.
@@ -83,22 +85,22 @@ class BoardChangesTest {
     void whatHasChangedOfLateIsMarkedAndSaysWhatHappened() {
         show(SampleCluster.full());
         show(later());
-        Element corp = Desks.element(desk, CORP);
-        Element plugin = Desks.element(desk, new PluginName(PluginType.AUTH, "corp-sso"));
-        assertEquals(1, desk.fresh().of(corp));
-        assertEquals(1, desk.fresh().of(plugin));
-        assertEquals(0, desk.fresh().of(Desks.element(desk, MountPath.auth("corp-ci"))));
-        String why = new ElementTooltip(desk).of(corp);
+        Element corp = Boards.element(board, CORP);
+        Element plugin = Boards.element(board, new PluginName(PluginType.AUTH, "corp-sso"));
+        assertEquals(1, board.fresh().of(corp));
+        assertEquals(1, board.fresh().of(plugin));
+        assertEquals(0, board.fresh().of(Boards.element(board, MountPath.auth("corp-ci"))));
+        String why = new ElementTooltip(board).of(corp);
         assertTrue(why.contains("Changed at "), why);
         assertTrue(why.contains("runs v0.9.2, was v0.9.1"), why);
-        assertTrue(new ElementTooltip(desk).of(plugin).contains("pinned to v0.9.2"));
+        assertTrue(new ElementTooltip(board).of(plugin).contains("pinned to v0.9.2"));
         assertTrue(
-                new ElementTooltip(desk).spoken(corp).contains("runs v0.9.2, was v0.9.1"),
+                new ElementTooltip(board).spoken(corp).contains("runs v0.9.2, was v0.9.1"),
                 "those who hear it are told too");
         clock.pass(Duration.ofMinutes(3));
         changes.tick();
-        assertEquals(0, desk.fresh().of(corp));
-        assertFalse(new ElementTooltip(desk).of(corp).contains("Changed"));
+        assertEquals(0, board.fresh().of(corp));
+        assertFalse(new ElementTooltip(board).of(corp).contains("Changed"));
     }
 
     @Test
@@ -112,9 +114,10 @@ class BoardChangesTest {
                                 auths.stream()
                                         .map(m -> m.plugin().equals("corp-sso") ? running(m) : m)
                                         .toList())));
-        Element group = Desks.element(desk, Desks.group(desk, "corp-sso").headKey());
-        assertEquals(37, desk.fresh().of(group));
-        assertEquals("37 of its mounts have changed recently.", new ElementTooltip(desk).of(group));
+        Element group = Boards.element(board, Boards.group(board, "corp-sso").headKey());
+        assertEquals(37, board.fresh().of(group));
+        assertEquals(
+                "37 of its mounts have changed recently.", new ElementTooltip(board).of(group));
     }
 
     @Test
@@ -122,12 +125,12 @@ class BoardChangesTest {
         show(SampleCluster.fourNodes());
         int before = drawn.get();
         clock.pass(Duration.ofSeconds(1));
-        desk.tick();
+        board.tick();
         assertEquals(before, drawn.get());
     }
 
     private List<String> late() {
-        return desk.scrolled().plan().nodeCards().stream()
+        return board.scrolled().plan().nodeCards().stream()
                 .filter(n -> n.seen().word().equals("late echo"))
                 .map(NodeCard::name)
                 .toList();
@@ -138,7 +141,7 @@ class BoardChangesTest {
         show(SampleCluster.full());
         int before = drawn.get();
         clock.pass(Duration.ofSeconds(60));
-        desk.tick();
+        board.tick();
         assertEquals(before + 1, drawn.get(), "the echo of the node in trouble is older");
         assertEquals(List.of(), late());
     }
@@ -164,12 +167,13 @@ class BoardChangesTest {
     void aConnectionThatAsksForAnotherVersionIsMarkedAndNotItsEngine() {
         show(connections(oracle("main", "v0.10.0"), oracle("spare", "v0.10.0")));
         show(connections(oracle("main", "v0.11.0"), oracle("spare", "v0.10.0")));
-        Element main = Desks.element(desk, new BoardConnection.Key(LEDGER, "main"));
-        assertEquals(1, desk.fresh().of(main));
+        Element main = Boards.element(board, new BoardConnection.Key(LEDGER, "main"));
+        assertEquals(1, board.fresh().of(main));
         assertEquals(
-                0, desk.fresh().of(Desks.element(desk, new BoardConnection.Key(LEDGER, "spare"))));
-        assertEquals(0, desk.fresh().of(Desks.element(desk, LEDGER)));
-        String why = new ElementTooltip(desk).of(main);
+                0,
+                board.fresh().of(Boards.element(board, new BoardConnection.Key(LEDGER, "spare"))));
+        assertEquals(0, board.fresh().of(Boards.element(board, LEDGER)));
+        String why = new ElementTooltip(board).of(main);
         assertTrue(why.contains("set to v0.11.0, was v0.10.0"), why);
     }
 
@@ -177,7 +181,7 @@ class BoardChangesTest {
     void ofAConnectionThatIsGoneTheEngineIsMarked() {
         show(connections(oracle("main", "v0.10.0"), oracle("spare", "v0.10.0")));
         show(connections(oracle("main", "v0.10.0")));
-        assertEquals(1, desk.fresh().of(Desks.element(desk, LEDGER)));
+        assertEquals(1, board.fresh().of(Boards.element(board, LEDGER)));
     }
 
     @Test
@@ -185,10 +189,11 @@ class BoardChangesTest {
         String[] names = {"a", "b", "c", "d", "e", "f", "g", "h"};
         show(connections(all(names, "v0.10.0")));
         show(connections(all(names, "v0.11.0")));
-        Element rest = Desks.element(desk, new Element.MoreKey(LEDGER, false));
-        assertEquals(5, desk.fresh().of(rest));
+        Element rest = Boards.element(board, new Element.MoreKey(LEDGER, false));
+        assertEquals(5, board.fresh().of(rest));
         assertTrue(
-                new ElementTooltip(desk).of(rest).contains("5"), new ElementTooltip(desk).of(rest));
+                new ElementTooltip(board).of(rest).contains("5"),
+                new ElementTooltip(board).of(rest));
     }
 
     private static DatabaseConnection[] all(String[] names, String version) {
@@ -203,11 +208,11 @@ class BoardChangesTest {
                         List.of(oracle("main", "v0.10.0")), List.of(), false, Map.of(LEDGER, kept));
         show(SampleCluster.full().withDatabases(known(older)));
         assertTrue(
-                Desks.column(desk).contains("connections as of 13:58"),
-                Desks.column(desk)::toString);
-        Element main = Desks.element(desk, new BoardConnection.Key(LEDGER, "main"));
-        assertTrue(new ElementTooltip(desk).of(main).endsWith("connections as of 13:58"));
+                Boards.column(board).contains("connections as of 13:58"),
+                Boards.column(board)::toString);
+        Element main = Boards.element(board, new BoardConnection.Key(LEDGER, "main"));
+        assertTrue(new ElementTooltip(board).of(main).endsWith("connections as of 13:58"));
         show(connections(oracle("main", "v0.10.0")));
-        assertFalse(Desks.column(desk).toString().contains("as of"));
+        assertFalse(Boards.column(board).toString().contains("as of"));
     }
 }

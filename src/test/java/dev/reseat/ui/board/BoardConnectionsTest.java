@@ -31,11 +31,13 @@ import dev.reseat.vault.MountPath;
 import dev.reseat.vault.Part;
 import dev.reseat.vault.PluginType;
 import dev.reseat.vault.VaultFailure;
+
+import org.junit.jupiter.api.Test;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.junit.jupiter.api.Test;
 
 /// Database connections on the board: below their engine, with cables to their plugins.
 class BoardConnectionsTest {
@@ -44,8 +46,8 @@ class BoardConnectionsTest {
     private static final Columns COLUMNS = Columns.of(900, 1);
 
     private final DetailsHistory opening = new DetailsHistory();
-    private final BoardState desk = Desks.of(SampleCluster.full(), opening);
-    private final BoardKeyboard walk = new BoardKeyboard(desk);
+    private final BoardState board = Boards.of(SampleCluster.full(), opening);
+    private final BoardKeyboard walk = new BoardKeyboard(board);
 
     private static ClusterSnapshot with(Databases databases) {
         return SampleCluster.full().withDatabases(new Part.Known<>(databases, SampleCluster.READ));
@@ -55,18 +57,18 @@ class BoardConnectionsTest {
         return new DatabaseConnection(LEDGER, name, "oracle-db", "v0.11.0", null);
     }
 
-    private static Element connection(BoardState desk, String name) {
-        return Desks.element(desk, new BoardConnection.Key(LEDGER, name));
+    private static Element connection(BoardState board, String name) {
+        return Boards.element(board, new BoardConnection.Key(LEDGER, name));
     }
 
-    private static List<Cables.Cable> lit(BoardState desk) {
-        return new Cables(desk, COLUMNS, Highlighting.of(desk))
+    private static List<Cables.Cable> lit(BoardState board) {
+        return new Cables(board, COLUMNS, Highlighting.of(board))
                 .all(false).stream().filter(c -> c.style().lights()).toList();
     }
 
     @Test
     void connectionsStandBelowTheirEngineThoseOfExternalPluginsFirst() {
-        List<String> column = Desks.column(desk);
+        List<String> column = Boards.column(board);
         int engine = column.indexOf("db-ledger/");
         assertEquals(
                 List.of("db-ledger/ › oracle-main", "db-ledger/ › archive"),
@@ -75,8 +77,8 @@ class BoardConnectionsTest {
 
     @Test
     void everyPluginThatAConnectionAsksForHasACardAndACable() {
-        desk.resize(3_000, desk.room());
-        BoardPlan plan = desk.scrolled().plan();
+        board.resize(3_000, board.room());
+        BoardPlan plan = board.scrolled().plan();
         for (String name : List.of("oracle-db", "postgresql-database-plugin")) {
             BoardColumn.Slot card =
                     plan.slot(new PluginName(PluginType.DATABASE, name)).orElseThrow();
@@ -85,7 +87,7 @@ class BoardConnectionsTest {
             assertEquals("1 connection", plugin.detail());
             assertEquals(
                     1,
-                    new Cables(desk, COLUMNS, Highlighting.of(desk))
+                    new Cables(board, COLUMNS, Highlighting.of(board))
                             .all(false).stream().filter(c -> c.y1() == card.middle()).count(),
                     name);
         }
@@ -93,59 +95,59 @@ class BoardConnectionsTest {
 
     @Test
     void pointingAtADatabasePluginLightsItsConnectionAndTheEngineOnly() {
-        desk.resize(3_000, desk.room());
-        Element card = Desks.element(desk, ORACLE);
-        desk.point(Optional.of(card));
-        Highlighting light = Highlighting.of(desk);
-        assertEquals(1, light.of(connection(desk, "oracle-main")));
-        assertEquals(1, light.of(Desks.element(desk, LEDGER)));
-        assertTrue(light.of(connection(desk, "archive")) < 1);
-        assertEquals(1, lit(desk).size());
+        board.resize(3_000, board.room());
+        Element card = Boards.element(board, ORACLE);
+        board.point(Optional.of(card));
+        Highlighting light = Highlighting.of(board);
+        assertEquals(1, light.of(connection(board, "oracle-main")));
+        assertEquals(1, light.of(Boards.element(board, LEDGER)));
+        assertTrue(light.of(connection(board, "archive")) < 1);
+        assertEquals(1, lit(board).size());
     }
 
     @Test
     void aChosenEngineLightsTheCablesOfItsConnectionsSinceAReloadClosesThem() {
-        desk.resize(3_000, desk.room());
-        desk.model().choice().set(List.of(LEDGER));
-        assertEquals(3, lit(desk).size(), "its own and those of two connections");
-        assertEquals(1, Highlighting.of(desk).of(connection(desk, "archive")), "no step back");
+        board.resize(3_000, board.room());
+        board.model().choice().set(List.of(LEDGER));
+        assertEquals(3, lit(board).size(), "its own and those of two connections");
+        assertEquals(1, Highlighting.of(board).of(connection(board, "archive")), "no step back");
     }
 
     @Test
     void aConnectionIsNeverChosenAndSaysHowItIsReloaded() {
-        Element archive = connection(desk, "archive");
-        desk.focus(archive);
-        desk.choosing().toggle(archive);
-        desk.choosing().plugin();
-        desk.choosing().only(Desks.element(desk, ORACLE));
-        assertEquals(Set.of(), desk.model().choice().mounts());
-        String why = new ElementTooltip(desk).of(archive);
+        Element archive = connection(board, "archive");
+        board.focus(archive);
+        board.choosing().toggle(archive);
+        board.choosing().plugin();
+        board.choosing().only(Boards.element(board, ORACLE));
+        assertEquals(Set.of(), board.model().choice().mounts());
+        String why = new ElementTooltip(board).of(archive);
         assertTrue(why.contains("reload its engine db-ledger/"), why);
         assertEquals(
                 "Database connection oracle-main of db-ledger/: oracle-db · set to v0.11.0.",
-                AccessibleText.of(connection(desk, "oracle-main"), false));
+                AccessibleText.of(connection(board, "oracle-main"), false));
     }
 
     @Test
     void theKeyboardLeadsFromADatabasePluginToItsConnectionAndBackToTheEngine() {
-        desk.focus(Desks.element(desk, ORACLE));
+        board.focus(Boards.element(board, ORACLE));
         walk.right();
-        assertEquals("db-ledger/ › oracle-main", Desks.focus(desk));
-        desk.focused().ifPresent(walk::enter);
+        assertEquals("db-ledger/ › oracle-main", Boards.focus(board));
+        board.focused().ifPresent(walk::enter);
         assertEquals(
                 Optional.of(new DetailsTarget.OfMount(LEDGER)), opening.openedProperty().get());
         walk.left();
-        assertEquals("db-ledger/", Desks.focus(desk));
+        assertEquals("db-ledger/", Boards.focus(board));
     }
 
     @Test
     void theFilterFindsAConnectionAndLeavesTheOthersOfItsEngineAway() {
-        desk.model().filterProperty().set("oracle");
+        board.model().filterProperty().set("oracle");
         assertEquals(
                 List.of("SECRETS ENGINES", "db-ledger/", "db-ledger/ › oracle-main"),
-                Desks.column(desk));
-        desk.model().filterProperty().set("db-ledger");
-        assertTrue(Desks.column(desk).contains("db-ledger/ › archive"));
+                Boards.column(board));
+        board.model().filterProperty().set("db-ledger");
+        assertTrue(Boards.column(board).contains("db-ledger/ › archive"));
     }
 
     @Test
@@ -154,7 +156,7 @@ class BoardConnectionsTest {
         for (int i = 1; i <= 20; i++) {
             many.add(oracle("ora-%02d".formatted(i)));
         }
-        BoardState busy = Desks.of(with(new Databases(many, List.of(), false)));
+        BoardState busy = Boards.of(with(new Databases(many, List.of(), false)));
         busy.resize(3_000, busy.room());
         Element.OfRest rest = rest(busy);
         assertEquals("17 more connections", rest.label());
@@ -165,16 +167,16 @@ class BoardConnectionsTest {
         assertTrue(rest(busy).open());
         busy.focus(connection(busy, "ora-20"));
         busy.turn(rest(busy).engine().mount());
-        assertEquals("db-ledger/", Desks.focus(busy), "the focus is not folded away");
+        assertEquals("db-ledger/", Boards.focus(busy), "the focus is not folded away");
     }
 
-    private static Element.OfRest rest(BoardState desk) {
-        return (Element.OfRest) Desks.element(desk, new Element.MoreKey(LEDGER, false));
+    private static Element.OfRest rest(BoardState board) {
+        return (Element.OfRest) Boards.element(board, new Element.MoreKey(LEDGER, false));
     }
 
-    private static long cablesOf(BoardState desk, PluginName plugin) {
-        double from = desk.scrolled().plan().slot(plugin).orElseThrow().middle();
-        return new Cables(desk, COLUMNS, Highlighting.of(desk))
+    private static long cablesOf(BoardState board, PluginName plugin) {
+        double from = board.scrolled().plan().slot(plugin).orElseThrow().middle();
+        return new Cables(board, COLUMNS, Highlighting.of(board))
                 .all(false).stream().filter(c -> c.y1() == from).count();
     }
 
@@ -185,7 +187,7 @@ class BoardConnectionsTest {
                         new FailedRequest("GET", SampleCluster.ADDRESS, "/v1/db-ledger/config/a"),
                         "read on db-ledger/config/a");
         BoardState closed =
-                Desks.of(
+                Boards.of(
                         with(
                                 new Databases(
                                         List.of(DatabaseConnection.named(LEDGER, "a")),
@@ -194,29 +196,29 @@ class BoardConnectionsTest {
         Element a = connection(closed, "a");
         ElementTooltip tooltip = new ElementTooltip(closed);
         assertTrue(tooltip.of(a).contains("couldn’t be read"), tooltip.of(a));
-        String engine = tooltip.of(Desks.element(closed, LEDGER));
+        String engine = tooltip.of(Boards.element(closed, LEDGER));
         assertTrue(engine.contains("some connections hidden"), engine);
         assertEquals(
                 List.of(),
                 ClusterNotices.of(closed.model().picture().assessment().orElseThrow().snapshot()),
                 "the right is optional, so no banner asks for it");
-        Element.OfPlugin card = (Element.OfPlugin) Desks.element(closed, ORACLE);
+        Element.OfPlugin card = (Element.OfPlugin) Boards.element(closed, ORACLE);
         assertFalse(card.card().detail().contains("connection"), "nobody knows that it has none");
     }
 
     @Test
     void aDatabasePluginWithoutConnectionsShowsItsHashLikeOtherPlugins() {
         Element.OfPlugin card =
-                (Element.OfPlugin) Desks.element(Desks.of(with(Databases.NONE)), ORACLE);
+                (Element.OfPlugin) Boards.element(Boards.of(with(Databases.NONE)), ORACLE);
         assertTrue(card.card().detail().startsWith("sha256"), card.card().detail());
     }
 
     @Test
     void foldedEnginesAreCabledFromThePluginsOfTheirConnections() {
-        BoardState large = Desks.of(LargeCluster.of(14_000));
+        BoardState large = Boards.of(LargeCluster.of(14_000));
         large.resize(3_000, large.room());
         assertEquals(1, cablesOf(large, ORACLE), "one bundle to the folded engines");
-        BoardGroup engines = Desks.group(large, "database");
+        BoardGroup engines = Boards.group(large, "database");
         assertEquals(108, large.model().picture().all().of(ORACLE).cardinality());
         large.fold(engines, true);
         for (int row : new int[] {0, 3, 9}) {
@@ -224,7 +226,7 @@ class BoardConnectionsTest {
             assertEquals(
                     engine.path().value(),
                     large.scrolled().plan().slotOf(engines.first() + row).element().label());
-            assertEquals(engine.path().value(), Desks.element(large, engine.path()).label());
+            assertEquals(engine.path().value(), Boards.element(large, engine.path()).label());
         }
         assertEquals(
                 engines.mounts().size() - 10,

@@ -13,13 +13,16 @@ import dev.reseat.ui.board.content.Element;
 import dev.reseat.ui.board.model.Columns;
 import dev.reseat.ui.window.Toolkit;
 import dev.reseat.vault.MountPath;
-import java.util.List;
-import java.util.Set;
+
 import javafx.geometry.Point2D;
 import javafx.scene.image.Image;
 import javafx.scene.input.KeyCode;
+
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+
+import java.util.List;
+import java.util.Set;
 
 @OnScreen
 class BoardMouseTest {
@@ -87,10 +90,10 @@ class BoardMouseTest {
         Eyes.until("something is pointed at", () -> !board.pointedAt().isEmpty());
         String before = Toolkit.on(board::pointedAt);
         hands.wheel(5);
-        Eyes.until("the board has moved", () -> board.desk().scrolled().offset() > 0);
+        Eyes.until("the board has moved", () -> board.state().scrolled().offset() > 0);
         Eyes.until("another is pointed at", () -> !board.pointedAt().equals(before));
         hands.wheel(-50);
-        Eyes.until("the top", () -> board.desk().scrolled().offset() == 0);
+        Eyes.until("the top", () -> board.state().scrolled().offset() == 0);
     }
 
     @Test
@@ -111,14 +114,14 @@ class BoardMouseTest {
         hands.drag(thumb, thumb.add(0, 900));
         Eyes.until(
                 "the end",
-                () -> board.desk().scrolled().offset() > board.desk().scrolled().range() * 0.95);
+                () -> board.state().scrolled().offset() > board.state().scrolled().range() * 0.95);
     }
 
     @Test
     void whoDragsAlongTheStripSeesThatPartOfTheBoard() {
         board = new ShownBoard(LargeCluster.of(14_000));
         hands.click(board.place(e -> e instanceof Element.OfGroup g && g.group().size() > 5000));
-        Eyes.until("more than there is room for", () -> board.desk().scrolled().range() > 50);
+        Eyes.until("more than there is room for", () -> board.state().scrolled().range() > 50);
         Eyes.until("the strip", () -> board.surface().strip().isPresent());
         double x =
                 Toolkit.on(() -> {
@@ -128,9 +131,9 @@ class BoardMouseTest {
         hands.drag(Hands.in(board.surface(), x, 40), Hands.in(board.surface(), x, 500));
         Eyes.until(
                 "far down",
-                () -> board.desk().scrolled().offset() > board.desk().scrolled().range() / 2);
+                () -> board.state().scrolled().offset() > board.state().scrolled().range() / 2);
         hands.drag(Hands.in(board.surface(), x, 500), Hands.in(board.surface(), x, 2));
-        Eyes.until("the top", () -> board.desk().scrolled().offset() < 10);
+        Eyes.until("the top", () -> board.state().scrolled().offset() < 10);
         assertEquals(Set.of(), Toolkit.on(board::chosen), "dragging there is no click");
     }
 

@@ -13,14 +13,17 @@ import dev.reseat.ui.window.Pictures;
 import dev.reseat.ui.window.Screen;
 import dev.reseat.ui.window.Toolkit;
 import dev.reseat.ui.window.WindowModel;
-import java.util.List;
-import java.util.Locale;
-import java.util.stream.Stream;
+
 import javafx.scene.layout.Region;
+
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
 
 /// All three columns of the board are visible at every window size and text size.
 @Tag("pictures")
@@ -114,15 +117,15 @@ class BoardWidthTest {
         Toolkit.run(() -> {
             BoardSurface surface = show(new Sight(14_000, 900, 640, 200, Theme.LIGHT));
             double usual = surface.unit();
-            surface.desk().model().look().zoom(1_000);
+            surface.state().model().look().zoom(1_000);
             surface.layout();
             allInside(surface);
             assertTrue(surface.unit() >= usual);
-            surface.desk().model().look().zoom(-1_000);
+            surface.state().model().look().zoom(-1_000);
             surface.layout();
             allInside(surface);
             assertEquals(1.2, surface.unit(), 0.05, "60 % of text of twice the size");
-            surface.desk().model().look().denseProperty().set(true);
+            surface.state().model().look().denseProperty().set(true);
             surface.layout();
             allInside(surface);
         });

@@ -15,24 +15,27 @@ import dev.reseat.ui.state.UiServices;
 import dev.reseat.ui.window.Headless;
 import dev.reseat.ui.window.Pictures;
 import dev.reseat.ui.window.Toolkit;
+
+import javafx.scene.control.MenuButton;
+import javafx.scene.image.Image;
+import javafx.scene.input.Clipboard;
+import javafx.scene.layout.Region;
+
+import org.junit.jupiter.api.Test;
+
 import java.io.ByteArrayInputStream;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
-import javafx.scene.control.MenuButton;
-import javafx.scene.image.Image;
-import javafx.scene.input.Clipboard;
-import javafx.scene.layout.Region;
-import org.junit.jupiter.api.Test;
 
 @Headless
 class PictureMenuTest {
     private final List<Image> written = new ArrayList<>();
     private final UiServices host =
             FakeServices.of(
-                    Desks.HERE,
+                    Boards.HERE,
                     Clock.fixed(SampleCluster.READ, ZoneOffset.UTC),
                     FakeServices.preferences(),
                     (_, content, _) -> {
@@ -41,7 +44,7 @@ class PictureMenuTest {
                     });
 
     private BoardView shown() {
-        CurrentSnapshot snapshots = new CurrentSnapshot(Desks.HERE);
+        CurrentSnapshot snapshots = new CurrentSnapshot(Boards.HERE);
         BoardModel model = new BoardModel(new Selection(), snapshots, host, new DetailsHistory());
         snapshots.publish(SampleCluster.full());
         BoardView view = new BoardView(model, () -> {}, () -> {});

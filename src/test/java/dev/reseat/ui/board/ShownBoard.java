@@ -10,11 +10,13 @@ import dev.reseat.ui.board.model.Columns;
 import dev.reseat.ui.window.Toolkit;
 import dev.reseat.vault.ClusterSnapshot;
 import dev.reseat.vault.MountPath;
-import java.util.Set;
-import java.util.function.Predicate;
+
 import javafx.geometry.Point2D;
 import javafx.scene.image.Image;
 import javafx.scene.robot.Robot;
+
+import java.util.Set;
+import java.util.function.Predicate;
 
 /// A window on the screen with a cluster's board.
 final class ShownBoard implements AutoCloseable {
@@ -24,7 +26,7 @@ final class ShownBoard implements AutoCloseable {
     ShownBoard(ClusterSnapshot snapshot) {
         shown = new Shown(snapshot);
         surface = (BoardSurface) shown.node("#board-surface");
-        Eyes.until("the board", () -> desk().scrolled().plan().mounts().size() > 0);
+        Eyes.until("the board", () -> state().scrolled().plan().mounts().size() > 0);
         Eyes.frame();
     }
 
@@ -36,8 +38,8 @@ final class ShownBoard implements AutoCloseable {
         return surface;
     }
 
-    BoardState desk() {
-        return surface.desk();
+    BoardState state() {
+        return surface.state();
     }
 
     /// Returns the middle of the element with this name, in screen coordinates.
@@ -47,13 +49,13 @@ final class ShownBoard implements AutoCloseable {
 
     Point2D place(Predicate<Element> wanted) {
         return Toolkit.on(() -> {
-            BoardPlan plan = desk().scrolled().plan();
+            BoardPlan plan = state().scrolled().plan();
             for (BoardColumn lane : plan.lanes()) {
                 Columns.Band band = surface.columns().of(plan, lane);
                 for (int i = 0; i < lane.size(); i++) {
                     BoardColumn.Slot slot = lane.get(i);
                     if (slot.reachable() && wanted.test(slot.element())) {
-                        double y = slot.y() + slot.height() / 2 - desk().scrolled().of(lane);
+                        double y = slot.y() + slot.height() / 2 - state().scrolled().of(lane);
                         return surface.localToScreen(
                                 (band.left() + band.right()) / 2, y * surface.unit());
                     }
@@ -68,14 +70,14 @@ final class ShownBoard implements AutoCloseable {
     }
 
     String pointedAt() {
-        return desk().pointedAt().map(Element::label).orElse("");
+        return state().pointedAt().map(Element::label).orElse("");
     }
 
     /// Returns the end of the cable at a mount.
     Point2D cableEnd(String mount) {
         Point2D middle = place(mount);
         return Toolkit.on(() -> {
-            BoardPlan plan = desk().scrolled().plan();
+            BoardPlan plan = state().scrolled().plan();
             double left = surface.columns().of(plan, plan.mounts()).left();
             return new Point2D(surface.localToScreen(left + 2, 0).getX(), middle.getY());
         });

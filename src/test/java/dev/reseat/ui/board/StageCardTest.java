@@ -10,8 +10,10 @@ import dev.reseat.fakes.SampleCluster;
 import dev.reseat.reload.Progress;
 import dev.reseat.ui.state.RunView;
 import dev.reseat.vault.Answer;
-import java.util.List;
+
 import org.junit.jupiter.api.Test;
+
+import java.util.List;
 
 /// The line above the board during and after a reload.
 class StageCardTest {
@@ -22,7 +24,7 @@ class StageCardTest {
         runs.sent(0);
 
         RunView view = RunView.of(new Progress(runs.run(), ""), List.of());
-        StageCard line = new StageCard(Desks.of(SampleCluster.reachable()), () -> {}, () -> {});
+        StageCard line = new StageCard(Boards.of(SampleCluster.reachable()), () -> {}, () -> {});
 
         String told = line.of(view).title();
         assertTrue(told.startsWith("Step-down of bao-0 · "), told);
@@ -37,7 +39,7 @@ class StageCardTest {
         runs.checkedAgain();
 
         RunView view = RunView.of(new Progress(runs.run(), ""), List.of());
-        StageCard line = new StageCard(Desks.of(SampleCluster.reachable()), () -> {}, () -> {});
+        StageCard line = new StageCard(Boards.of(SampleCluster.reachable()), () -> {}, () -> {});
 
         assertEquals("Everything responds now.", line.of(view).title());
     }

@@ -13,23 +13,25 @@ import dev.reseat.vault.signin.Environment;
 import dev.reseat.vault.signin.Login;
 import dev.reseat.vault.signin.SignIn;
 import dev.reseat.vault.signin.SignInQuestion;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class AddressShortenerTest {
     private static final String ROOT = "https://gateway.example.com/api";
     private static final String BELOW = ROOT + "/v1/vault";
 
-    private final ConnectDesk desk = new ConnectDesk();
+    private final ConnectScreen screen = new ConnectScreen();
     private final Gateway gateway = new Gateway();
-    private final ConnectModel model = desk.model(gateway);
+    private final ConnectModel model = screen.model(gateway);
 
     /// Has one cluster below the path of another.
     private final class Gateway implements SignIn {
@@ -41,7 +43,7 @@ class AddressShortenerTest {
         public Greeting greet(ServerAddress server, Consumer<ConnectionStep.Stage> begun) {
             FailedRequest tried = new FailedRequest("GET", server.address(), "/v1/sys/seal-status");
             return servers.contains(server.address().value())
-                    ? desk.server().greet(server)
+                    ? screen.server().greet(server)
                     : new Greeting.NotMet(
                             new VaultFailure.NotVault(tried, otherwise, ""), List.of());
         }
@@ -52,47 +54,47 @@ class AddressShortenerTest {
                 return new Outcome.Failed(not.why());
             }
             gotToken.add(server.address().value());
-            return desk.server().signIn(server, login, asker);
+            return screen.server().signIn(server, login, asker);
         }
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "/", ",", "/v1", "/v1/sys/health", "/ui/vault/secrets/kv/show/v1"})
     void theLongestAddressThatAnswersIsUsedAndSaved(String page) {
-        ConnectDesk.signIn(model, BELOW + page, "s.token");
+        ConnectScreen.signIn(model, BELOW + page, "s.token");
         assertEquals(List.of(BELOW), gateway.gotToken);
-        assertEquals(BELOW, desk.saved().address());
-        assertEquals(BELOW, desk.made().getFirst().address().value());
-        assertEquals(desk.saved(), model.form().typed());
+        assertEquals(BELOW, screen.saved().address());
+        assertEquals(BELOW, screen.made().getFirst().address().value());
+        assertEquals(screen.saved(), model.form().typed());
     }
 
     @Test
     void theNamespaceAndOtherAddressesFollow() {
         model.form().extras().addresses().set(ROOT + "/ui/");
-        ConnectDesk.signIn(model, BELOW + "/v1/sys/health?namespace=team", "s.token");
-        assertEquals("team", desk.saved().namespace());
-        assertEquals(ROOT, desk.saved().extras().addresses());
-        assertEquals(desk.saved(), model.form().typed());
+        ConnectScreen.signIn(model, BELOW + "/v1/sys/health?namespace=team", "s.token");
+        assertEquals("team", screen.saved().namespace());
+        assertEquals(ROOT, screen.saved().extras().addresses());
+        assertEquals(screen.saved(), model.form().typed());
     }
 
     @Test
     void anOutageDoesNotLeadToAnotherCluster() {
         gateway.servers.remove(BELOW);
         gateway.otherwise = 502;
-        ConnectDesk.signIn(model, BELOW, "s.token");
+        ConnectScreen.signIn(model, BELOW, "s.token");
         assertEquals(List.of(), gateway.gotToken);
     }
 
     @Test
     void onlyTheUserShortensAStoredAddress() {
         model.select(
-                desk.host()
+                screen.host()
                         .connections()
                         .add(SavedConnection.of(Map.of("address", BELOW + "/ui"))));
         model.form().secret().set("s.token");
         model.signIn();
         assertEquals(List.of(), gateway.gotToken);
-        assertEquals(BELOW + "/ui", desk.saved().address());
+        assertEquals(BELOW + "/ui", screen.saved().address());
         Problem problem = model.problemProperty().get().orElseThrow();
         assertTrue(problem.what().contains("responds only at " + BELOW), problem.what());
         assertTrue(problem.remedy().isPresent());
@@ -100,7 +102,7 @@ class AddressShortenerTest {
 
     @Test
     void aPageOfASavedServerIsProtectedLikeIt() {
-        desk.host()
+        screen.host()
                 .connections()
                 .add(
                         SavedConnection.of(

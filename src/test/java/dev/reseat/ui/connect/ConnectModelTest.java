@@ -26,6 +26,9 @@ import dev.reseat.vault.signin.EnvironmentDefaults;
 import dev.reseat.vault.signin.EnvironmentDefaults.Sourced;
 import dev.reseat.vault.signin.Login;
 import dev.reseat.vault.signin.SignInQuestion;
+
+import org.junit.jupiter.api.Test;
+
 import java.time.Clock;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -33,7 +36,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
-import org.junit.jupiter.api.Test;
 
 class ConnectModelTest {
     private static final EnvironmentDefaults OFFER =
@@ -49,9 +51,9 @@ class ConnectModelTest {
                     new Sourced<>("phone:123456", "BAO_MFA"),
                     null);
 
-    private final ConnectDesk desk = new ConnectDesk();
-    private final FakeSignIn working = desk.server();
-    private final List<Connection> made = desk.made();
+    private final ConnectScreen screen = new ConnectScreen();
+    private final FakeSignIn working = screen.server();
+    private final List<Connection> made = screen.made();
 
     /// What happens in the background, until it is run.
     private final Queue<Runnable> waiting = new ArrayDeque<>();
@@ -59,12 +61,12 @@ class ConnectModelTest {
     private ConnectModel later(EnvironmentDefaults offer) {
         Threads threads = new Threads(Runnable::run, waiting::add);
         UiServices host = FakeServices.of(threads, Clock.systemUTC());
-        return new ConnectDesk(host, desk.practice(), working, made).model(working, offer);
+        return new ConnectScreen(host, screen.practice(), working, made).model(working, offer);
     }
 
     @Test
     void theOfferFillsTheFormAndItsTokenSignsInAtItsAddress() {
-        ConnectModel model = desk.model(working, OFFER);
+        ConnectModel model = screen.model(working, OFFER);
         model.signIn();
         assertEquals(List.of("s.offered"), working.tokens());
         assertEquals("bao.eu.example.com", made.getFirst().name());
@@ -77,21 +79,21 @@ class ConnectModelTest {
         PracticeStart copy =
                 new PracticeStart(
                         "prod",
-                        desk.practice().copy(Assessment.of(SampleCluster.full())),
+                        screen.practice().copy(Assessment.of(SampleCluster.full())),
                         Map.of(),
                         Optional.empty());
-        desk.model(FakeSignIn.failing(refused()), OFFER)
+        screen.model(FakeSignIn.failing(refused()), OFFER)
                 .startCopy(copy, () -> planned.add("failed"));
-        desk.model(working, OFFER).startCopy(copy, () -> planned.add("opened"));
+        screen.model(working, OFFER).startCopy(copy, () -> planned.add("opened"));
         assertEquals(List.of("opened"), planned);
     }
 
     @Test
     void eachServerHasANameOfItsOwn() {
-        ConnectModel model = desk.model();
+        ConnectModel model = screen.model();
         for (String host : List.of("bao.example.com:8200", "bao.example.com:8300", "vault_prod")) {
             model.saved().create();
-            ConnectDesk.signIn(model, "https://" + host, "s.token");
+            ConnectScreen.signIn(model, "https://" + host, "s.token");
         }
         assertEquals(
                 List.of("bao.example.com", "bao.example.com 2", "vault_prod"),
@@ -105,7 +107,7 @@ class ConnectModelTest {
                 model.services()
                         .connections()
                         .add(SavedConnection.of(Map.of("name", "b", "address", "https://b:8200")));
-        ConnectDesk.signIn(model, "https://a:8200", "s.token");
+        ConnectScreen.signIn(model, "https://a:8200", "s.token");
         model.select(other);
         waiting.forEach(Runnable::run);
         assertEquals("a", made.getFirst().name());
@@ -117,7 +119,7 @@ class ConnectModelTest {
 
     @Test
     void aTokenThatTheCliGotMeanwhileIsUsedWithoutARestart() {
-        ConnectModel model = desk.model(working, OFFER);
+        ConnectModel model = screen.model(working, OFFER);
         model.offer(
                 new EnvironmentDefaults(
                         OFFER.address(),
@@ -130,11 +132,11 @@ class ConnectModelTest {
 
     @Test
     void anOfferedTokenIsNeverSentToAnotherAddress() {
-        ConnectModel model = desk.model(working, OFFER);
+        ConnectModel model = screen.model(working, OFFER);
         model.form().address().set("https://evil.example.com:8200");
         model.signIn();
         assertEquals(List.of(), working.tokens());
-        assertEquals("Token is missing.", ConnectDesk.problem(model));
+        assertEquals("Token is missing.", ConnectScreen.problem(model));
     }
 
     @Test
@@ -144,7 +146,7 @@ class ConnectModelTest {
                         new Sourced<>("http://bao.example.com:8200", "BAO_ADDR"),
                         new Sourced<>(new Token("s.offered"), "BAO_TOKEN"),
                         null);
-        ConnectModel model = desk.model(working, plain);
+        ConnectModel model = screen.model(working, plain);
         model.form().moveTo(new NodeAddress("https://bao.example.com:8443"));
         assertEquals("https://bao.example.com:8443", model.form().address().get());
         assertEquals("s.offered", model.form().login().secret());
@@ -158,14 +160,14 @@ class ConnectModelTest {
         EnvironmentDefaults agent =
                 new EnvironmentDefaults(
                         new Sourced<>("http://127.0.0.1:8100", "VAULT_AGENT_ADDR"), null, null);
-        Form form = desk.model(working, agent).form();
+        Form form = screen.model(working, agent).form();
         assertEquals(AuthMethod.AGENT, form.method().get());
         assertEquals(Optional.empty(), form.missing());
     }
 
     @Test
     void anOfferedSecondFactorIsNeverSentToAnotherAddress() {
-        ConnectModel model = desk.model(working, OFFER);
+        ConnectModel model = screen.model(working, OFFER);
         for (String host : List.of("bao.eu.example.com", "evil.example.com")) {
             model.form().address().set("https://" + host + ":8200");
             model.form().method().set(AuthMethod.USERPASS);
@@ -180,7 +182,7 @@ class ConnectModelTest {
 
     @Test
     void aTypedTokenGoesBeforeTheOfferedOneAndIsForgottenAfterwards() {
-        ConnectModel model = desk.model(working, OFFER);
+        ConnectModel model = screen.model(working, OFFER);
         model.form().secret().set("s.typed");
         model.signIn();
         assertEquals(List.of("s.typed"), working.tokens());
@@ -191,7 +193,7 @@ class ConnectModelTest {
     void aFailureIsASentenceWithWhatWasTriedAndWhatToDo() {
         FailedRequest tried = new FailedRequest("GET", SampleCluster.ADDRESS, "/v1/sys/health");
         ConnectModel model =
-                desk.model(
+                screen.model(
                         FakeSignIn.failing(
                                 new VaultFailure.Unreachable(tried, "Connection refused")),
                         OFFER);
@@ -211,7 +213,7 @@ class ConnectModelTest {
 
     @Test
     void anAddressThatCannotBeOneIsSaidBeforeAnythingIsSent() {
-        ConnectModel model = desk.model();
+        ConnectModel model = screen.model();
         model.form().address().set("vault.example.com");
         model.look();
         String said = model.preview().property().get().brief().sentence();
@@ -221,7 +223,7 @@ class ConnectModelTest {
 
     @Test
     void theServerIsLookedAtInTheTypedNamespace() {
-        ConnectModel model = desk.model(working, OFFER);
+        ConnectModel model = screen.model(working, OFFER);
         model.look();
         assertTrue(model.preview().property().get().facts().isPresent());
         assertEquals(new Namespace("team-payments"), working.greeted().getFirst().namespace());
@@ -248,16 +250,16 @@ class ConnectModelTest {
 
     @Test
     void practisingSignsInToThePracticeClusterUnderItsName() {
-        ConnectModel model = desk.model();
+        ConnectModel model = screen.model();
         model.startPractice("openbao-2.7.2", "none");
-        assertTrue(desk.practice().running());
+        assertTrue(screen.practice().running());
         assertEquals(Environment.PRACTICE, made.getFirst().environment());
         assertEquals("Practice cluster", made.getFirst().name());
     }
 
     @Test
     void oneStepIsRecommended() {
-        ConnectModel model = desk.model(FakeSignIn.failing(refused()));
+        ConnectModel model = screen.model(FakeSignIn.failing(refused()));
         assertEquals(NextStep.PRACTICE, model.nextStepProperty().getValue());
         model.form().address().set("https://bao.example.com");
         assertEquals(NextStep.SIGN_IN, model.nextStepProperty().getValue());
@@ -270,11 +272,11 @@ class ConnectModelTest {
     @Test
     void whatSolvesTheProblemIsRecommendedUntilTheAddressChanges() {
         ConnectModel model =
-                desk.model(
+                screen.model(
                         FakeSignIn.failing(
                                 new VaultFailure.Elsewhere(
                                         Example.tried(), "it moved", SampleCluster.ADDRESS)));
-        ConnectDesk.signIn(model, "https://bao.example.com", "s.token");
+        ConnectScreen.signIn(model, "https://bao.example.com", "s.token");
         assertEquals(NextStep.CARD, model.nextStepProperty().getValue());
         model.form().address().set("https://other.example.com");
         assertEquals(NextStep.SIGN_IN, model.nextStepProperty().getValue());

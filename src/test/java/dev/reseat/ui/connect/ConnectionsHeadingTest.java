@@ -11,12 +11,15 @@ import dev.reseat.ui.state.Threads;
 import dev.reseat.ui.state.UiServices;
 import dev.reseat.ui.window.Headless;
 import dev.reseat.ui.window.Toolkit;
-import java.time.Clock;
-import java.util.List;
+
 import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
 import javafx.scene.control.Label;
+
 import org.junit.jupiter.api.Test;
+
+import java.time.Clock;
+import java.util.List;
 
 @Headless
 class ConnectionsHeadingTest {
@@ -31,7 +34,7 @@ class ConnectionsHeadingTest {
     @Test
     void saysWhyConnectionsAreMissingOrWillBe() {
         Toolkit.run(() -> {
-            ConnectModel model = new ConnectDesk(host).model();
+            ConnectModel model = new ConnectScreen(host).model();
             ConnectionsHeading heading = new ConnectionsHeading(model, new ConnectionCards(model));
             Label words = (Label) heading.lookup("#connect-connections-trouble");
             assertEquals("The file couldn’t be read.", words.getText());

@@ -8,12 +8,14 @@ import dev.reseat.vault.Namespace;
 import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.Route;
 import dev.reseat.vault.signin.Environment;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 class FormTest {
     private static final String FIRST = "https://vault-1.example.com:8200";
@@ -21,7 +23,7 @@ class FormTest {
     /// From the browser's address bar.
     private static final String COPIED = "https://bao:8200/ui/vault/secrets?namespace=team-a";
 
-    private final Form form = new ConnectDesk().model().form();
+    private final Form form = new ConnectScreen().model().form();
 
     @Test
     void otherAddressesKeepTheirOrder() {

@@ -14,24 +14,27 @@ import dev.reseat.vault.signin.EnvironmentDefaults.Sourced;
 import dev.reseat.vault.signin.Login;
 import dev.reseat.vault.signin.SignIn;
 import dev.reseat.vault.signin.SignInQuestion;
+
+import javafx.scene.control.TextField;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
-import javafx.scene.control.TextField;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /// Headers that a proxy before the server wants.
 class HeadersTest {
     private static final String NAME = "CF-Access-Client-Secret";
 
-    private final ConnectDesk desk = new ConnectDesk();
-    private final FakeKeychain keychain = (FakeKeychain) desk.host().keychain();
-    private final Recorder server = new Recorder(desk.server(), new ArrayList<>());
-    private final ConnectModel model = desk.model(server);
+    private final ConnectScreen screen = new ConnectScreen();
+    private final FakeKeychain keychain = (FakeKeychain) screen.host().keychain();
+    private final Recorder server = new Recorder(screen.server(), new ArrayList<>());
+    private final ConnectModel model = screen.model(server);
 
     /// Notes what each server would get.
     private record Recorder(SignIn willing, List<Map<String, String>> sent) implements SignIn {
@@ -67,8 +70,8 @@ class HeadersTest {
         assertEquals(List.of(), server.sent, "the address may not be complete yet");
         signIn();
         assertEquals(List.of(Map.of(NAME, "cf-secret")), server.sent);
-        assertEquals(NAME, desk.saved().texts().get("headers"));
-        assertFalse(desk.saved().texts().toString().contains("cf-secret"));
+        assertEquals(NAME, screen.saved().texts().get("headers"));
+        assertFalse(screen.saved().texts().toString().contains("cf-secret"));
         assertEquals(Map.of(), keychain.secrets());
     }
 
@@ -77,10 +80,10 @@ class HeadersTest {
         model.form().address().set("https://vault.example.com");
         type(NAME, "cf-secret");
         signIn();
-        model.select(desk.saved());
+        model.select(screen.saved());
         signIn();
         assertEquals(1, server.sent.size());
-        assertEquals(NAME + " is missing.", ConnectDesk.problem(model));
+        assertEquals(NAME + " is missing.", ConnectScreen.problem(model));
     }
 
     @Test
@@ -91,12 +94,12 @@ class HeadersTest {
         signIn();
         assertTrue(keychain.secrets().containsValue("cf-secret"));
 
-        model.select(desk.saved());
+        model.select(screen.saved());
         model.signInIfComplete();
         assertEquals(Map.of(NAME, "cf-secret"), server.sent.getLast());
         assertEquals(2, server.sent.size());
 
-        model.saved().delete(desk.saved());
+        model.saved().delete(screen.saved());
         assertEquals(Map.of(), keychain.secrets());
     }
 
@@ -115,7 +118,7 @@ class HeadersTest {
                         null,
                         null,
                         new Sourced<>(new ExtraHeaders(Map.of(NAME, "cf")), "VAULT_HEADERS"));
-        ConnectModel offered = desk.model(server, offer);
+        ConnectModel offered = screen.model(server, offer);
         offered.form()
                 .extras()
                 .headers()
@@ -139,7 +142,7 @@ class HeadersTest {
         model.form().address().set(address);
         type(name, "value");
         signIn();
-        String said = ConnectDesk.problem(model);
+        String said = ConnectScreen.problem(model);
         assertTrue(said.contains(why), said);
         assertEquals(List.of(), server.sent);
     }

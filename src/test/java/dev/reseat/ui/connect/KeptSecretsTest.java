@@ -10,19 +10,21 @@ import dev.reseat.fakes.FakeSignIn;
 import dev.reseat.profile.SavedConnection;
 import dev.reseat.ui.state.UiServices;
 import dev.reseat.vault.VaultFailure;
+
+import org.junit.jupiter.api.Test;
+
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Test;
 
 /// Secrets in the system's keychain.
 class KeptSecretsTest {
     private static final String ADDRESS = "https://bao.example.com:8200";
     private static final String ENTRY = "Reseat: " + ADDRESS + "/v1/auth/token";
 
-    private final ConnectDesk desk = new ConnectDesk();
-    private final UiServices host = desk.host();
+    private final ConnectScreen screen = new ConnectScreen();
+    private final UiServices host = screen.host();
     private final FakeKeychain keychain = (FakeKeychain) host.keychain();
-    private final ConnectModel model = desk.model();
+    private final ConnectModel model = screen.model();
 
     /// Signs in with a kept password.
     private SavedConnection keep() {
@@ -30,7 +32,7 @@ class KeptSecretsTest {
         model.saved().keepSecret(true);
         model.form().secret().set("s.kept");
         model.signIn();
-        return desk.saved();
+        return screen.saved();
     }
 
     private static SavedConnection connection(String address) {
@@ -38,7 +40,7 @@ class KeptSecretsTest {
     }
 
     private String problem() {
-        return ConnectDesk.problem(model);
+        return ConnectScreen.problem(model);
     }
 
     @Test
@@ -49,8 +51,8 @@ class KeptSecretsTest {
         model.select(saved);
         model.signInIfComplete();
 
-        assertEquals(List.of("s.kept", "s.kept"), desk.server().tokens());
-        assertEquals(2, desk.made().size());
+        assertEquals(List.of("s.kept", "s.kept"), screen.server().tokens());
+        assertEquals(2, screen.made().size());
     }
 
     @Test
@@ -60,14 +62,14 @@ class KeptSecretsTest {
 
         model.signInIfComplete();
 
-        assertEquals(List.of("s.kept"), desk.server().tokens());
+        assertEquals(List.of("s.kept"), screen.server().tokens());
         assertTrue(problem().contains("no secret for this connection"), problem());
     }
 
     @Test
     void aRefusedSecretIsNotKept() {
         ConnectModel refused =
-                desk.model(
+                screen.model(
                         FakeSignIn.failing(new VaultFailure.Unreachable(Example.tried(), "gone")));
         refused.select(connection(ADDRESS));
         refused.saved().keepSecret(true);
@@ -83,7 +85,7 @@ class KeptSecretsTest {
         model.saved().keepSecret(false);
 
         assertEquals(Map.of(), keychain.secrets());
-        assertFalse(desk.saved().keepSecret());
+        assertFalse(screen.saved().keepSecret());
     }
 
     @Test
@@ -92,7 +94,7 @@ class KeptSecretsTest {
         assertEquals(Map.of(), keychain.secrets());
 
         model.saved().undelete();
-        assertFalse(desk.saved().keepSecret());
+        assertFalse(screen.saved().keepSecret());
     }
 
     @Test
@@ -107,7 +109,7 @@ class KeptSecretsTest {
     void aConnectionFromTheEnvironmentIsNotSavedTwiceBecauseOfIt() {
         keep();
         model.saved().create();
-        ConnectDesk.signIn(model, ADDRESS, "s.other");
+        ConnectScreen.signIn(model, ADDRESS, "s.other");
         assertEquals(1, host.connections().all().size());
     }
 
@@ -126,7 +128,7 @@ class KeptSecretsTest {
         signInAnew(true);
         assertEquals(Map.of(ENTRY, "s.kept"), keychain.secrets());
 
-        SavedConnection saved = desk.saved();
+        SavedConnection saved = screen.saved();
         assertEquals(List.of(saved), host.connections().all());
         assertTrue(saved.keepSecret());
         model.saved().delete(saved);
@@ -145,7 +147,7 @@ class KeptSecretsTest {
     @Test
     void isNotKeptForAServerThatNoSavedConnectionHas() {
         keep();
-        ConnectDesk.signIn(model, "https://other.example.com:8200", "s.other");
+        ConnectScreen.signIn(model, "https://other.example.com:8200", "s.other");
         assertEquals(Map.of(ENTRY, "s.kept"), keychain.secrets());
         String said = host.notifications().textProperty().get();
         assertTrue(said.endsWith("your changes to this connection aren’t saved."), said);
@@ -154,7 +156,7 @@ class KeptSecretsTest {
     @Test
     void isNeverLeftWithoutItsConnection() {
         SavedConnection saved = keep();
-        desk.model().saved().delete(saved);
+        screen.model().saved().delete(saved);
         model.form().secret().set("s.again");
         model.signIn();
 
@@ -196,7 +198,7 @@ class KeptSecretsTest {
         model.form().secret().set("s.kept");
         model.signIn();
 
-        assertEquals(2, desk.made().size());
+        assertEquals(2, screen.made().size());
         assertTrue(host.notifications().textProperty().get().startsWith("You are signed in, but"));
     }
 }

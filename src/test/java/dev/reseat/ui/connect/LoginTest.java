@@ -13,6 +13,10 @@ import dev.reseat.vault.VaultFailure;
 import dev.reseat.vault.signin.AuthMethod;
 import dev.reseat.vault.signin.Login;
 import dev.reseat.vault.signin.SignInQuestion;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,12 +25,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 class LoginTest {
-    private final ConnectDesk desk = new ConnectDesk();
-    private final ConnectModel model = desk.model();
+    private final ConnectScreen screen = new ConnectScreen();
+    private final ConnectModel model = screen.model();
 
     private void enter(AuthMethod method, String name, String secret) {
         model.form().address().set("https://bao.example.com:8200");
@@ -42,7 +44,7 @@ class LoginTest {
     }
 
     private String problem() {
-        return ConnectDesk.problem(model);
+        return ConnectScreen.problem(model);
     }
 
     @Test
@@ -52,9 +54,9 @@ class LoginTest {
         model.signIn();
         assertEquals(
                 List.of(new Login(AuthMethod.LDAP, "ldap", "alex", " secret ")),
-                desk.server().logins());
-        assertEquals(List.of("123456"), desk.server().tokens());
-        assertEquals(1, desk.made().size());
+                screen.server().logins());
+        assertEquals(List.of("123456"), screen.server().tokens());
+        assertEquals(1, screen.made().size());
         assertEquals("", model.form().secret().get());
         assertEquals(Optional.empty(), model.asked().property().get());
     }
@@ -126,10 +128,10 @@ class LoginTest {
         model.signIn();
         assertEquals("Passphrase is missing.", problem());
         model.form().tls().certificate().set("");
-        assertEquals(List.of(), desk.server().logins());
+        assertEquals(List.of(), screen.server().logins());
         enter(AuthMethod.APPROLE, "1b2c", "");
         model.signIn();
-        assertEquals(1, desk.server().logins().size());
+        assertEquals(1, screen.server().logins().size());
     }
 
     @Test
@@ -140,7 +142,7 @@ class LoginTest {
         model.form().tls().passphrase().set("secret");
         assertFalse(model.form().typed().texts().containsValue("secret"));
         model.signIn();
-        assertEquals(1, desk.made().size());
+        assertEquals(1, screen.made().size());
         assertEquals("", model.form().tls().passphrase().get());
     }
 

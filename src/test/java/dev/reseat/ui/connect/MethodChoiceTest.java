@@ -4,20 +4,22 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.reseat.vault.signin.AuthMethod;
 import dev.reseat.vault.signin.AuthMount;
-import java.util.List;
+
 import org.junit.jupiter.api.Test;
+
+import java.util.List;
 
 class MethodChoiceTest {
     private static final AuthMount CORP = new AuthMount(AuthMethod.OIDC, "corp", "");
     private static final AuthMount PEOPLE = new AuthMount(AuthMethod.LDAP, "people", "Staff");
 
-    private final ConnectDesk desk = new ConnectDesk();
-    private final ConnectModel model = desk.model();
+    private final ConnectScreen screen = new ConnectScreen();
+    private final ConnectModel model = screen.model();
     private boolean typing;
     private final MethodChoice choice = new MethodChoice(model, () -> typing);
 
     private void look(AuthMount... named) {
-        desk.server().naming(named);
+        screen.server().naming(named);
         model.form().address().set("https://bao.example.com:8200");
         model.look();
     }

@@ -7,10 +7,13 @@ import dev.reseat.ui.window.Headless;
 import dev.reseat.ui.window.Toolkit;
 import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.signin.SignInQuestion;
+
+import javafx.scene.control.Label;
+
+import org.junit.jupiter.api.Test;
+
 import java.util.ArrayList;
 import java.util.List;
-import javafx.scene.control.Label;
-import org.junit.jupiter.api.Test;
 
 @Headless
 class QuestionCardTest {
@@ -18,7 +21,7 @@ class QuestionCardTest {
     @Test
     void aBrowserThatFailsLateLeavesTheNextQuestionAlone() {
         Toolkit.run(() -> {
-            AskedUser asked = new ConnectDesk().model().asked();
+            AskedUser asked = new ConnectScreen().model().asked();
             QuestionCard card = new QuestionCard(asked);
             List<OpenLink> links = new ArrayList<>();
             card.addEventHandler(OpenLink.ASKED, links::add);

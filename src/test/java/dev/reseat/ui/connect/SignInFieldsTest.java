@@ -8,12 +8,15 @@ import dev.reseat.ui.window.Headless;
 import dev.reseat.ui.window.Toolkit;
 import dev.reseat.vault.signin.AuthMethod;
 import dev.reseat.vault.signin.AuthMount;
-import java.time.Duration;
-import java.util.stream.IntStream;
+
 import javafx.scene.Scene;
 import javafx.scene.control.ChoiceBox;
 import javafx.stage.Stage;
+
 import org.junit.jupiter.api.Test;
+
+import java.time.Duration;
+import java.util.stream.IntStream;
 
 @Headless
 class SignInFieldsTest {
@@ -23,15 +26,15 @@ class SignInFieldsTest {
     @Test
     void aMenuThatIsOpenTakesHundredsOfMethodsAtOnce() {
         Toolkit.run(() -> {
-            ConnectDesk desk = new ConnectDesk();
-            ConnectModel model = desk.model();
+            ConnectScreen screen = new ConnectScreen();
+            ConnectModel model = screen.model();
             SignInFields fields = new SignInFields(model, new FieldErrors());
             Stage stage = new Stage();
             stage.setScene(new Scene(fields));
             stage.show();
             ChoiceBox<?> menu = (ChoiceBox<?>) fields.lookup("#connect-method");
             menu.show();
-            desk.server()
+            screen.server()
                     .naming(
                             IntStream.range(0, MANY)
                                     .mapToObj(i -> new AuthMount(AuthMethod.OIDC, "team-" + i, ""))
@@ -47,7 +50,7 @@ class SignInFieldsTest {
 
             model.form().method().set(AuthMethod.LDAP);
             model.form().user().set("alex");
-            desk.server().naming();
+            screen.server().naming();
             model.look();
             assertEquals(AuthMount.usual(AuthMethod.LDAP), menu.getValue());
             assertEquals(

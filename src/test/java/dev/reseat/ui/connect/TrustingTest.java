@@ -15,11 +15,14 @@ import dev.reseat.vault.signin.ConnectionStep;
 import dev.reseat.vault.signin.Login;
 import dev.reseat.vault.signin.SignIn;
 import dev.reseat.vault.signin.SignInQuestion;
+
+import javafx.scene.control.Button;
+
+import org.junit.jupiter.api.Test;
+
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Consumer;
-import javafx.scene.control.Button;
-import org.junit.jupiter.api.Test;
 
 /// The decision to trust a certificate, made by the user.
 @Headless
@@ -27,8 +30,8 @@ class TrustingTest {
     private static final ServerCertificate SHOWN =
             new ServerCertificate("CN=bao", "CN=bao", Instant.EPOCH, Instant.EPOCH, "AB:CD");
 
-    private final ConnectDesk desk = new ConnectDesk();
-    private final ConnectModel model = desk.model(new SelfSigned(desk.server()));
+    private final ConnectScreen screen = new ConnectScreen();
+    private final ConnectModel model = screen.model(new SelfSigned(screen.server()));
 
     /// Lets in only those who have pinned its certificate.
     private record SelfSigned(FakeSignIn trusted) implements SignIn {
@@ -78,9 +81,9 @@ class TrustingTest {
     void oneClickTrustsTheShownCertificateSignsInAndIsRemembered() {
         type("https://bao.example.com:8200");
         trust();
-        assertEquals(1, desk.made().size());
-        assertEquals("AB:CD", desk.saved().tls().pinned());
-        assertEquals("AB:CD", SavedConnection.of(desk.saved().texts()).tls().pinned());
+        assertEquals(1, screen.made().size());
+        assertEquals("AB:CD", screen.saved().tls().pinned());
+        assertEquals("AB:CD", SavedConnection.of(screen.saved().texts()).tls().pinned());
     }
 
     @Test
@@ -89,8 +92,8 @@ class TrustingTest {
         model.saved().save();
         model.form().namespace().set("team-a");
         trust();
-        assertEquals("AB:CD", desk.saved().tls().pinned());
-        assertEquals("team-a", desk.saved().namespace());
+        assertEquals("AB:CD", screen.saved().tls().pinned());
+        assertEquals("team-a", screen.saved().namespace());
     }
 
     @Test
@@ -99,7 +102,7 @@ class TrustingTest {
         model.saved().save();
         type("https://other.example.com:8200");
         trust();
-        assertEquals("", desk.saved().tls().pinned());
+        assertEquals("", screen.saved().tls().pinned());
     }
 
     @Test
@@ -108,7 +111,7 @@ class TrustingTest {
         model.look();
         trust(() -> {});
         assertEquals("AB:CD", model.form().tls().pinned().get());
-        assertEquals(List.of(), desk.made());
+        assertEquals(List.of(), screen.made());
     }
 
     @Test
@@ -116,7 +119,7 @@ class TrustingTest {
         type("https://bao.example.com:8200");
         model.signIn();
         model.signIn();
-        assertEquals(List.of(), desk.made());
+        assertEquals(List.of(), screen.made());
         assertEquals("", model.form().tls().pinned().get());
     }
 }

@@ -11,12 +11,15 @@ import dev.reseat.ui.kit.Theme;
 import dev.reseat.ui.state.RunView;
 import dev.reseat.ui.window.Headless;
 import dev.reseat.ui.window.Toolkit;
-import java.time.ZoneOffset;
+
 import javafx.geometry.Bounds;
 import javafx.scene.Scene;
 import javafx.scene.control.ListCell;
 import javafx.scene.layout.VBox;
+
 import org.junit.jupiter.api.Test;
+
+import java.time.ZoneOffset;
 
 @Headless
 class EventListTest {
@@ -28,7 +31,7 @@ class EventListTest {
             EventList list = new EventList(ZoneOffset.UTC, "events");
             VBox room = new VBox(list);
             Scene scene = new Scene(room, 700, 190);
-            Appearance.of(Theme.LIGHT).dress(scene);
+            Appearance.of(Theme.LIGHT).applyTo(scene);
             list.show(
                     RunView.of(
                             new Progress(ReloadRun.of(stored.plan(), stored.events()), ""),

@@ -12,8 +12,7 @@ import dev.reseat.ui.table.Stones.Stone;
 import dev.reseat.ui.window.Headless;
 import dev.reseat.ui.window.Pictures;
 import dev.reseat.ui.window.Toolkit;
-import java.util.ArrayList;
-import java.util.List;
+
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.geometry.Orientation;
@@ -22,7 +21,11 @@ import javafx.scene.Scene;
 import javafx.scene.control.ScrollBar;
 import javafx.scene.control.TableColumn;
 import javafx.scene.control.TableView;
+
 import org.junit.jupiter.api.Test;
+
+import java.util.ArrayList;
+import java.util.List;
 
 /// The last column takes the remaining space and stays readable.
 @Headless
@@ -103,7 +106,7 @@ class LastColumnTest {
             table.getItems().setAll("a", "b");
             ObjectProperty<Theme> theme = new SimpleObjectProperty<>(Theme.LIGHT);
             Scene scene = new Scene(table, 400, 200);
-            new Appearance(theme, new SimpleObjectProperty<>(100)).dress(scene);
+            new Appearance(theme, new SimpleObjectProperty<>(100)).applyTo(scene);
             scene.snapshot(null);
             theme.set(Theme.DARK);
             scene.snapshot(null);

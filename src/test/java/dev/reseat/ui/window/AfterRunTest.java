@@ -10,10 +10,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.reseat.fakes.PastRun;
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.fakes.SpreadCluster;
+
 import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.control.ListView;
 import javafx.scene.control.TableView;
+
 import org.junit.jupiter.api.Test;
 
 /// What the window shows and offers once a run has its verdict.
@@ -22,7 +24,7 @@ class AfterRunTest {
     /// A connected window in a scene, so that its nodes can be found.
     private static SampleWindow window() {
         SampleWindow window = SampleWindow.connected();
-        new Scene(window.desk.window(), 1280, 800);
+        new Scene(window.parts.window(), 1280, 800);
         window.laidOut();
         window.laidOut();
         return window;
@@ -38,7 +40,7 @@ class AfterRunTest {
         int listed =
                 Toolkit.on(() -> {
                     SampleWindow window = window();
-                    window.desk.past().open(PastRun.partial().plan().id());
+                    window.parts.past().open(PastRun.partial().plan().id());
                     window.press("#reload-check-again");
                     return ((ListView<?>) find(window, "#reload-events")).getItems().size();
                 });
@@ -49,13 +51,13 @@ class AfterRunTest {
     void thePanelShowsARunAndItsVerdictAlsoIfAPastRunHadOpenedIt() {
         Toolkit.run(() -> {
             SampleWindow window = window();
-            SidePanel panel = window.desk.window().workspace().panel();
+            SidePanel panel = window.parts.window().workspace().panel();
             panel.hide();
-            window.desk.past().open(PastRun.partial().plan().id());
+            window.parts.past().open(PastRun.partial().plan().id());
             window.begin(SampleWindow.THREE).runs.sent(0);
             assertTrue(panel.shows());
             panel.hide();
-            window.desk.past().open(PastRun.partial().plan().id());
+            window.parts.past().open(PastRun.partial().plan().id());
             window.runs.closed();
             assertTrue(panel.shows());
         });
@@ -82,7 +84,7 @@ class AfterRunTest {
             SampleWindow window = window();
             ReloadPicturesTest.partial(window.begin(SampleWindow.THREE).runs);
             window.laidOut();
-            window.desk.window().workspace().focusReload();
+            window.parts.window().workspace().focusReload();
             assertEquals("reload-next-heal-bao-4", owner(window));
             window.show(SampleCluster.reachable());
             assertEquals("reload-next-heal-bao-4", owner(window));
@@ -137,7 +139,7 @@ class AfterRunTest {
             SampleWindow window = window();
             ReloadPicturesTest.partial(window.begin(SampleWindow.THREE).runs);
             assertNotNull(find(window, "#reload-next"));
-            window.shell.whereabouts().namespaces().go(SpreadCluster.EU);
+            window.shell.navigation().namespaces().go(SpreadCluster.EU);
             assertNotNull(find(window, "#reload-verdict"));
             assertNull(find(window, "#reload-next"));
         });

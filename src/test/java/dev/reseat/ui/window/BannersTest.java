@@ -16,11 +16,14 @@ import dev.reseat.vault.FailedRequest;
 import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.Part;
 import dev.reseat.vault.VaultFailure;
-import java.util.List;
+
 import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.control.TextField;
+
 import org.junit.jupiter.api.Test;
+
+import java.util.List;
 
 @Headless
 class BannersTest {
@@ -29,7 +32,7 @@ class BannersTest {
     /// A window whose token may read little, and whose cluster names another node.
     private static SampleWindow limited() {
         SampleWindow window = SampleWindow.staging(SampleCluster.denied());
-        new Scene(window.desk.window(), 900, 640);
+        new Scene(window.parts.window(), 900, 640);
         window.cluster.name(NODE);
         window.shell.refresh();
         return window;
@@ -138,7 +141,7 @@ class BannersTest {
     void aReloadWithAnUnreadableRecordIsToldUntilTheUserClosesIt() {
         Toolkit.run(() -> {
             SampleWindow window = SampleWindow.connected();
-            new Scene(window.desk.window(), 900, 640);
+            new Scene(window.parts.window(), 900, 640);
             BackgroundRuns background = window.shell.services().windows().background();
             background.showUnreadable("The record of a reload can’t be read.");
             ExternalRequest asked = new ExternalRequest(window.shell);
@@ -164,7 +167,7 @@ class BannersTest {
     void theEndThatNobodySawIsToldBeforeSigningInAndLeadsToItsPage() {
         Toolkit.run(() -> {
             SampleWindow window = SampleWindow.connected();
-            new Scene(window.desk.window(), 1280, 800);
+            new Scene(window.parts.window(), 1280, 800);
             window.shell.disconnect();
             end(window, PastRun.partial().run());
             String told = shown(window).getFirst();
@@ -221,7 +224,7 @@ class BannersTest {
     void aBadEndHasTheKeyboardBeforeSigningInUnlessTheUserTypes() {
         Toolkit.run(() -> {
             SampleWindow window = SampleWindow.connected();
-            Scene scene = new Scene(window.desk.window(), 1280, 800);
+            Scene scene = new Scene(window.parts.window(), 1280, 800);
             window.shell.disconnect();
             TextField secret = (TextField) window.laidOut().lookup("#connect-secret");
             secret.requestFocus();

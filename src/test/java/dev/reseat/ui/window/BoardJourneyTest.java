@@ -1,6 +1,7 @@
 package dev.reseat.ui.window;
 
 import static dev.reseat.ui.window.QuickRobot.until;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -13,15 +14,18 @@ import dev.reseat.fakes.SampleCluster;
 import dev.reseat.vault.ClusterSnapshot;
 import dev.reseat.vault.MountPath;
 import dev.reseat.vault.signin.Environment;
-import java.util.List;
-import java.util.Set;
+
 import javafx.event.EventType;
 import javafx.geometry.Point2D;
 import javafx.scene.Node;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseEvent;
+
 import org.junit.jupiter.api.Test;
+
+import java.util.List;
+import java.util.Set;
 
 /// Mouse and keyboard on the board, in the real window with real threads.
 @Headless
@@ -30,8 +34,8 @@ class BoardJourneyTest {
     private final FakeRuns runs = FakeRuns.willing();
 
     private WindowModel open(ClusterSnapshot snapshot) {
-        Desk desk =
-                Desk.signedIn(
+        WindowParts parts =
+                WindowParts.signedIn(
                         FakeServices.of(Toolkit.THREADS, Pictures.CLOCK),
                         new FakeCluster(snapshot),
                         runs,
@@ -39,7 +43,7 @@ class BoardJourneyTest {
                         Screen.BOARD,
                         980);
         until(() -> surface().isFocused() && !said().startsWith("Board of"));
-        return desk.shell();
+        return parts.shell();
     }
 
     private Node surface() {

@@ -21,14 +21,17 @@ import dev.reseat.vault.signin.AuthMount;
 import dev.reseat.vault.signin.Environment;
 import dev.reseat.vault.signin.EnvironmentDefaults;
 import dev.reseat.vault.signin.SignInQuestion;
+
+import javafx.application.Platform;
+
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestFactory;
+
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import javafx.application.Platform;
-import org.junit.jupiter.api.DynamicTest;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.TestFactory;
 
 @Tag("pictures")
 class ConnectPicturesTest {
@@ -155,7 +158,7 @@ class ConnectPicturesTest {
                         "connect-no-browser",
                         () -> connect(Pictures.OFFER),
                         w -> {
-                            w.desk.window().addEventHandler(OpenLink.ASKED, OpenLink::fail);
+                            w.parts.window().addEventHandler(OpenLink.ASKED, OpenLink::fail);
                             ask(w, new SignInQuestion.OpenPage("https://id.example.com", ""));
                         },
                         "Copy the link and open it yourself."),

@@ -18,17 +18,20 @@ import dev.reseat.vault.signin.AuthMount;
 import dev.reseat.vault.signin.EnvironmentDefaults;
 import dev.reseat.vault.signin.SignIn;
 import dev.reseat.vault.signin.SignInQuestion;
-import java.util.List;
-import java.util.Map;
-import java.util.function.Consumer;
-import java.util.stream.Stream;
+
 import javafx.scene.Node;
 import javafx.scene.control.Labeled;
+
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
+
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /// Whether the Connect screen has room for its words in the smallest window, at the normal and the largest text size.
 @Tag("pictures")
@@ -54,7 +57,7 @@ class ConnectRoomTest {
         for (int i = 0; i < 3; i++) {
             window.laidOut();
         }
-        return Gallery.visible(window.desk.window())
+        return Gallery.visible(window.parts.window())
                 .filter(Labeled.class::isInstance)
                 .map(Labeled.class::cast)
                 .filter(l -> !l.getText().isEmpty())
@@ -150,7 +153,7 @@ class ConnectRoomTest {
         check(
                 Pictures.OFFER,
                 w -> {
-                    w.desk.window().addEventHandler(OpenLink.ASKED, OpenLink::fail);
+                    w.parts.window().addEventHandler(OpenLink.ASKED, OpenLink::fail);
                     var _ = w.shell.connect().asked().apply(question);
                 });
     }
@@ -210,7 +213,7 @@ class ConnectRoomTest {
     private static List<Double> places(SampleWindow window) {
         cut(window);
         return Stream.of("secret", "read-only", "sign-in", "fold-namespace", "fold-more")
-                .map(id -> window.desk.window().lookup("#connect-" + id))
+                .map(id -> window.parts.window().lookup("#connect-" + id))
                 .map(node -> node.localToScene(0, 0).getY())
                 .toList();
     }

@@ -15,11 +15,13 @@ import dev.reseat.vault.MountLocation;
 import dev.reseat.vault.MountPath;
 import dev.reseat.vault.Namespace;
 import dev.reseat.vault.NodeAddress;
-import java.util.List;
-import java.util.stream.Stream;
+
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
+
+import java.util.List;
+import java.util.stream.Stream;
 
 /// What a verdict offers, and where that leads.
 @Tag("pictures")
@@ -35,7 +37,7 @@ class CurePicturesTest {
                         "cure-confirm",
                         w -> {
                             goBack(w);
-                            w.desk.reload().review();
+                            w.parts.reload().review();
                         },
                         "to v0.9.1 first."),
                 small(
@@ -50,7 +52,7 @@ class CurePicturesTest {
                         "cure-stepped-down",
                         w -> {
                             stepDown(w);
-                            w.desk.reload().send("bao.eu.example.com");
+                            w.parts.reload().send("bao.eu.example.com");
                             w.runs.sent(0)
                                     .done(0)
                                     .then(n ->
@@ -127,7 +129,7 @@ class CurePicturesTest {
     private static void stepDown(SampleWindow window) {
         ReloadPicturesTest.partial(window.begin(SampleWindow.THREE).runs);
         List<PlannedNode> active = window.runs.run().plan().nodes().subList(0, 1);
-        window.desk
+        window.parts
                 .reload()
                 .follow(
                         new NextStep(
@@ -136,6 +138,6 @@ class CurePicturesTest {
                                 ReloadScope.LOCAL,
                                 active,
                                 null));
-        window.desk.reload().review();
+        window.parts.reload().review();
     }
 }

@@ -56,7 +56,7 @@ class DetailsActionsTest {
 
     private static SampleWindow window(ClusterSnapshot snapshot) {
         SampleWindow window = SampleWindow.staging(snapshot);
-        new Scene(window.desk.window(), 1280, 800);
+        new Scene(window.parts.window(), 1280, 800);
         return window;
     }
 

@@ -10,7 +10,7 @@ import dev.reseat.ui.connect.FirstPicture;
 import dev.reseat.ui.kit.Appearance;
 import dev.reseat.ui.kit.Theme;
 import dev.reseat.vault.signin.EnvironmentDefaults;
-import java.util.List;
+
 import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.control.TextField;
@@ -18,9 +18,12 @@ import javafx.scene.image.WritableImage;
 import javafx.scene.input.KeyCode;
 import javafx.scene.paint.Color;
 import javafx.stage.Stage;
+
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+
+import java.util.List;
 
 /// The first frame has the positions and colors of the Connect screen, and keeps typed keys.
 @Headless
@@ -56,7 +59,7 @@ class FirstFrameTest {
             FirstPicture first = new FirstPicture(look.isDark());
             Scene scene = first.scene(width, height);
             WritableImage before = scene.snapshot(null);
-            look.dress(scene);
+            look.applyTo(scene);
             scene.setRoot(connect(model));
             scene.snapshot(null);
             WritableImage after = scene.snapshot(null);
@@ -104,7 +107,7 @@ class FirstFrameTest {
         robot.type(KeyCode.H, KeyCode.T, KeyCode.T, KeyCode.P, KeyCode.BACK_SPACE);
         robot.interact(() -> {
             Scene scene = stage.getScene();
-            look.dress(scene);
+            look.applyTo(scene);
             MainWindow made = connect(model);
             scene.setRoot(made);
             made.applyCss();

@@ -9,12 +9,15 @@ import dev.reseat.fakes.FakeSignIn;
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.profile.SavedConnection;
 import dev.reseat.vault.signin.EnvironmentDefaults;
-import java.util.List;
-import java.util.Map;
+
 import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.control.Label;
+
 import org.junit.jupiter.api.Test;
+
+import java.util.List;
+import java.util.Map;
 
 /// What the Connect screen puts first.
 @Headless
@@ -24,8 +27,8 @@ class FirstStartTest {
                 SampleWindow.before(
                         FakeSignIn.to(new FakeCluster(SampleCluster.full())),
                         EnvironmentDefaults.NOTHING);
-        var _ = new Scene(window.desk.window(), 1280, 800);
-        window.desk.window().shown();
+        var _ = new Scene(window.parts.window(), 1280, 800);
+        window.parts.window().shown();
         return window;
     }
 

@@ -3,7 +3,20 @@ package dev.reseat.ui.window;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import atlantafx.base.theme.PrimerDark;
+
 import dev.reseat.ui.kit.Theme;
+
+import javafx.application.Application;
+import javafx.scene.Node;
+import javafx.scene.Parent;
+import javafx.scene.Scene;
+import javafx.scene.control.ButtonBase;
+import javafx.scene.control.Labeled;
+import javafx.scene.control.TextInputControl;
+import javafx.scene.text.Text;
+
+import org.junit.jupiter.api.DynamicTest;
+
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -13,15 +26,6 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import javafx.application.Application;
-import javafx.scene.Node;
-import javafx.scene.Parent;
-import javafx.scene.Scene;
-import javafx.scene.control.ButtonBase;
-import javafx.scene.control.Labeled;
-import javafx.scene.control.TextInputControl;
-import javafx.scene.text.Text;
-import org.junit.jupiter.api.DynamicTest;
 
 /// Draws a situation into `target/pictures`, so that people can look at it. Fails if its words are missing, a button's text is
 /// cut, a control or the side panel leaves the window or a style sheet is wrong.
@@ -104,7 +108,7 @@ final class Gallery {
                                     Complaints complaints = Complaints.listen();
                                     window.shell.themeProperty().set(theme);
                                     Pictures.write(file(name, theme, width, height), scene);
-                                    List<String> here = faults(window.desk.window(), width, words);
+                                    List<String> here = faults(window.parts.window(), width, words);
                                     here.addAll(complaints.end());
                                     if (!here.isEmpty()) {
                                         found.put(theme, here);

@@ -6,10 +6,12 @@ import static dev.reseat.ui.window.Gallery.small;
 import dev.reseat.fakes.FakePast;
 import dev.reseat.fakes.PastRun;
 import dev.reseat.reload.RunId;
-import java.util.stream.Stream;
+
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
+
+import java.util.stream.Stream;
 
 @Tag("pictures")
 class HistoryPicturesTest {
@@ -30,7 +32,7 @@ class HistoryPicturesTest {
                         "Every reload must be recorded"),
                 small(
                         "past-cells",
-                        w -> w.desk.past().open(PARTIAL),
+                        w -> w.parts.past().open(PARTIAL),
                         "The cluster may have changed since."),
                 picture("past-events", w -> part(w, "events"), "bao-0: auth/corp/ runs v0.9.1"),
                 picture(
@@ -39,26 +41,26 @@ class HistoryPicturesTest {
                         "{\"mounts\":[\"auth/corp/\"],\"scope\":\"global\"}"),
                 picture(
                         "past-not-read",
-                        w -> w.desk.past().open(run(1)),
+                        w -> w.parts.past().open(run(1)),
                         "This reload is no longer in the history."),
                 picture(
                         "past-elsewhere",
                         () -> SampleWindow.connected(new FakePast().whole(PastRun.elsewhere())),
-                        w -> w.desk.past().open(PastRun.elsewhere().plan().id()),
+                        w -> w.parts.past().open(PastRun.elsewhere().plan().id()),
                         "Connect to https://bao.staging.example.com:8200"),
                 picture(
                         "past-rehearsal",
                         () -> SampleWindow.connected(new FakePast().whole(PastRun.rehearsal())),
-                        w -> w.desk.past().open(PastRun.rehearsal().plan().id()),
+                        w -> w.parts.past().open(PastRun.rehearsal().plan().id()),
                         "Rehearsal of corp-sso v0.9.2",
                         "bao-4 can’t start it"),
                 picture(
                         "past-beside-a-run",
-                        w -> w.begin(SampleWindow.THREE).desk.past().open(PARTIAL),
+                        w -> w.begin(SampleWindow.THREE).parts.past().open(PARTIAL),
                         "Stop after this step"),
                 picture(
                         "past-loading",
-                        w -> w.await().desk.past().open(PARTIAL),
+                        w -> w.await().parts.past().open(PARTIAL),
                         "Loading history…"));
     }
 
@@ -67,7 +69,7 @@ class HistoryPicturesTest {
     }
 
     private static void part(SampleWindow window, String part) {
-        window.desk.past().open(PARTIAL);
+        window.parts.past().open(PARTIAL);
         window.press("#reload-part-" + part);
     }
 }

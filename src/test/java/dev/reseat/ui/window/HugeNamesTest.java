@@ -10,18 +10,22 @@ import dev.reseat.vault.MountPath;
 import dev.reseat.vault.Token;
 import dev.reseat.vault.signin.EnvironmentDefaults;
 import dev.reseat.vault.signin.EnvironmentDefaults.Sourced;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.time.InstantSource;
-import java.util.Map;
+
 import javafx.scene.Scene;
 import javafx.scene.text.Text;
+
 import mockwebserver3.Dispatcher;
 import mockwebserver3.MockResponse;
 import mockwebserver3.MockWebServer;
 import mockwebserver3.RecordedRequest;
+
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.time.InstantSource;
+import java.util.Map;
 
 /// The window lays out little text, however much a server sends. Megabytes would block it for many seconds.
 @Tag("pictures")
@@ -83,7 +87,7 @@ class HugeNamesTest {
             String address = "http://127.0.0.1:" + server.getPort();
             Toolkit.run(() -> {
                 SampleWindow window = signedIn(address);
-                Scene scene = Pictures.scene(window.desk.window(), Theme.LIGHT, 1200, 800);
+                Scene scene = Pictures.scene(window.parts.window(), Theme.LIGHT, 1200, 800);
                 for (Screen screen : Screen.values()) {
                     assertLittle(scene, window.go(screen));
                 }

@@ -1,6 +1,7 @@
 package dev.reseat.ui.window;
 
 import static dev.reseat.ui.window.QuickRobot.until;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -12,13 +13,16 @@ import dev.reseat.fakes.SampleCluster;
 import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.vault.MountPath;
 import dev.reseat.vault.signin.Environment;
-import java.util.Set;
+
 import javafx.scene.Node;
 import javafx.scene.control.TableView;
 import javafx.scene.input.Clipboard;
 import javafx.scene.input.KeyCode;
+
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+
+import java.util.Set;
 
 /// Using the window by keyboard and mouse, with real threads.
 @Headless
@@ -28,17 +32,17 @@ class JourneyTest {
     private final FakeCluster cluster = new FakeCluster(SampleCluster.half(), SampleCluster.full());
 
     private WindowModel openSignedIn() {
-        Desk desk =
-                Desk.signedIn(
+        WindowParts parts =
+                WindowParts.signedIn(
                         FakeServices.of(Toolkit.THREADS, Pictures.CLOCK),
                         cluster,
                         FakeRuns.willing(),
                         Environment.PRODUCTION,
                         Screen.MOUNTS,
                         1200);
-        window = desk.window();
+        window = parts.window();
         until(() -> robot.shows("#mounts-table") && rows("#mounts-table") == 32);
-        return desk.shell();
+        return parts.shell();
     }
 
     private int rows(String table) {

@@ -1,6 +1,7 @@
 package dev.reseat.ui.window;
 
 import static dev.reseat.ui.window.SampleWindow.THREE;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -10,10 +11,12 @@ import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.vault.Answer;
 import dev.reseat.vault.EntrySource;
 import dev.reseat.vault.PluginType;
-import java.util.List;
-import java.util.Optional;
+
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+
+import java.util.List;
+import java.util.Optional;
 
 /// Every screen and dialog can be used on a screen of 1920 x 1080 at 200 %, also below a title bar and above a task bar.
 @Headless
@@ -68,7 +71,7 @@ class LowWindowTest {
         w.show(SampleCluster.reachable()).choose(THREE).arrange();
         assertUsable(w.press("#reload-change"), "#reload-review");
         assertUsable(w.review(THREE), "#reload-confirm-send");
-        w.desk.reload().send("bao.eu.example.com");
+        w.parts.reload().send("bao.eu.example.com");
         w.runs.sent(0);
         assertUsable(w, "#reload-events");
         w.shell.disconnect();

@@ -6,11 +6,14 @@ import dev.reseat.fakes.FakeCluster;
 import dev.reseat.fakes.FakeSignIn;
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.ui.kit.OpenLink;
-import java.util.concurrent.atomic.AtomicInteger;
+
 import javafx.scene.control.MenuButton;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
+
 import org.junit.jupiter.api.Test;
+
+import java.util.concurrent.atomic.AtomicInteger;
 
 /// The ways to the manual.
 @Headless
@@ -18,12 +21,12 @@ class ManualLinksTest {
     private final AtomicInteger opened = new AtomicInteger();
 
     private SampleWindow counted(SampleWindow window) {
-        window.desk.window().addEventHandler(OpenLink.MANUAL, _ -> opened.incrementAndGet());
+        window.parts.window().addEventHandler(OpenLink.MANUAL, _ -> opened.incrementAndGet());
         return window;
     }
 
     private static void typeF1(SampleWindow window) {
-        MainWindow content = window.desk.window();
+        MainWindow content = window.parts.window();
         content.fireEvent(
                 new KeyEvent(KeyEvent.KEY_PRESSED, "", "", KeyCode.F1, false, false, false, false));
     }

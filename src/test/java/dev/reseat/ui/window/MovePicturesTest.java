@@ -13,13 +13,16 @@ import dev.reseat.vault.ClusterSnapshot;
 import dev.reseat.vault.EntrySource;
 import dev.reseat.vault.Plugin;
 import dev.reseat.vault.PluginType;
-import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
+
 import javafx.scene.control.ChoiceBox;
+
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /// The choice of another version, the dialog that registers one, and the copy of a cluster to practise on.
 @Tag("pictures")
@@ -48,14 +51,14 @@ class MovePicturesTest {
                         "move-plan",
                         w -> {
                             w.choose(THREE);
-                            w.desk.reload().move(THREE, "v0.9.1");
+                            w.parts.reload().move(THREE, "v0.9.1");
                         },
                         "Move 3 mounts to v0.9.1 on 5 nodes…"),
                 small(
                         "move-pin",
                         w -> {
                             w.show(pinned()).choose(THREE.subList(0, 1));
-                            w.desk.reload().move(THREE.subList(0, 1), "v0.9.1");
+                            w.parts.reload().move(THREE.subList(0, 1), "v0.9.1");
                         },
                         "The pin also changes what"),
                 small(

@@ -9,10 +9,12 @@ import dev.reseat.fakes.Example;
 import dev.reseat.fakes.FakeRuns;
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.reload.ReloadEvent.Cause;
-import java.util.stream.Stream;
+
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
+
+import java.util.stream.Stream;
 
 /// A plan that reloads one node after the other, on its way and stopped by a failure.
 @Tag("pictures")
@@ -23,8 +25,8 @@ class NodeByNodePicturesTest {
     }
 
     private static FakeRuns begin(SampleWindow window) {
-        plan(window, "each").desk.reload().review();
-        window.desk.reload().send("bao.eu.example.com");
+        plan(window, "each").parts.reload().review();
+        window.parts.reload().send("bao.eu.example.com");
         return window.runs;
     }
 
@@ -54,7 +56,7 @@ class NodeByNodePicturesTest {
                 small("each-one-node", w -> plan(w, "local"), "On bao-0."),
                 picture(
                         "each-confirm",
-                        w -> plan(w, "each").desk.reload().review(),
+                        w -> plan(w, "each").parts.reload().review(),
                         "One node at a time, bao-1 first."),
                 small("each-run", w -> middle(begin(w)), "1 / 5"),
                 picture("each-run-board", w -> middle(begin(w.go(Screen.BOARD))), "on bao-2"),

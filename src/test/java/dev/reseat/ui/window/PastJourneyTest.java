@@ -1,6 +1,7 @@
 package dev.reseat.ui.window;
 
 import static dev.reseat.ui.window.QuickRobot.until;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -16,12 +17,15 @@ import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.vault.Answer;
 import dev.reseat.vault.MountPath;
 import dev.reseat.vault.signin.Environment;
-import java.util.List;
+
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.TableView;
 import javafx.scene.input.Clipboard;
 import javafx.scene.input.KeyCode;
+
 import org.junit.jupiter.api.Test;
+
+import java.util.List;
 
 /// Looking up yesterday's reload by keyboard.
 @Headless
@@ -32,9 +36,9 @@ class PastJourneyTest {
     private final FakeRuns runs = FakeRuns.willing();
     private final FakePast past = new FakePast();
 
-    private Desk open(int width) {
+    private WindowParts open(int width) {
         past.run(0, "kv/", "verified", "It runs v0.17.0.").whole(PastRun.partial());
-        return Desk.signedIn(
+        return WindowParts.signedIn(
                 FakeServices.of(Toolkit.THREADS, Pictures.CLOCK, past),
                 new FakeCluster(SampleCluster.reachable()),
                 runs,
@@ -43,7 +47,7 @@ class PastJourneyTest {
                 width);
     }
 
-    private void reload(Desk made) {
+    private void reload(WindowParts made) {
         robot.interact(() -> made.shell().choice().set(List.of(MountPath.auth("corp"))));
         until(() -> made.reload().stateProperty().get() instanceof ReloadState.Planning);
         robot.interact(() -> {
@@ -91,7 +95,7 @@ class PastJourneyTest {
 
     @Test
     void inANarrowWindowThePanelComesWithAPastReloadAndLeavesWithIt() {
-        Desk made = open(900);
+        WindowParts made = open(900);
         SidePanel panel = made.window().workspace().panel();
         assertFalse(panel.shows());
         robot.interact(() -> made.past().open(PastRun.partial().plan().id()));
@@ -103,7 +107,7 @@ class PastJourneyTest {
 
     @Test
     void aReloadThatTouchedAMountLeadsFromItsDetailsToTheEvidence() {
-        Desk made = open(1000);
+        WindowParts made = open(1000);
         robot.interact(() ->
                 made.shell().opening().open(new DetailsTarget.OfMount(MountPath.auth("corp"))));
         String link = "#details-run-" + ID;
@@ -117,7 +121,7 @@ class PastJourneyTest {
 
     @Test
     void aRunThatBeginsIsShownInPlaceOfThePast() {
-        Desk made = open(1200);
+        WindowParts made = open(1200);
         robot.interact(() -> made.past().open(PastRun.partial().plan().id()));
         until(() -> robot.shows("#reload-evidence-table"));
         reload(made);
@@ -133,7 +137,7 @@ class PastJourneyTest {
 
     @Test
     void aRunThatHasEndedIsToldInTheDetails() {
-        Desk made = open(1200);
+        WindowParts made = open(1200);
         DetailsTarget corp = new DetailsTarget.OfMount(MountPath.auth("corp"));
         reload(made);
         until(() -> made.reload().stateProperty().get() instanceof ReloadState.Running);
@@ -149,7 +153,7 @@ class PastJourneyTest {
 
     @Test
     void aRunOfAnotherReseatComesIntoTheListBesideTheOneThatIsChosen() {
-        Desk made = open(1200);
+        WindowParts made = open(1200);
         robot.push(QuickRobot.SHORTCUT, KeyCode.Y);
         until(() -> table().getItems().size() == 2);
         robot.push(KeyCode.DOWN);
@@ -167,7 +171,7 @@ class PastJourneyTest {
 
     @Test
     void aRunOfAnotherReseatComesIntoTheDetailsAndTakesNotTheKeyboard() {
-        Desk made = open(1200);
+        WindowParts made = open(1200);
         robot.interact(() ->
                 made.shell().opening().open(new DetailsTarget.OfMount(MountPath.auth("corp"))));
         until(() -> robot.shows("#details-run-" + ID));

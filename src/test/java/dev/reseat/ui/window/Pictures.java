@@ -18,14 +18,16 @@ import dev.reseat.vault.signin.Environment;
 import dev.reseat.vault.signin.EnvironmentDefaults;
 import dev.reseat.vault.signin.EnvironmentDefaults.Sourced;
 import dev.reseat.vault.signin.SignIn;
+
+import javafx.scene.Parent;
+import javafx.scene.Scene;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.ZoneOffset;
 import java.util.function.Consumer;
-import javafx.scene.Parent;
-import javafx.scene.Scene;
 
 /// Screenshots of the window without a display.
 public final class Pictures {
@@ -95,13 +97,13 @@ public final class Pictures {
 
     /// Creates the complete window of a model, including the reload views. Call this on the FX thread.
     public static MainWindow window(WindowModel model) {
-        return Desk.of(model, FakeRuns.willing()).window();
+        return WindowParts.of(model, FakeRuns.willing()).window();
     }
 
     /// Creates a scene with stylesheets and layout applied.
     public static Scene scene(Parent root, Theme theme, int width, int height) {
         Scene scene = new Scene(root, width, height);
-        Appearance.of(theme).dress(scene);
+        Appearance.of(theme).applyTo(scene);
         root.applyCss();
         root.layout();
         return scene;
@@ -110,7 +112,7 @@ public final class Pictures {
     /// Shows a window in a scene that follows the model's theme and text size. Call this on the FX thread.
     public static Scene shown(WindowModel model, MainWindow window, int width, int height) {
         Scene scene = new Scene(window, width, height);
-        new Appearance(model.themeProperty(), model.textPercentProperty()).dress(scene);
+        new Appearance(model.themeProperty(), model.textPercentProperty()).applyTo(scene);
         window.shown();
         return scene;
     }

@@ -2,6 +2,7 @@ package dev.reseat.ui.window;
 
 import static dev.reseat.ui.window.Gallery.picture;
 import static dev.reseat.ui.window.Gallery.small;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.reseat.fakes.SampleCluster;
@@ -18,15 +19,18 @@ import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.Part;
 import dev.reseat.vault.VaultFailure;
 import dev.reseat.vault.signin.Environment;
-import java.util.List;
-import java.util.stream.Stream;
+
 import javafx.scene.Scene;
 import javafx.scene.control.MenuButton;
 import javafx.stage.Stage;
+
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+
+import java.util.List;
+import java.util.stream.Stream;
 
 /// Every screen in every situation that matters, apart from details, reloads and the board.
 @Tag("pictures")
@@ -211,10 +215,7 @@ class PicturesTest {
                         w -> {
                             namespaces(w);
                             w.shell.live().hold(true);
-                            w.shell
-                                    .whereabouts()
-                                    .namespaces()
-                                    .go(new Namespace("team-payments/eu"));
+                            w.shell.navigation().namespaces().go(new Namespace("team-payments/eu"));
                         },
                         "Reseat will switch to team-payments/eu"),
                 picture(
@@ -233,7 +234,7 @@ class PicturesTest {
 
     private static void namespaces(SampleWindow window) {
         window.cluster.spread(SpreadCluster.all());
-        window.shell.whereabouts().namespaces().look();
+        window.shell.navigation().namespaces().look();
         window.popovers().namespaces.open();
     }
 
@@ -245,9 +246,9 @@ class PicturesTest {
         Toolkit.run(() -> {
             SampleWindow window = SampleWindow.connected();
             Stage stage = new Stage();
-            stage.setScene(Pictures.scene(window.desk.window(), Theme.DARK, 1280, 800));
+            stage.setScene(Pictures.scene(window.parts.window(), Theme.DARK, 1280, 800));
             stage.show();
-            window.desk.window().shown();
+            window.parts.window().shown();
             for (String id :
                     List.of("mounts-views", "mounts-columns", "shell-connection", "board-view")) {
                 if (id.startsWith("board")) {

@@ -16,10 +16,7 @@ import dev.reseat.ui.reload.ReloadPanelView;
 import dev.reseat.vault.Mount;
 import dev.reseat.vault.MountPath;
 import dev.reseat.vault.Rights;
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.stream.Stream;
+
 import javafx.geometry.Bounds;
 import javafx.scene.Node;
 import javafx.scene.Scene;
@@ -27,9 +24,15 @@ import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.text.Text;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /// The plan in the smallest window.
 @Headless
@@ -113,7 +116,7 @@ class PlanPanelTest {
     void anotherPlanOpensAtItsTop() {
         Toolkit.run(() -> {
             SampleWindow window = SampleWindow.staging(SampleCluster.full());
-            Scene scene = Pictures.scene(window.desk.window(), Theme.LIGHT, 900, 640);
+            Scene scene = Pictures.scene(window.parts.window(), Theme.LIGHT, 900, 640);
             window.choose(SampleWindow.THREE).arrange();
             window.press("#reload-change").press("#reload-checks").laidOut();
             ScrollPane scroll = (ScrollPane) scene.lookup("#reload-scroll");
@@ -134,7 +137,7 @@ class PlanPanelTest {
                                     .withRights(
                                             Example.known(
                                                     new Rights(Map.of(Rights.RELOAD, Set.of())))));
-            Scene scene = Pictures.scene(window.desk.window(), Theme.LIGHT, 1280, 800);
+            Scene scene = Pictures.scene(window.parts.window(), Theme.LIGHT, 1280, 800);
             window.choose(SampleWindow.THREE).arrange();
             List<String> said =
                     below(scene, "#reload-denied")
@@ -158,7 +161,7 @@ class PlanPanelTest {
             SampleWindow window =
                     SampleWindow.staging(
                             SampleCluster.full().withRights(Example.known(Trials.all())));
-            Scene scene = Pictures.scene(window.desk.window(), Theme.LIGHT, 1280, 800);
+            Scene scene = Pictures.scene(window.parts.window(), Theme.LIGHT, 1280, 800);
             window.choose(SampleWindow.THREE).arrange();
             window.runs.rehearsing(Trials.of(window.plan(), _ -> new Missing(Trials.MISSING)));
             scene.lookup("#reload-rehearse").requestFocus();

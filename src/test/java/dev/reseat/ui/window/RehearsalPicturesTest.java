@@ -14,12 +14,14 @@ import dev.reseat.reload.rehearsal.RehearsalResult.Outcome;
 import dev.reseat.reload.rehearsal.RehearsalResult.Starts;
 import dev.reseat.vault.MountPath;
 import dev.reseat.vault.ServerTraits;
-import java.util.List;
-import java.util.function.IntFunction;
-import java.util.stream.Stream;
+
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
+
+import java.util.List;
+import java.util.function.IntFunction;
+import java.util.stream.Stream;
 
 /// The rehearsal of a plan, from the offer to its results.
 @Tag("pictures")
@@ -81,12 +83,12 @@ class RehearsalPicturesTest {
                 small(
                         "rehearsal-failed-confirmed",
                         RehearsalPicturesTest::allowed,
-                        w -> fail(w).desk.reload().review(),
+                        w -> fail(w).parts.reload().review(),
                         "v0.9.2 doesn’t start on bao-4, so a reload would take its mounts down there."),
                 picture(
                         "rehearsal-failed-confirmed",
                         RehearsalPicturesTest::allowed,
-                        w -> fail(w).desk.reload().review(),
+                        w -> fail(w).parts.reload().review(),
                         "Reload anyway on 5 nodes"),
                 small(
                         "rehearsal-starts",

@@ -1,6 +1,7 @@
 package dev.reseat.ui.window;
 
 import static dev.reseat.ui.window.QuickRobot.until;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -14,12 +15,15 @@ import dev.reseat.ui.reload.ReloadState;
 import dev.reseat.vault.Answer;
 import dev.reseat.vault.MountPath;
 import dev.reseat.vault.signin.Environment;
+
+import javafx.scene.input.KeyCode;
+
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import javafx.scene.input.KeyCode;
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Test;
 
 /// From two selected mounts to a verdict, by keyboard.
 @Headless
@@ -35,22 +39,22 @@ class ReloadJourneyTest {
 
     private WindowModel open(Environment environment, int width) {
         // The board would show the run itself.
-        Desk desk =
-                Desk.signedIn(
+        WindowParts parts =
+                WindowParts.signedIn(
                         FakeServices.of(Toolkit.THREADS, Pictures.CLOCK),
                         new FakeCluster(SampleCluster.reachable()),
                         runs,
                         environment,
                         Screen.MOUNTS,
                         width);
-        model = desk.reload();
-        window = desk.window();
+        model = parts.reload();
+        window = parts.window();
         robot.interact(() ->
-                desk.shell()
+                parts.shell()
                         .choice()
                         .set(Set.of(MountPath.auth("corp"), MountPath.auth("corp-partners"))));
         until(() -> model().stateProperty().get() instanceof ReloadState.Planning);
-        return desk.shell();
+        return parts.shell();
     }
 
     private ReloadModel model() {

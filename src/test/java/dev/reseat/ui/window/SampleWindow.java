@@ -25,13 +25,15 @@ import dev.reseat.vault.Namespace;
 import dev.reseat.vault.signin.Environment;
 import dev.reseat.vault.signin.EnvironmentDefaults;
 import dev.reseat.vault.signin.SignIn;
-import java.time.Duration;
-import java.util.List;
+
 import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.control.ButtonBase;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.control.TextField;
+
+import java.time.Duration;
+import java.util.List;
 
 /// The whole window on fakes that answer at once, and short ways to bring it into a situation.
 final class SampleWindow {
@@ -46,7 +48,7 @@ final class SampleWindow {
     final FakeCluster cluster;
     final FakeRuns runs = FakeRuns.willing();
     final WindowModel shell;
-    final Desk desk;
+    final WindowParts parts;
 
     private boolean waits;
     private boolean panel;
@@ -56,7 +58,7 @@ final class SampleWindow {
         this.cluster = cluster;
         UiServices services = FakeServices.of(new Threads(Runnable::run, this::work), clock, past);
         shell = new WindowModel(services, signIn, offer, new FakePractice());
-        desk = Desk.of(shell, runs);
+        parts = WindowParts.of(shell, runs);
     }
 
     private void work(Runnable task) {
@@ -143,13 +145,13 @@ final class SampleWindow {
 
     SampleWindow review(List<MountPath> mounts) {
         choose(mounts);
-        desk.reload().review();
+        parts.reload().review();
         return this;
     }
 
     SampleWindow begin(List<MountPath> mounts) {
         review(mounts);
-        desk.reload().send("bao.eu.example.com");
+        parts.reload().send("bao.eu.example.com");
         return this;
     }
 
@@ -200,27 +202,27 @@ final class SampleWindow {
     void arrange() {
         laidOut();
         if (panel) {
-            desk.window().workspace().panel().show();
+            parts.window().workspace().panel().show();
         }
     }
 
     /// The plan in the panel.
     ReloadPlan plan() {
-        return ((ReloadState.Planning) desk.reload().stateProperty().get()).plan();
+        return ((ReloadState.Planning) parts.reload().stateProperty().get()).plan();
     }
 
     /// Shows it in a window of this size.
     Scene shown(int width, int height) {
-        return Pictures.shown(shell, desk.window(), width, height);
+        return Pictures.shown(shell, parts.window(), width, height);
     }
 
     MainWindow laidOut() {
-        desk.window().applyCss();
-        desk.window().layout();
-        return desk.window();
+        parts.window().applyCss();
+        parts.window().layout();
+        return parts.window();
     }
 
     Popovers popovers() {
-        return desk.window().workspace().popovers();
+        return parts.window().workspace().popovers();
     }
 }

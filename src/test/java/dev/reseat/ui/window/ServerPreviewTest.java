@@ -1,6 +1,7 @@
 package dev.reseat.ui.window;
 
 import static dev.reseat.ui.window.QuickRobot.until;
+
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.SampleCluster;
@@ -12,11 +13,14 @@ import dev.reseat.vault.signin.ConnectionStep.Stage;
 import dev.reseat.vault.signin.Login;
 import dev.reseat.vault.signin.SignIn;
 import dev.reseat.vault.signin.SignInQuestion;
+
+import javafx.scene.control.Labeled;
+
+import org.junit.jupiter.api.Test;
+
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import javafx.scene.control.Labeled;
-import org.junit.jupiter.api.Test;
 
 /// What the Connect screen says of a server that answers when a test wants it.
 @Headless
@@ -41,9 +45,9 @@ class ServerPreviewTest {
 
     @Test
     void aSlowServerIsNamedWithTheStepThatItHasToAnswer() {
-        KeyboardDesk desk = KeyboardDesk.connect(slow, Toolkit.THREADS);
-        desk.act(() -> desk.model.connect().look());
-        until(() -> says(desk, "Still waiting: TLS handshake…"));
+        KeyboardWindow window = KeyboardWindow.connect(slow, Toolkit.THREADS);
+        window.act(() -> window.model.connect().look());
+        until(() -> says(window, "Still waiting: TLS handshake…"));
         answer.complete(
                 new SignIn.Greeting.NotMet(
                         new VaultFailure.TlsFailed(
@@ -56,15 +60,15 @@ class ServerPreviewTest {
                                         Stage.CONNECTION, ConnectionStep.Result.PASSED, ""),
                                 new ConnectionStep(
                                         Stage.TLS, ConnectionStep.Result.FAILED, "why"))));
-        until(() -> says(desk, "TLS handshake: why"));
-        String spoken = desk.node("#connect-address").getAccessibleHelp();
+        until(() -> says(window, "TLS handshake: why"));
+        String spoken = window.node("#connect-address").getAccessibleHelp();
         assertTrue(
                 spoken.contains("As expected: TCP connection. Problem: TLS handshake: why."),
                 spoken);
     }
 
-    private static boolean says(KeyboardDesk desk, String text) {
-        return Gallery.visible(desk.desk.window())
+    private static boolean says(KeyboardWindow window, String text) {
+        return Gallery.visible(window.parts.window())
                 .anyMatch(n -> n instanceof Labeled label && label.getText().contains(text));
     }
 }

@@ -1,6 +1,7 @@
 package dev.reseat.ui.window;
 
 import static dev.reseat.ui.window.QuickRobot.until;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -15,12 +16,15 @@ import dev.reseat.ui.refresh.LiveState;
 import dev.reseat.ui.search.PaletteRow.Entry;
 import dev.reseat.vault.MountPath;
 import dev.reseat.vault.signin.Environment;
+
+import javafx.scene.control.Button;
+import javafx.scene.input.KeyCode;
+
+import org.junit.jupiter.api.Test;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
-import javafx.scene.control.Button;
-import javafx.scene.input.KeyCode;
-import org.junit.jupiter.api.Test;
 
 /// Searching, pausing and reading changes by keyboard, in the real window with real threads.
 @Headless
@@ -30,7 +34,7 @@ class ShellJourneyTest {
     private final FakeCluster cluster = new FakeCluster(SampleCluster.full());
 
     private WindowModel open() {
-        return Desk.signedIn(
+        return WindowParts.signedIn(
                         FakeServices.of(Toolkit.THREADS, clock),
                         cluster,
                         FakeRuns.willing(),

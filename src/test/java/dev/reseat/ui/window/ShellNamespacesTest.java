@@ -27,10 +27,12 @@ import dev.reseat.vault.Product;
 import dev.reseat.vault.ServerTraits;
 import dev.reseat.vault.ServerVersion;
 import dev.reseat.vault.TraitsTable;
+
+import org.junit.jupiter.api.Test;
+
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.junit.jupiter.api.Test;
 
 /// Switching between namespaces.
 class ShellNamespacesTest {
@@ -56,7 +58,7 @@ class ShellNamespacesTest {
     @Test
     void anotherNamespaceIsShownWithoutSigningInAgain() {
         connected();
-        model.whereabouts().namespaces().go(SpreadCluster.EU);
+        model.navigation().namespaces().go(SpreadCluster.EU);
         assertEquals(SpreadCluster.EU, shown());
         assertEquals("team-payments/eu", header());
         assertFalse(cluster.closed());
@@ -85,7 +87,7 @@ class ShellNamespacesTest {
         connected();
         model.choice().set(List.of(MountPath.auth("corp"), MountPath.secret("kv")));
         model.opening().open(new DetailsTarget.OfMount(MountPath.secret("kv")));
-        model.whereabouts().namespaces().go(SpreadCluster.EU);
+        model.navigation().namespaces().go(SpreadCluster.EU);
         assertEquals(Set.of(), model.choice().mounts());
         assertEquals(Optional.empty(), model.opening().openedProperty().get());
         assertEquals(
@@ -97,7 +99,7 @@ class ShellNamespacesTest {
     void goingWhereOneIsDropsNothing() {
         connected();
         model.choice().set(List.of(MountPath.auth("corp")));
-        model.whereabouts().namespaces().go(SpreadCluster.TOP);
+        model.navigation().namespaces().go(SpreadCluster.TOP);
         assertEquals(Set.of(MountPath.auth("corp")), model.choice().mounts());
         assertEquals(1, cluster.readings());
     }
@@ -106,26 +108,26 @@ class ShellNamespacesTest {
     void whileAReloadIsUnderWayTheGoingWaitsForItsEnd() {
         connected();
         model.live().hold(true);
-        model.whereabouts().namespaces().go(SpreadCluster.EU);
+        model.navigation().namespaces().go(SpreadCluster.EU);
         assertEquals(SpreadCluster.TOP, shown());
-        assertTrue(model.whereabouts().namespaces().waitingProperty().get().isPresent());
+        assertTrue(model.navigation().namespaces().waitingProperty().get().isPresent());
         model.live().hold(false);
         assertEquals(SpreadCluster.EU, shown());
-        assertTrue(model.whereabouts().namespaces().waitingProperty().get().isEmpty());
+        assertTrue(model.navigation().namespaces().waitingProperty().get().isEmpty());
     }
 
     @Test
     void whoeverStaysIsNotLedAwayLater() {
         connected();
         model.live().hold(true);
-        model.whereabouts().namespaces().go(SpreadCluster.EU);
-        model.whereabouts().namespaces().stay();
+        model.navigation().namespaces().go(SpreadCluster.EU);
+        model.navigation().namespaces().stay();
         model.live().hold(false);
         assertEquals(SpreadCluster.TOP, shown());
     }
 
     private String summary() {
-        return model.whereabouts().all().summaryProperty().getValue();
+        return model.navigation().all().summaryProperty().getValue();
     }
 
     @Test
@@ -142,7 +144,7 @@ class ShellNamespacesTest {
         assertEquals(
                 new DetailsTarget.OfMount(MountPath.auth("corp")),
                 model.opening().openedProperty().get().orElseThrow());
-        assertTrue(model.whereabouts().all().shownProperty().get());
+        assertTrue(model.navigation().all().shownProperty().get());
         assertTrue(summary().startsWith("team-payments and its child namespaces"), summary());
     }
 
@@ -160,8 +162,8 @@ class ShellNamespacesTest {
     void goingToANamespaceShowsThatOneOnly() {
         connected();
         model.toggleAllNamespaces();
-        model.whereabouts().namespaces().go(SpreadCluster.EU);
-        assertFalse(model.whereabouts().all().shownProperty().get());
+        model.navigation().namespaces().go(SpreadCluster.EU);
+        assertFalse(model.navigation().all().shownProperty().get());
     }
 
     @Test
@@ -186,7 +188,7 @@ class ShellNamespacesTest {
     void aPauseStaysAPauseInTheOtherNamespaceAndNothingThereIsNews() {
         connected();
         model.live().pauseOrGoOn();
-        model.whereabouts().namespaces().go(SpreadCluster.EU);
+        model.navigation().namespaces().go(SpreadCluster.EU);
         assertTrue(model.live().stateProperty().get() instanceof LiveState.Paused);
         assertEquals("", model.changes().summaryProperty().getValue());
     }
@@ -194,7 +196,7 @@ class ShellNamespacesTest {
     @Test
     void namespacesAreFoundByTheSearchOnceTheyHaveBeenLookedFor() {
         connected();
-        model.whereabouts().namespaces().look();
+        model.navigation().namespaces().look();
         model.palette().queryProperty().set("cards");
         assertTrue(
                 model.palette().rows().stream()

@@ -26,15 +26,17 @@ import dev.reseat.vault.Namespace;
 import dev.reseat.vault.Node;
 import dev.reseat.vault.Part;
 import dev.reseat.vault.signin.Environment;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /// A plan for one node must not become one for the whole cluster because a token ends.
 class SignInAgainTest {
@@ -194,7 +196,7 @@ class SignInAgainTest {
     @Test
     void theNamespaceThatTheUserHasEnteredSinceIsEnteredAgain() {
         Namespace entered = new Namespace("team-payments/eu");
-        model.whereabouts().namespaces().go(entered);
+        model.navigation().namespaces().go(entered);
         model.signInAgain().run();
         signIn();
         assertEquals(entered, connection().cluster().namespace());

@@ -14,17 +14,20 @@ import dev.reseat.ui.window.TabWalk.Stop;
 import dev.reseat.vault.MountPath;
 import dev.reseat.vault.PluginType;
 import dev.reseat.vault.signin.Environment;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.List;
-import java.util.Optional;
+
 import javafx.geometry.Bounds;
 import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.input.KeyCode;
+
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
 
 /// The tab order. It contains every control exactly once, in reading order, and only visible ones.
 @Tag("pictures")
@@ -44,20 +47,20 @@ class TabOrderTest {
 
     private static final FocusRings RINGS = new FocusRings();
 
-    private static void check(KeyboardDesk desk) {
-        check(desk, assertSameWayBack(desk.scene));
+    private static void check(KeyboardWindow window) {
+        check(window, assertSameWayBack(window.scene));
     }
 
     /// Checks only one way, because both have the same rule and this takes half as long.
-    private static void checkOneWay(KeyboardDesk desk) {
-        List<Stop> stops = new TabWalk(desk.scene).forwards();
+    private static void checkOneWay(KeyboardWindow window) {
+        List<Stop> stops = new TabWalk(window.scene).forwards();
         assertSeen(stops);
-        check(desk, stops);
+        check(window, stops);
     }
 
-    private static void check(KeyboardDesk desk, List<Stop> stops) {
+    private static void check(KeyboardWindow window, List<Stop> stops) {
         Toolkit.run(() -> assertReadingOrder(stops));
-        assertRings(desk.scene, stops);
+        assertRings(window.scene, stops);
     }
 
     private static List<Stop> assertSameWayBack(Scene scene) {
@@ -73,7 +76,7 @@ class TabOrderTest {
         for (Theme theme : fresh.isEmpty() ? List.<Theme>of() : List.of(Theme.DARK, Theme.LIGHT)) {
             List<String> missing =
                     Toolkit.on(() -> {
-                        Appearance.of(theme).dress(scene);
+                        Appearance.of(theme).applyTo(scene);
                         return FocusRings.missing(fresh);
                     });
             assertEquals(List.of(), missing, () -> "look the same with the keyboard, " + theme);
@@ -145,90 +148,92 @@ class TabOrderTest {
         return Optional.ofNullable(n);
     }
 
-    private static KeyboardDesk desk() throws Exception {
-        return desk(Screen.MOUNTS);
+    private static KeyboardWindow window() throws Exception {
+        return window(Screen.MOUNTS);
     }
 
-    private static KeyboardDesk desk(Screen place) throws Exception {
-        return KeyboardDesk.at(place, Environment.PRODUCTION, 1280);
+    private static KeyboardWindow window(Screen place) throws Exception {
+        return KeyboardWindow.at(place, Environment.PRODUCTION, 1280);
     }
 
     @Test
     void throughConnect() throws Exception {
-        check(KeyboardDesk.connect(FakeSignIn.to(new FakeCluster(SampleCluster.reachable()))));
+        check(KeyboardWindow.connect(FakeSignIn.to(new FakeCluster(SampleCluster.reachable()))));
     }
 
     @Test
     void overTheBoardAndThePlanBesideIt() throws Exception {
-        KeyboardDesk desk = desk(Screen.BOARD);
-        desk.act(() -> desk.model.choice().set(SampleWindow.THREE));
-        check(desk);
+        KeyboardWindow window = window(Screen.BOARD);
+        window.act(() -> window.model.choice().set(SampleWindow.THREE));
+        check(window);
     }
 
     @Test
     void overTablesAndTheDetailsBesideThem() throws Exception {
-        KeyboardDesk desk = desk();
-        desk.act(() -> {
-            desk.model.mounts().table().data().filterProperty().set("corp");
-            desk.model.mounts().table().data().facetProperty().set(1);
+        KeyboardWindow window = window();
+        window.act(() -> {
+            window.model.mounts().table().data().filterProperty().set("corp");
+            window.model.mounts().table().data().facetProperty().set(1);
         });
-        check(desk);
-        desk.act(
-                () -> desk.model.opening().open(new DetailsTarget.OfMount(MountPath.auth("corp"))));
-        checkOneWay(desk);
-        desk.go(Screen.PLUGINS);
-        desk.act(() ->
-                desk.model.opening().open(new DetailsTarget.OfPlugin(PluginType.AUTH, "corp-sso")));
-        checkOneWay(desk);
-        checkOneWay(desk.go(Screen.NODES).type(KeyCode.ENTER));
+        check(window);
+        window.act(() ->
+                window.model.opening().open(new DetailsTarget.OfMount(MountPath.auth("corp"))));
+        checkOneWay(window);
+        window.go(Screen.PLUGINS);
+        window.act(() ->
+                window.model
+                        .opening()
+                        .open(new DetailsTarget.OfPlugin(PluginType.AUTH, "corp-sso")));
+        checkOneWay(window);
+        checkOneWay(window.go(Screen.NODES).type(KeyCode.ENTER));
     }
 
     @Test
     void throughARunAndItsEvidence() throws Exception {
-        KeyboardDesk desk = desk();
-        desk.act(() -> desk.model.choice().set(SampleWindow.THREE));
-        desk.act(() -> {
-            desk.desk.reload().review();
-            desk.desk.reload().send("bao.eu.example.com");
-            desk.runs.verified().closed();
+        KeyboardWindow window = window();
+        window.act(() -> window.model.choice().set(SampleWindow.THREE));
+        window.act(() -> {
+            window.parts.reload().review();
+            window.parts.reload().send("bao.eu.example.com");
+            window.runs.verified().closed();
         });
-        check(desk.type(KeyCode.TAB));
-        check(desk.go(Screen.EVIDENCE));
+        check(window.type(KeyCode.TAB));
+        check(window.go(Screen.EVIDENCE));
     }
 
     /// A dialog keeps the focus inside.
     @Test
     void aQuestionKeepsTheKeyboardAndLeadsItRoundBothWays() throws Exception {
-        KeyboardDesk desk = desk();
-        desk.act(() -> desk.model.choice().set(SampleWindow.THREE));
-        desk.act(() -> desk.desk.reload().review());
-        desk.at("#reload-confirm-name").robot.write("bao.eu.example.com");
-        List<Stop> stops = assertSameWayBack(desk.scene);
+        KeyboardWindow window = window();
+        window.act(() -> window.model.choice().set(SampleWindow.THREE));
+        window.act(() -> window.parts.reload().review());
+        window.at("#reload-confirm-name").robot.write("bao.eu.example.com");
+        List<Stop> stops = assertSameWayBack(window.scene);
         assertEquals(
                 "#reload-confirm-name #reload-confirm-cancel #reload-confirm-send #reload-confirm-risks #reload-confirm-note",
                 TabWalk.names(stops));
-        assertRings(desk.scene, stops);
+        assertRings(window.scene, stops);
     }
 
     /// In a narrow window, the side panel covers the screen. It must close when a covered control gets the focus.
     @Test
     void inANarrowWindowNothingIsCoveredWhileItHasTheKeyboard() throws Exception {
-        KeyboardDesk desk = KeyboardDesk.at(Screen.BOARD, Environment.PRODUCTION, 900);
+        KeyboardWindow window = KeyboardWindow.at(Screen.BOARD, Environment.PRODUCTION, 900);
         for (Screen place : List.of(Screen.BOARD, Screen.MOUNTS)) {
-            desk.go(place);
-            desk.act(() -> desk.model.choice().set(SampleWindow.THREE));
-            desk.act(() -> desk.desk.window().workspace().panel().show());
-            assertSeen(new TabWalk(desk.scene).forwards());
-            assertFalse(Toolkit.on(() -> desk.desk.window().workspace().panel().shows()));
-            desk.act(() -> desk.desk.window().workspace().panel().show());
-            assertSeen(new TabWalk(desk.scene).backwards());
+            window.go(place);
+            window.act(() -> window.model.choice().set(SampleWindow.THREE));
+            window.act(() -> window.parts.window().workspace().panel().show());
+            assertSeen(new TabWalk(window.scene).forwards());
+            assertFalse(Toolkit.on(() -> window.parts.window().workspace().panel().shows()));
+            window.act(() -> window.parts.window().workspace().panel().show());
+            assertSeen(new TabWalk(window.scene).backwards());
         }
-        desk.go(Screen.MOUNTS);
-        desk.act(
-                () -> desk.model.opening().open(new DetailsTarget.OfMount(MountPath.auth("corp"))));
-        assertSeen(new TabWalk(desk.scene).forwards());
+        window.go(Screen.MOUNTS);
+        window.act(() ->
+                window.model.opening().open(new DetailsTarget.OfMount(MountPath.auth("corp"))));
+        assertSeen(new TabWalk(window.scene).forwards());
         assertTrue(
-                Toolkit.on(() -> desk.model.opening().openedProperty().get().isEmpty()),
+                Toolkit.on(() -> window.model.opening().openedProperty().get().isEmpty()),
                 "details that nobody sees are closed");
     }
 

@@ -7,6 +7,7 @@ import dev.reseat.ui.board.content.PluginName;
 import dev.reseat.ui.board.content.Range;
 import dev.reseat.ui.state.Selection;
 import dev.reseat.vault.MountPath;
+
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -14,20 +15,20 @@ import java.util.stream.IntStream;
 
 /// Selects mounts on the board. All screens share the selection. FX thread only.
 public final class BoardSelection {
-    private final BoardState desk;
+    private final BoardState board;
     private final Derived<MountIndex, Set<MountPath>, ChosenParts> parts =
             new Derived<>(ChosenParts::new);
 
-    BoardSelection(BoardState desk) {
-        this.desk = desk;
+    BoardSelection(BoardState board) {
+        this.board = board;
     }
 
     private Selection choice() {
-        return desk.model().choice();
+        return board.model().choice();
     }
 
     public ChosenParts parts() {
-        return parts.of(desk.scrolled().plan().all(), choice().mounts());
+        return parts.of(board.scrolled().plan().all(), choice().mounts());
     }
 
     public boolean chosen(Element element) {
@@ -58,9 +59,10 @@ public final class BoardSelection {
             choice().add(element.paths());
             return;
         }
-        MountIndex all = desk.scrolled().plan().all();
+        MountIndex all = board.scrolled().plan().all();
         Range to = element.own();
-        Range from = desk.focused().filter(e -> e.mounts().size() > 0).map(Element::own).orElse(to);
+        Range from =
+                board.focused().filter(e -> e.mounts().size() > 0).map(Element::own).orElse(to);
         int end = Math.min(all.size(), Math.max(from.to(), to.to()));
         choice().add(
                         IntStream.range(Math.min(from.from(), to.from()), end)
@@ -72,8 +74,8 @@ public final class BoardSelection {
 
     /// Adds all mounts of the focused element's plugin to the selection.
     public void plugin() {
-        Optional<PluginName> focused = desk.focused().flatMap(Element::plugin);
-        desk.model().picture().plugins().stream()
+        Optional<PluginName> focused = board.focused().flatMap(Element::plugin);
+        board.model().picture().plugins().stream()
                 .filter(c -> focused.filter(c.name()::equals).isPresent())
                 .forEach(c -> choice().add(c.paths()));
     }

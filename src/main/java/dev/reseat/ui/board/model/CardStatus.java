@@ -4,8 +4,10 @@ import dev.reseat.ui.board.content.Element;
 import dev.reseat.ui.board.draw.BoardCanvas;
 import dev.reseat.ui.board.draw.BoardColor;
 import dev.reseat.ui.text.BadgeText;
-import java.util.Optional;
+
 import org.jspecify.annotations.Nullable;
+
+import java.util.Optional;
 
 /// The state of an element, for its card and its tooltip. A mount that is down says so, whatever a reload has shown before. No
 /// other class decides that.
@@ -15,12 +17,12 @@ import org.jspecify.annotations.Nullable;
 /// @param outline the color of a problem; null if there is none
 public record CardStatus(
         Optional<RunBadge> run, Optional<BadgeText> badge, @Nullable BoardColor outline) {
-    public static CardStatus of(Element element, BoardState desk) {
+    public static CardStatus of(Element element, BoardState board) {
         // the states at a hovered node are about that node only
-        boolean atNode = desk.pointedAt().filter(Element.OfNode.class::isInstance).isPresent();
+        boolean atNode = board.pointedAt().filter(Element.OfNode.class::isInstance).isPresent();
         return of(
                 element,
-                desk.sign(element).filter(s -> atNode || !element.down() || s.reloading()));
+                board.sign(element).filter(s -> atNode || !element.down() || s.reloading()));
     }
 
     static CardStatus of(Element element, Optional<RunBadge> run) {

@@ -2,11 +2,13 @@ package dev.reseat.ui.board.model;
 
 import dev.reseat.ui.board.content.BoardPicture;
 import dev.reseat.ui.board.content.Element;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /// Caches the texts of cards without a reload, because breaking them into lines takes longer than drawing them.
 final class DrawnCards {
@@ -22,12 +24,12 @@ final class DrawnCards {
     }
 
     /// Returns an element's card as it is without a reload.
-    DrawnCard of(Element element, BoardState desk) {
+    DrawnCard of(Element element, BoardState board) {
         Basis now =
                 new Basis(
-                        desk.model().picture(),
-                        desk.room(),
-                        desk.model().look().denseProperty().get());
+                        board.model().picture(),
+                        board.room(),
+                        board.model().look().denseProperty().get());
         if (basis == null || !basis.same(now)) {
             basis = now;
             cards.clear();
@@ -38,22 +40,22 @@ final class DrawnCards {
                         || element instanceof Element.OfPlugin
                         || element instanceof Element.OfGroup;
         return lasting
-                ? cards.computeIfAbsent(element.key(), _ -> create(element, desk))
-                : create(element, desk);
+                ? cards.computeIfAbsent(element.key(), _ -> create(element, board))
+                : create(element, board);
     }
 
-    private DrawnCard create(Element element, BoardState desk) {
+    private DrawnCard create(Element element, BoardState board) {
         CardStatus status = CardStatus.of(element, Optional.empty());
-        return new DrawnCard(status, lines(element, status, desk));
+        return new DrawnCard(status, lines(element, status, board));
     }
 
-    List<CardLine> lines(Element element, CardStatus status, BoardState desk) {
-        BoardPicture picture = desk.model().picture();
+    List<CardLine> lines(Element element, CardStatus status, BoardState board) {
+        BoardPicture picture = board.model().picture();
         CardContent content =
                 new CardContent(
-                        desk.model().look().denseProperty().get(),
+                        board.model().look().denseProperty().get(),
                         picture.folds(),
                         picture.all().byNamespace());
-        return desk.room().lines(element).fit(content.of(element, status));
+        return board.room().lines(element).fit(content.of(element, status));
     }
 }

@@ -10,17 +10,19 @@ import dev.reseat.ui.text.BadgeText;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.MountTrouble;
 import dev.reseat.ui.text.Tone;
-import java.util.Optional;
+
 import javafx.scene.canvas.GraphicsContext;
 import javafx.scene.shape.StrokeLineCap;
 
+import java.util.Optional;
+
 /// Draws the cables, and the counts of mounts outside the view.
 record CablePainter(
-        BoardCanvas brush, BoardState desk, Columns columns, Highlighting light, boolean focus) {
+        BoardCanvas brush, BoardState board, Columns columns, Highlighting light, boolean focus) {
     void paint() {
-        new Cables(desk, columns, light).all(focus).forEach(this::draw);
+        new Cables(board, columns, light).all(focus).forEach(this::draw);
         brush.g().setGlobalAlpha(1);
-        counts(desk.scrolled().seen().below(desk.scrolled().plan().all().size()));
+        counts(board.scrolled().seen().below(board.scrolled().plan().all().size()));
     }
 
     private void draw(Cables.Cable c) {
@@ -34,11 +36,11 @@ record CablePainter(
 
     /// Shows the number of mounts, and of those with problems, above and below the visible part.
     private void counts(Range seen) {
-        MountIndex all = desk.scrolled().plan().all();
+        MountIndex all = board.scrolled().plan().all();
         if (seen.to() == 0) {
             return;
         }
-        double bottom = desk.scrolled().height() - 15;
+        double bottom = board.scrolled().height() - 15;
         count(true, new Range(0, seen.from()), 15);
         count(false, new Range(seen.to(), all.size()), bottom);
     }
@@ -48,7 +50,7 @@ record CablePainter(
         if (mounts <= 0) {
             return;
         }
-        MountIndex all = desk.scrolled().plan().all();
+        MountIndex all = board.scrolled().plan().all();
         Optional<BadgeText> trouble =
                 new MountTrouble(all.down(hidden), 0, all.problems(hidden)).brief();
         double right = columns.mounts().left() - 6 * brush.unit();

@@ -15,12 +15,14 @@ import dev.reseat.ui.board.model.RunBadge;
 import dev.reseat.ui.text.BadgeText;
 import dev.reseat.ui.text.CellStatus;
 import dev.reseat.vault.MountState;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /// Chooses the cables to draw. Mounts outside the view are bundled, so the number depends on what is visible.
 ///
@@ -29,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 /// - Mounts have cables to the nodes that run them, but only in a reload, or if hovered or focused.
 ///
 /// @param light decides what is highlighted
-public record Cables(BoardState desk, Columns columns, Highlighting light) {
+public record Cables(BoardState board, Columns columns, Highlighting light) {
     /// Distance beyond the edge at which a cable to a hidden element ends, in layout units.
     private static final double BEYOND = 14;
 
@@ -79,7 +81,7 @@ public record Cables(BoardState desk, Columns columns, Highlighting light) {
     }
 
     private BoardPlan plan() {
-        return desk.scrolled().plan();
+        return board.scrolled().plan();
     }
 
     /// Lists all cables in drawing order. Highlighted ones and those of a reload come last, on top of the others.
@@ -88,7 +90,7 @@ public record Cables(BoardState desk, Columns columns, Highlighting light) {
         for (BoardColumn.Slot slot : whole(plan().mounts(), seen(plan().mounts()))) {
             slot.element().shares(plan().all()).forEach(share -> add(slot, share, cables));
         }
-        Range seen = desk.scrolled().seen().below(plan().all().size());
+        Range seen = board.scrolled().seen().below(plan().all().size());
         for (BoardColumn.Slot slot : seen(plan().plugins())) {
             slot.element()
                     .plugin()
@@ -106,8 +108,8 @@ public record Cables(BoardState desk, Columns columns, Highlighting light) {
 
     /// Returns the visible part of a column.
     private List<BoardColumn.Slot> seen(BoardColumn lane) {
-        double up = desk.scrolled().of(lane);
-        return lane.between(up, up + desk.scrolled().height());
+        double up = board.scrolled().of(lane);
+        return lane.between(up, up + board.scrolled().height());
     }
 
     /// Adds the hidden connections of an engine at the edge, because their engine counts as visible.
@@ -142,7 +144,7 @@ public record Cables(BoardState desk, Columns columns, Highlighting light) {
         // the mounts of an expanded group have their own cables
         double bundle = element.open() ? SINGLE : thickness(share.count());
         Style style =
-                desk.standing(element, share.plugin())
+                board.standing(element, share.plugin())
                         .map(s -> Style.of(s, Math.max(0, bundle - 2 * SINGLE)))
                         .orElseGet(() -> Style.plain(bundle + (lights ? 0.9 : 0), lights, problem));
         cables.add(
@@ -165,7 +167,7 @@ public record Cables(BoardState desk, Columns columns, Highlighting light) {
                 light.pointed()
                         .map(p -> p.key().equals(name))
                         .orElseGet(() -> light.chosen().count(name, range) > 0);
-        double edge = range.from() == 0 ? -BEYOND : desk.scrolled().height() + BEYOND;
+        double edge = range.from() == 0 ? -BEYOND : board.scrolled().height() + BEYOND;
         double thick = SINGLE + (thickness(count) - SINGLE) / 2;
         cables.add(
                 new Cable(
@@ -178,17 +180,17 @@ public record Cables(BoardState desk, Columns columns, Highlighting light) {
 
     /// Adds cables to the nodes, from all mounts that the reload has reached and from the hovered or focused mount.
     private void addToNodes(boolean focus, List<Cable> cables) {
-        Optional<Element> pointed = desk.pointedAt();
+        Optional<Element> pointed = board.pointedAt();
         Optional<Element> node = pointed.filter(Element.OfNode.class::isInstance);
         Optional<Object> own =
-                pointed.or(() -> desk.focused().filter(_ -> focus && !desk.reloads()))
+                pointed.or(() -> board.focused().filter(_ -> focus && !board.reloads()))
                         .map(Element::key);
         List<BoardColumn.Slot> rows =
                 seen(plan().mounts()).stream().filter(s -> leads(s.element(), own)).toList();
-        boolean run = rows.stream().anyMatch(s -> desk.sign(s.element()).isPresent());
+        boolean run = rows.stream().anyMatch(s -> board.sign(s.element()).isPresent());
         List<BoardColumn.Slot> nodes =
                 seen(plan().nodes()).stream()
-                        .filter(s -> run ? desk.reloadsAt(s.element()) : runs(s.element()))
+                        .filter(s -> run ? board.reloadsAt(s.element()) : runs(s.element()))
                         .filter(s -> node.isEmpty() || node.get().key().equals(s.element().key()))
                         .toList();
         boolean apart =
@@ -201,7 +203,7 @@ public record Cables(BoardState desk, Columns columns, Highlighting light) {
                 double y = onScreen(plan().mounts(), row);
                 for (BoardColumn.Slot to : nodes) {
                     Style style =
-                            desk.cell(row.element(), to.element())
+                            board.cell(row.element(), to.element())
                                     .map(cell -> Style.of(cell.standing(), 0))
                                     .orElseGet(() -> style(row.element(), to.element()));
                     cables.add(new Cable(right, y, left, onScreen(plan().nodes(), to), style));
@@ -213,11 +215,11 @@ public record Cables(BoardState desk, Columns columns, Highlighting light) {
         double middle =
                 nodes.stream().mapToDouble(s -> onScreen(plan().nodes(), s)).average().orElse(0);
         for (BoardColumn.Slot row : rows) {
-            Style style = style(desk.sign(row.element()));
+            Style style = style(board.sign(row.element()));
             cables.add(new Cable(x, middle, right, onScreen(plan().mounts(), row), style));
         }
         for (BoardColumn.Slot to : nodes) {
-            Style style = style(desk.sign(to.element()));
+            Style style = style(board.sign(to.element()));
             cables.add(new Cable(x, middle, left, onScreen(plan().nodes(), to), style));
         }
     }
@@ -228,7 +230,7 @@ public record Cables(BoardState desk, Columns columns, Highlighting light) {
         }
         return element.own().size() > 0
                 && (light.pointed().isEmpty() || light.beside(element))
-                && desk.sign(element).filter(s -> desk.inFront(s.standing())).isPresent();
+                && board.sign(element).filter(s -> board.inFront(s.standing())).isPresent();
     }
 
     private static boolean runs(Element element) {
@@ -256,8 +258,8 @@ public record Cables(BoardState desk, Columns columns, Highlighting light) {
     /// Returns the middle of an element on the screen, or a position just beyond the edge if it is hidden.
     private double onScreen(BoardColumn lane, BoardColumn.Slot slot) {
         double u = columns.unit();
-        double top = Math.rint((slot.y() - desk.scrolled().of(lane)) * u);
+        double top = Math.rint((slot.y() - board.scrolled().of(lane)) * u);
         double middle = top + Math.rint(slot.height() * u) / 2;
-        return Math.clamp(middle, -BEYOND * u, (desk.scrolled().height() + BEYOND) * u);
+        return Math.clamp(middle, -BEYOND * u, (board.scrolled().height() + BEYOND) * u);
     }
 }

@@ -7,18 +7,19 @@ import dev.reseat.ui.board.model.BoardState;
 import dev.reseat.ui.board.model.CardStatus;
 import dev.reseat.ui.board.model.Columns;
 import dev.reseat.ui.board.model.RunBadge;
+
 import org.jspecify.annotations.Nullable;
 
 /// The common parts of all cards: box, focus ring and sockets.
-record CardFrame(BoardCanvas brush, BoardState desk, boolean focus) {
+record CardFrame(BoardCanvas brush, BoardState board, boolean focus) {
     void box(Element e, CardStatus status, Columns.Band b, double y, double h) {
         boolean blue = chosen(e) || status.run().filter(RunBadge::reloading).isPresent();
-        boolean fresh = desk.fresh().of(e) > 0;
+        boolean fresh = board.fresh().of(e) > 0;
         BoardColor ground =
                 fresh
                         ? BoardColor.CHANGED_SOFT
                         : e instanceof Element.OfGroup ? BoardColor.GROUP : BoardColor.CARD;
-        BoardColor fill = blue ? BoardColor.CHOSEN : desk.points(e) ? BoardColor.HOVER : ground;
+        BoardColor fill = blue ? BoardColor.CHOSEN : board.points(e) ? BoardColor.HOVER : ground;
         BoardColor problem = status.outline();
         BoardColor line = problem != null ? problem : line(e, BoardColor.LINE);
         brush.card(b.left(), y, b.width(), h, fill, line, blue ? 2 : 1);
@@ -26,24 +27,24 @@ record CardFrame(BoardCanvas brush, BoardState desk, boolean focus) {
     }
 
     private boolean chosen(Element e) {
-        return desk.choosing().chosen(e) && desk.showsChoice(e);
+        return board.choosing().chosen(e) && board.showsChoice(e);
     }
 
     /// Returns the color of an outline, which shows what is hovered or selected.
     BoardColor line(Element e, BoardColor usual) {
-        boolean some = desk.choosing().parts().of(e) > 0 && desk.showsChoice(e);
-        return desk.points(e) || some ? BoardColor.ACCENT : usual;
+        boolean some = board.choosing().parts().of(e) > 0 && board.showsChoice(e);
+        return board.points(e) || some ? BoardColor.ACCENT : usual;
     }
 
     /// Draws a bar on a recently changed card, on the side without cables, and the focus ring.
     void marks(Element e, Columns.Band b, double y, double h) {
         double u = brush.unit();
-        if (desk.fresh().of(e) > 0) {
+        if (board.fresh().of(e) > 0) {
             boolean left = e instanceof Element.OfPlugin || e instanceof Element.OfNode;
             double x = Math.rint(left ? b.left() + 4 * u : b.right() - 7 * u);
             brush.bar(x, y + Math.rint(7 * u), Math.rint(3 * u), h - 2 * Math.rint(7 * u));
         }
-        if (focus && desk.focuses(e)) {
+        if (focus && board.focuses(e)) {
             brush.ring(b.left() - 3, y - 3, b.width() + 6, h + 6);
         }
     }

@@ -13,8 +13,10 @@ import dev.reseat.ui.board.model.CardStatus;
 import dev.reseat.ui.board.model.Columns;
 import dev.reseat.ui.board.model.DrawnCard;
 import dev.reseat.ui.text.Tone;
-import java.util.List;
+
 import org.jspecify.annotations.Nullable;
+
+import java.util.List;
 
 /// Draws the elements of all columns.
 record CardPainter(CardFrame frame) {
@@ -24,10 +26,10 @@ record CardPainter(CardFrame frame) {
         double u = frame.brush().unit();
         double h = Math.rint(slot.height() * u);
         Columns.Band b = column.indented(Math.rint(element.indent() * u));
-        DrawnCard card = frame.desk().card(element);
+        DrawnCard card = frame.board().card(element);
         CardStatus status = card.status();
         List<CardLine> lines = card.lines();
-        double step = frame.desk().scrolled().plan().sizes().line() * u;
+        double step = frame.board().scrolled().plan().sizes().line() * u;
         double first = y + (h - (lines.size() - 1) * step) / 2;
         if (element instanceof Element.Heading) {
             texts(lines, b.left(), b.right(), first, step);
@@ -93,7 +95,7 @@ record CardPainter(CardFrame frame) {
             if (p.card().used()) {
                 frame.socket(p, b.right(), middle, null);
             }
-        } else if (e.shares(frame.desk().scrolled().plan().all()).findAny().isPresent()) {
+        } else if (e.shares(frame.board().scrolled().plan().all()).findAny().isPresent()) {
             @Nullable BoardColor state =
                     status.run()
                             .map(r -> CableLine.color(r.standing()))

@@ -7,16 +7,17 @@ import dev.reseat.ui.board.model.BoardState;
 import dev.reseat.ui.board.model.CardStatus;
 import dev.reseat.ui.board.model.RunBadge;
 import dev.reseat.ui.text.Messages;
+
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Builds tooltips that explain an element's state, one reason per line.
-public record ElementTooltip(BoardState desk) {
+public record ElementTooltip(BoardState board) {
     /// Lists the reload's state first, then the element's own, then recent changes.
     public String of(Element element) {
-        CardStatus status = CardStatus.of(element, desk);
+        CardStatus status = CardStatus.of(element, board);
         // connections may be older than the rest
-        String age = element.part() ? desk.model().connectionsAge() : "";
+        String age = element.part() ? board.model().connectionsAge() : "";
         return Stream.of(
                         status.run().map(RunBadge::sentence).orElse(""),
                         element.tooltip(),
@@ -28,7 +29,7 @@ public record ElementTooltip(BoardState desk) {
 
     /// Adds the description for screen readers in front.
     public String spoken(Element element) {
-        String said = AccessibleText.of(element, desk.choosing().chosen(element));
+        String said = AccessibleText.of(element, board.choosing().chosen(element));
         return (said + " " + of(element)).strip();
     }
 
@@ -40,11 +41,13 @@ public record ElementTooltip(BoardState desk) {
     }
 
     private String changed(Element element) {
-        int count = desk.fresh().of(element);
+        int count = board.fresh().of(element);
         if (count == 0) {
             return "";
         }
         boolean one = count == 1 && !(element.mounts().size() > 1);
-        return one ? desk.model().whatChanged(element) : Messages.text("board.changed.some", count);
+        return one
+                ? board.model().whatChanged(element)
+                : Messages.text("board.changed.some", count);
     }
 }

@@ -6,6 +6,7 @@ import dev.reseat.ui.board.content.MountIndex;
 import dev.reseat.ui.board.content.PluginName;
 import dev.reseat.ui.board.model.BoardState;
 import dev.reseat.ui.board.model.ChosenParts;
+
 import java.util.Optional;
 
 /// Decides what is highlighted and what is dimmed. Highlights the hovered element and its connections, otherwise the selection.
@@ -16,14 +17,14 @@ public record Highlighting(Optional<Element> pointed, ChosenParts chosen, MountI
     private static final double CARD_BACK = 0.6;
     private static final double CABLE_BACK = 0.22;
 
-    public static Highlighting of(BoardState desk) {
-        MountIndex all = desk.scrolled().plan().all();
+    public static Highlighting of(BoardState board) {
+        MountIndex all = board.scrolled().plan().all();
         return new Highlighting(
-                desk.pointedAt()
+                board.pointedAt()
                         .filter(e ->
                                 e instanceof Element.OfPlugin
                                         || e.mounts().below(all.size()).size() > 0),
-                desk.shownChoice(),
+                board.shownChoice(),
                 all);
     }
 

@@ -11,6 +11,7 @@ import dev.reseat.ui.board.model.ScrollPosition;
 import dev.reseat.ui.board.model.Sizes;
 import dev.reseat.ui.text.BadgeText;
 import dev.reseat.ui.text.Tone;
+
 import java.util.BitSet;
 import java.util.Optional;
 
@@ -30,8 +31,8 @@ public record Minimap(
     private static final double LEAST_FRAME = 14;
 
     /// Returns the minimap if the board is long enough for one.
-    public static Optional<Minimap> of(BoardState desk, Columns columns) {
-        ScrollPosition scrolled = desk.scrolled();
+    public static Optional<Minimap> of(BoardState board, Columns columns) {
+        ScrollPosition scrolled = board.scrolled();
         Sizes sizes = scrolled.plan().sizes();
         MountIndex all = scrolled.plan().all();
         double top = (sizes.heading() + sizes.gap()) * columns.unit();
@@ -44,7 +45,7 @@ public record Minimap(
                                 height,
                                 all,
                                 scrolled.seen(),
-                                desk.reloadingNow()))
+                                board.reloadingNow()))
                 : Optional.empty();
     }
 

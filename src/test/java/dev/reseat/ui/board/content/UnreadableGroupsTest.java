@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.fakes.SpreadCluster;
 import dev.reseat.ui.board.BoardKeyboard;
-import dev.reseat.ui.board.Desks;
+import dev.reseat.ui.board.Boards;
 import dev.reseat.ui.board.model.BoardModel;
 import dev.reseat.ui.board.model.BoardState;
 import dev.reseat.ui.board.paint.ElementTooltip;
@@ -14,26 +14,28 @@ import dev.reseat.ui.state.OtherNamespace;
 import dev.reseat.vault.AllNamespaces;
 import dev.reseat.vault.NamespaceTree;
 import dev.reseat.vault.Part;
+
+import org.junit.jupiter.api.Test;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.Test;
 
 /// Unreadable namespaces on the board.
 class UnreadableGroupsTest {
     private final List<OtherNamespace> gone = new ArrayList<>();
-    private BoardState desk = Desks.ofAll(SpreadCluster.all(), gone::add);
-    private BoardModel model = desk.model();
-    private BoardKeyboard walk = new BoardKeyboard(desk);
+    private BoardState board = Boards.ofAll(SpreadCluster.all(), gone::add);
+    private BoardModel model = board.model();
+    private BoardKeyboard walk = new BoardKeyboard(board);
 
     private void show(AllNamespaces read) {
-        desk = Desks.ofAll(read, gone::add);
-        model = desk.model();
-        walk = new BoardKeyboard(desk);
+        board = Boards.ofAll(read, gone::add);
+        model = board.model();
+        walk = new BoardKeyboard(board);
     }
 
     private List<String> belowTheMounts() {
-        List<String> column = Desks.column(desk);
+        List<String> column = Boards.column(board);
         int heading =
                 column.stream()
                         .filter(c -> c.startsWith("NOT READ"))
@@ -46,8 +48,8 @@ class UnreadableGroupsTest {
     void oneThatMayNotBeReadStandsBelowTheMountsAndSaysWhy() {
         show(SpreadCluster.all());
         assertEquals(List.of("NOT READ: 1 OF 5 NAMESPACES", "team-payments/vip"), belowTheMounts());
-        Element row = Desks.element(desk, SpreadCluster.SECRET);
-        String why = new ElementTooltip(desk).of(row);
+        Element row = Boards.element(board, SpreadCluster.SECRET);
+        String why = new ElementTooltip(board).of(row);
         assertTrue(why.contains("the token lacks read on sys/mounts. Ask for a policy"), why);
         assertEquals(
                 "Namespace team-payments/vip was not fully read: denied.",
@@ -81,7 +83,7 @@ class UnreadableGroupsTest {
         List<String> there = new ArrayList<>();
         for (int i = 0; i < problems + 4; i++) {
             walk.nextProblem(1);
-            there.add(Desks.focus(desk));
+            there.add(Boards.focus(board));
         }
         // F8 stops at each namespace of a small group, and at the row of a large one
         assertEquals(
@@ -91,7 +93,7 @@ class UnreadableGroupsTest {
         List<String> back = new ArrayList<>();
         for (int i = 0; i < problems + 3; i++) {
             walk.nextProblem(-1);
-            back.add(Desks.focus(desk));
+            back.add(Boards.focus(board));
         }
         assertEquals(there.subList(0, problems + 3).reversed(), back);
     }
@@ -100,31 +102,31 @@ class UnreadableGroupsTest {
     void fromARowInsideF8LeadsToTheNextReasonAndBackToItsOwn() {
         show(SpreadCluster.torn(100));
         UnreadableGroup denied = model.picture().all().unread().get(1);
-        desk.fold(denied, true);
+        board.fold(denied, true);
         Element inside = denied.row(2);
-        desk.focus(inside);
+        board.focus(inside);
         walk.nextProblem(1);
-        assertEquals("team-payments/n00070", Desks.focus(desk));
-        desk.focus(inside);
+        assertEquals("team-payments/n00070", Boards.focus(board));
+        board.focus(inside);
         walk.nextProblem(-1);
-        assertEquals("denied", Desks.focus(desk));
+        assertEquals("denied", Boards.focus(board));
     }
 
     @Test
     void aGroupUnfoldsByKeyboardAndShowsSomeOfItsRowsAtATime() {
         show(SpreadCluster.torn(10_000));
         UnreadableGroup denied = model.picture().all().unread().get(1);
-        desk.focus(new Element.OfGroup(denied, false));
+        board.focus(new Element.OfGroup(denied, false));
         walk.right();
         List<String> column = belowTheMounts();
         assertEquals("team-payments/n00001", column.get(3));
         assertEquals("{8990 denied}", column.get(13));
         walk.along(11);
-        assertEquals("8990 more in denied", Desks.focus(desk).replace(",", ""));
-        walk.enter(desk.focused().orElseThrow());
-        assertEquals(denied.namespaces().get(10).namespace().label(), Desks.focus(desk));
+        assertEquals("8990 more in denied", Boards.focus(board).replace(",", ""));
+        walk.enter(board.focused().orElseThrow());
+        assertEquals(denied.namespaces().get(10).namespace().label(), Boards.focus(board));
         walk.left();
-        assertEquals("denied", Desks.focus(desk));
+        assertEquals("denied", Boards.focus(board));
         walk.left();
         assertEquals(6, belowTheMounts().size());
     }
@@ -133,12 +135,12 @@ class UnreadableGroupsTest {
     void theFilterFindsThemByNameAndByReason() {
         show(SpreadCluster.torn(10_000));
         model.filterProperty().set("n00030");
-        desk.renew();
+        board.renew();
         assertEquals(
                 List.of("NOT READ: 1 OF 10000 NAMESPACES", "team-payments/n00030"),
                 belowTheMounts().stream().map(s -> s.replace(",", "")).toList());
         model.filterProperty().set("sealed");
-        desk.renew();
+        board.renew();
         assertEquals(1, model.picture().all().unread().size());
     }
 
@@ -150,8 +152,8 @@ class UnreadableGroupsTest {
         show(new AllNamespaces(new Part.Known<>(tree, SampleCluster.READ), denied, true));
         assertEquals(9, model.picture().all().rows());
         walk.nextProblem(1);
-        assertEquals("denied", Desks.focus(desk));
+        assertEquals("denied", Boards.focus(board));
         walk.nextProblem(-1);
-        assertEquals("denied", Desks.focus(desk));
+        assertEquals("denied", Boards.focus(board));
     }
 }

@@ -3,11 +3,13 @@ package dev.reseat.ui.board.model;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.reseat.ui.board.Desks;
+import dev.reseat.ui.board.Boards;
 import dev.reseat.ui.board.content.Element;
+
+import org.junit.jupiter.api.Test;
+
 import java.util.Optional;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Test;
 
 class BoardColumnTest {
     private static final double TALL = 30;
@@ -64,8 +66,8 @@ class BoardColumnTest {
     void aWalkStopsAtTheLastThatCanBeReached() {
         BoardColumn lane = new BoardColumn();
         lane.add(heading("top"), HEADING, GAP);
-        BoardState desk = Desks.of(dev.reseat.fakes.SampleCluster.full());
-        BoardColumn mounts = desk.scrolled().plan().mounts();
+        BoardState board = Boards.of(dev.reseat.fakes.SampleCluster.full());
+        BoardColumn mounts = board.scrolled().plan().mounts();
         BoardColumn.Slot first = mounts.from(-1, 1).orElseThrow();
         assertEquals(first.place(), mounts.walk(first.place(), -5).orElseThrow().place());
         assertEquals(first.place() + 3, mounts.walk(first.place(), 3).orElseThrow().place());

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.LargeCluster;
 import dev.reseat.fakes.SampleCluster;
-import dev.reseat.ui.board.Desks;
+import dev.reseat.ui.board.Boards;
 import dev.reseat.ui.board.content.BoardGroup;
 import dev.reseat.ui.board.content.Element;
 import dev.reseat.ui.board.content.Grouping;
@@ -15,51 +15,53 @@ import dev.reseat.ui.board.content.Range;
 import dev.reseat.ui.text.MountFilter;
 import dev.reseat.vault.MountPath;
 import dev.reseat.vault.PluginType;
+
+import org.junit.jupiter.api.Test;
+
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.Test;
 
 class BoardSelectionTest {
     private static final PluginName SSO = new PluginName(PluginType.AUTH, "corp-sso");
-    private final BoardState few = Desks.of(SampleCluster.full());
-    private final BoardState large = Desks.of(LargeCluster.of(14_000));
+    private final BoardState few = Boards.of(SampleCluster.full());
+    private final BoardState large = Boards.of(LargeCluster.of(14_000));
 
-    private static Set<String> chosen(BoardState desk) {
-        return desk.model().choice().mounts().stream()
+    private static Set<String> chosen(BoardState board) {
+        return board.model().choice().mounts().stream()
                 .map(MountPath::value)
                 .collect(Collectors.toSet());
     }
 
     @Test
     void aPluginStandsForAllItsMountsAndIsChosenWhenTheyAre() {
-        few.choosing().only(Desks.element(few, SSO));
+        few.choosing().only(Boards.element(few, SSO));
         assertEquals(Set.of("auth/corp/", "auth/corp-ci/", "auth/corp-partners/"), chosen(few));
-        assertTrue(few.choosing().chosen(Desks.element(few, SSO)));
+        assertTrue(few.choosing().chosen(Boards.element(few, SSO)));
 
-        few.choosing().toggle(Desks.element(few, MountPath.auth("corp")));
-        assertFalse(few.choosing().chosen(Desks.element(few, SSO)));
-        assertEquals(2, few.choosing().parts().of(Desks.element(few, SSO)));
+        few.choosing().toggle(Boards.element(few, MountPath.auth("corp")));
+        assertFalse(few.choosing().chosen(Boards.element(few, SSO)));
+        assertEquals(2, few.choosing().parts().of(Boards.element(few, SSO)));
     }
 
     @Test
     void choosingTheSameAloneAgainDropsIt() {
-        few.choosing().only(Desks.element(few, SSO));
-        few.choosing().only(Desks.element(few, SSO));
+        few.choosing().only(Boards.element(few, SSO));
+        few.choosing().only(Boards.element(few, SSO));
         assertEquals(Set.of(), chosen(few));
     }
 
     @Test
     void shiftChoosesEverythingFromTheFocusOn() {
-        few.focus(Desks.element(few, MountPath.auth("corp-ci")));
-        few.choosing().to(Desks.element(few, MountPath.auth("corp")));
+        few.focus(Boards.element(few, MountPath.auth("corp-ci")));
+        few.choosing().to(Boards.element(few, MountPath.auth("corp")));
         assertEquals(Set.of("auth/corp/", "auth/corp-ci/", "auth/corp-partners/"), chosen(few));
     }
 
     @Test
     void shiftOverAnUnfoldedGroupChoosesItsRowsOneByOne() {
-        BoardGroup sso = Desks.group(large, "corp-sso");
+        BoardGroup sso = Boards.group(large, "corp-sso");
         large.fold(sso, true);
-        large.focus(Desks.element(large, sso.headKey()));
+        large.focus(Boards.element(large, sso.headKey()));
         large.choosing().to(large.scrolled().plan().slotOf(2).element());
         assertEquals(3, chosen(large).size());
     }
@@ -70,23 +72,23 @@ class BoardSelectionTest {
         large.model().choose(MountFilter.DUE);
         assertEquals(149, chosen(large).size());
         large.model().filterProperty().set("");
-        assertEquals(37, large.choosing().parts().of(Desks.element(large, SSO)));
+        assertEquals(37, large.choosing().parts().of(Boards.element(large, SSO)));
         assertEquals(
                 112,
                 large.choosing()
                         .parts()
-                        .of(Desks.element(large, new PluginName(PluginType.SECRET, "acme-dns"))));
+                        .of(Boards.element(large, new PluginName(PluginType.SECRET, "acme-dns"))));
         assertEquals(
                 0,
                 large.choosing()
                         .parts()
-                        .of(Desks.element(large, new PluginName(PluginType.SECRET, "kv"))));
+                        .of(Boards.element(large, new PluginName(PluginType.SECRET, "kv"))));
     }
 
     @Test
     void groupsAndHiddenRowsKnowHowMuchOfThemIsChosen() {
-        Desks.group(large, Grouping.PATH);
-        BoardGroup edge = Desks.group(large, "dns/us/");
+        Boards.group(large, Grouping.PATH);
+        BoardGroup edge = Boards.group(large, "dns/us/");
         large.model().choose(MountFilter.DUE);
         assertEquals(112, large.choosing().parts().of(new Element.OfGroup(edge, false)));
         // two of the first ten rows need no reload
@@ -99,20 +101,20 @@ class BoardSelectionTest {
 
     @Test
     void allOfThisPluginIsThePluginOfTheMountAtTheFocus() {
-        few.focus(Desks.element(few, MountPath.auth("corp-ci")));
+        few.focus(Boards.element(few, MountPath.auth("corp-ci")));
         few.choosing().plugin();
         assertEquals(Set.of("auth/corp/", "auth/corp-ci/", "auth/corp-partners/"), chosen(few));
     }
 
     @Test
     void aChoiceThatTheFilterHidesIsKept() {
-        few.choosing().only(Desks.element(few, SSO));
+        few.choosing().only(Boards.element(few, SSO));
         few.model().filterProperty().set("kv");
         assertEquals(
                 0,
                 few.choosing()
                         .parts()
-                        .of(Desks.element(few, new PluginName(PluginType.SECRET, "kv"))));
+                        .of(Boards.element(few, new PluginName(PluginType.SECRET, "kv"))));
         assertEquals(3, chosen(few).size());
     }
 }

@@ -6,10 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.FakeServices;
 import dev.reseat.fakes.LargeCluster;
-import dev.reseat.ui.board.Desks;
+import dev.reseat.ui.board.Boards;
 import dev.reseat.ui.board.content.Grouping;
 import dev.reseat.ui.state.Preferences;
+
 import javafx.beans.property.SimpleBooleanProperty;
+
 import org.junit.jupiter.api.Test;
 
 class BoardSettingsTest {
@@ -85,12 +87,12 @@ class BoardSettingsTest {
 
     @Test
     void aDenseBoardHoldsMoreInTheSameHeightAndKeepsWhatIsUnfolded() {
-        BoardState desk = Desks.of(LargeCluster.of(14_000));
-        desk.fold(Desks.group(desk, "corp-sso"), true);
-        double usual = desk.scrolled().plan().mounts().height();
-        int elements = desk.scrolled().plan().mounts().size();
-        desk.model().look().denseProperty().set(true);
-        assertEquals(elements, desk.scrolled().plan().mounts().size());
-        assertTrue(desk.scrolled().plan().mounts().height() < usual * 0.7);
+        BoardState board = Boards.of(LargeCluster.of(14_000));
+        board.fold(Boards.group(board, "corp-sso"), true);
+        double usual = board.scrolled().plan().mounts().height();
+        int elements = board.scrolled().plan().mounts().size();
+        board.model().look().denseProperty().set(true);
+        assertEquals(elements, board.scrolled().plan().mounts().size());
+        assertTrue(board.scrolled().plan().mounts().height() < usual * 0.7);
     }
 }

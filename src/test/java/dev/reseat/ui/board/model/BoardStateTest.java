@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.reseat.fakes.LargeCluster;
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.ui.board.BoardKeyboard;
-import dev.reseat.ui.board.Desks;
+import dev.reseat.ui.board.Boards;
 import dev.reseat.ui.board.content.AccessibleText;
 import dev.reseat.ui.board.content.BoardGroup;
 import dev.reseat.ui.board.content.BoardMount;
@@ -19,23 +19,25 @@ import dev.reseat.ui.state.DetailsHistory;
 import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.vault.MountPath;
 import dev.reseat.vault.PluginType;
+
+import org.junit.jupiter.api.Test;
+
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.Test;
 
 class BoardStateTest {
-    private final BoardState large = Desks.of(LargeCluster.of(14_000));
+    private final BoardState large = Boards.of(LargeCluster.of(14_000));
     private final BoardKeyboard walk = new BoardKeyboard(large);
 
     @Test
     void unfoldingShowsTheFirstRowsAndOneThatStandsForTheRest() {
-        Desks.group(large, Grouping.PATH);
-        large.fold(Desks.group(large, "dns/us/"), true);
+        Boards.group(large, Grouping.PATH);
+        large.fold(Boards.group(large, "dns/us/"), true);
 
-        List<String> column = Desks.column(large);
+        List<String> column = Boards.column(large);
         int head = column.indexOf("[dns/us/]");
         assertEquals("dns/us/edge-0001/", column.get(head + 1));
         assertEquals("dns/us/edge-0010/", column.get(head + 10));
@@ -44,16 +46,16 @@ class BoardStateTest {
 
     @Test
     void moreRowsComeEachTimeAndAllOfThemInTheEnd() {
-        BoardGroup group = Desks.group(large, "corp-sso");
+        BoardGroup group = Boards.group(large, "corp-sso");
         large.fold(group, true);
         int before = 10;
         for (int i = 0; i < 8; i++) {
-            for (String name : Desks.column(large)) {
+            for (String name : Boards.column(large)) {
                 if (name.startsWith("{")) {
                     BoardColumn lane = large.scrolled().plan().mounts();
-                    Element more = lane.get(Desks.column(large).indexOf(name)).element();
+                    Element more = lane.get(Boards.column(large).indexOf(name)).element();
                     walk.enter(more);
-                    int now = (int) Desks.column(large).stream().filter(this::ofCorp).count();
+                    int now = (int) Boards.column(large).stream().filter(this::ofCorp).count();
                     assertTrue(now > before);
                     before = now;
                     break;
@@ -61,7 +63,7 @@ class BoardStateTest {
             }
         }
         assertEquals(412, before);
-        assertFalse(Desks.column(large).stream().anyMatch(n -> n.startsWith("{")));
+        assertFalse(Boards.column(large).stream().anyMatch(n -> n.startsWith("{")));
     }
 
     private boolean ofCorp(String name) {
@@ -70,7 +72,7 @@ class BoardStateTest {
 
     @Test
     void foldingLeadsTheFocusToTheRowOfTheGroup() {
-        large.fold(Desks.group(large, "kv"), true);
+        large.fold(Boards.group(large, "kv"), true);
         walk.begin();
         large.focus(
                 large.scrolled()
@@ -83,10 +85,10 @@ class BoardStateTest {
                                                 .nextSetBit(0)
                                         + 3)
                         .element());
-        assertTrue(Desks.focus(large).startsWith("tenants/"));
+        assertTrue(Boards.focus(large).startsWith("tenants/"));
 
-        large.fold(Desks.group(large, "kv"), false);
-        assertEquals("kv", Desks.focus(large));
+        large.fold(Boards.group(large, "kv"), false);
+        assertEquals("kv", Boards.focus(large));
     }
 
     @Test
@@ -99,25 +101,25 @@ class BoardStateTest {
                         .collect(Collectors.toSet());
         assertEquals(149, due.size());
         for (Grouping by : List.of(Grouping.PLUGIN, Grouping.PATH)) {
-            Desks.group(large, by);
+            Boards.group(large, by);
             Set<String> visited = new LinkedHashSet<>();
             for (int i = 0; i < due.size(); i++) {
                 walk.nextProblem(1);
-                visited.add(Desks.focus(large));
+                visited.add(Boards.focus(large));
             }
             assertEquals(due, visited);
-            String last = Desks.focus(large);
+            String last = Boards.focus(large);
             walk.nextProblem(1);
-            assertEquals(visited.iterator().next(), Desks.focus(large));
+            assertEquals(visited.iterator().next(), Boards.focus(large));
             walk.nextProblem(-1);
-            assertEquals(last, Desks.focus(large));
+            assertEquals(last, Boards.focus(large));
             assertTrue(large.scrolled().plan().mounts().size() < 600, "only what is near unfolds");
         }
     }
 
     @Test
     void whatHasTheFocusIsSeenWhereverItStands() {
-        Desks.group(large, Grouping.PATH);
+        Boards.group(large, Grouping.PATH);
         large.resize(500, large.room());
         for (int i = 0; i < 160; i++) {
             walk.nextProblem(1);
@@ -125,38 +127,38 @@ class BoardStateTest {
             double up = large.scrolled().of(lane);
             BoardColumn.Slot slot =
                     large.scrolled().plan().slot(large.focused().orElseThrow().key()).orElseThrow();
-            assertTrue(slot.y() >= up && slot.bottom() <= up + 500, Desks.focus(large));
+            assertTrue(slot.y() >= up && slot.bottom() <= up + 500, Boards.focus(large));
         }
     }
 
     @Test
     void arrowsWalkAlongColumnsAndAcrossCables() {
         DetailsHistory opening = new DetailsHistory();
-        BoardState desk = Desks.of(SampleCluster.full(), opening);
-        BoardKeyboard keys = new BoardKeyboard(desk);
+        BoardState board = Boards.of(SampleCluster.full(), opening);
+        BoardKeyboard keys = new BoardKeyboard(board);
         keys.begin();
-        assertEquals("auth/corp-ci/", Desks.focus(desk));
+        assertEquals("auth/corp-ci/", Boards.focus(board));
         keys.along(1);
-        assertEquals("auth/corp-partners/", Desks.focus(desk));
+        assertEquals("auth/corp-partners/", Boards.focus(board));
         keys.left();
-        assertEquals("corp-sso", Desks.focus(desk));
+        assertEquals("corp-sso", Boards.focus(board));
         keys.right();
-        assertEquals("auth/corp-ci/", Desks.focus(desk));
+        assertEquals("auth/corp-ci/", Boards.focus(board));
         keys.right();
-        assertEquals("bao-0", Desks.focus(desk));
+        assertEquals("bao-0", Boards.focus(board));
         keys.left();
-        assertTrue(Desks.focus(desk).startsWith("auth/"));
+        assertTrue(Boards.focus(board).startsWith("auth/"));
         keys.along(Integer.MIN_VALUE);
-        assertEquals("auth/corp-ci/", Desks.focus(desk));
+        assertEquals("auth/corp-ci/", Boards.focus(board));
         keys.along(Integer.MAX_VALUE);
         assertEquals(
                 "db-ledger/ › archive",
-                Desks.focus(desk),
+                Boards.focus(board),
                 "no heading, and nothing quiet, has the focus");
         keys.left();
         keys.along(-1);
-        assertEquals("transit/", Desks.focus(desk));
-        desk.focused().ifPresent(keys::enter);
+        assertEquals("transit/", Boards.focus(board));
+        board.focused().ifPresent(keys::enter);
         assertEquals(
                 Optional.of(new DetailsTarget.OfMount(MountPath.secret("transit"))),
                 opening.openedProperty().get());
@@ -174,21 +176,21 @@ class BoardStateTest {
     @Test
     void rightUnfoldsAGroupAndLeftFoldsItAgain() {
         walk.begin();
-        assertEquals("corp-sso", Desks.focus(large));
+        assertEquals("corp-sso", Boards.focus(large));
         assertTrue(said().contains(", collapsed, "), this::said);
         walk.right();
         assertTrue(said().contains(", expanded, "), this::said);
-        assertTrue(Desks.column(large).contains("auth/corp-bababa/"));
+        assertTrue(Boards.column(large).contains("auth/corp-bababa/"));
         walk.along(1);
         walk.left();
-        assertEquals("corp-sso", Desks.focus(large));
+        assertEquals("corp-sso", Boards.focus(large));
         walk.left();
-        assertFalse(Desks.column(large).contains("auth/corp-bababa/"));
+        assertFalse(Boards.column(large).contains("auth/corp-bababa/"));
     }
 
     @Test
     void centringShowsWhatAMountIsFoldedInto() {
-        Desks.group(large, Grouping.PATH);
+        Boards.group(large, Grouping.PATH);
         large.resize(400, large.room());
         int size = large.model().picture().all().size();
         for (int number : new int[] {0, 411, 5_000, 9_999, size - 1}) {
@@ -200,14 +202,14 @@ class BoardStateTest {
 
     @Test
     void theNextPictureKeepsWhatIsUnfoldedAndTheFocus() {
-        large.fold(Desks.group(large, "pki"), true);
+        large.fold(Boards.group(large, "pki"), true);
         walk.begin();
         walk.along(3);
-        String focus = Desks.focus(large);
-        List<String> before = Desks.column(large);
+        String focus = Boards.focus(large);
+        List<String> before = Boards.column(large);
         large.model().facetProperty().set(2);
         large.model().facetProperty().set(0);
-        assertEquals(before, Desks.column(large));
-        assertEquals(focus, Desks.focus(large));
+        assertEquals(before, Boards.column(large));
+        assertEquals(focus, Boards.focus(large));
     }
 }

@@ -5,19 +5,21 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.SampleCluster;
-import dev.reseat.ui.board.Desks;
+import dev.reseat.ui.board.Boards;
 import dev.reseat.ui.board.content.Element;
 import dev.reseat.ui.board.draw.Face;
 import dev.reseat.ui.board.draw.TextSizes;
 import dev.reseat.vault.ClusterSnapshot;
 import dev.reseat.vault.Mount;
 import dev.reseat.vault.Part;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /// No card cuts what tells two things apart, however long and similar their names are.
 class BoardTextsTest {
@@ -48,17 +50,17 @@ class BoardTextsTest {
     @ParameterizedTest
     @CsvSource({"798, 1", "798, 1.9", "846, 1", "846, 1.5"})
     void everyTextIsWholeAndFits(double width, double unit) {
-        BoardState desk = Desks.of(similar());
+        BoardState board = Boards.of(similar());
         TextSizes sizes = (face, text) -> text.length() * size(face) * unit;
         CardRoom room = new CardRoom(Columns.of(width, unit), sizes);
-        desk.resize(600, room);
-        BoardPlan plan = desk.scrolled().plan();
+        board.resize(600, room);
+        BoardPlan plan = board.scrolled().plan();
         for (BoardColumn lane : plan.lanes()) {
             lane.slots()
                     .forEach(slot -> {
                         Element element = slot.element();
-                        CardStatus status = desk.card(element).status();
-                        List<CardLine> lines = desk.card(element).lines();
+                        CardStatus status = board.card(element).status();
+                        List<CardLine> lines = board.card(element).lines();
                         String all = said(lines);
                         assertTrue(
                                 all.contains(bare(element.label())), () -> element.label() + all);

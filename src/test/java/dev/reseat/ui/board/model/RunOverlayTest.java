@@ -17,7 +17,7 @@ import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.plan.Planner;
-import dev.reseat.ui.board.Desks;
+import dev.reseat.ui.board.Boards;
 import dev.reseat.ui.board.content.Element;
 import dev.reseat.ui.board.paint.ElementTooltip;
 import dev.reseat.ui.state.CurrentSnapshot;
@@ -32,23 +32,25 @@ import dev.reseat.vault.Mount;
 import dev.reseat.vault.MountLocation;
 import dev.reseat.vault.MountPath;
 import dev.reseat.vault.Part;
+
+import org.junit.jupiter.api.Test;
+
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Test;
 
 /// A reload on the board: the state of mounts, groups, plugins and nodes.
 class RunOverlayTest {
     private final FakeRuns runs = FakeRuns.willing();
 
     private BoardState begin(ClusterSnapshot snapshot, Pace pace, Predicate<Mount> which) {
-        return begin(Desks.of(snapshot), snapshot, pace, which);
+        return begin(Boards.of(snapshot), snapshot, pace, which);
     }
 
     private BoardState begin(
-            BoardState desk, ClusterSnapshot snapshot, Pace pace, Predicate<Mount> which) {
+            BoardState board, ClusterSnapshot snapshot, Pace pace, Predicate<Mount> which) {
         List<MountPath> paths =
                 snapshot.mounts().stream().filter(which).map(Mount::path).sorted().toList();
         ReloadPlan plan =
@@ -61,17 +63,17 @@ class RunOverlayTest {
         runs.start(
                 plan,
                 p ->
-                        desk.model()
+                        board.model()
                                 .runProperty()
                                 .set(
                                         Optional.of(
                                                 RunView.of(
                                                         p, p.run().newest().stream().toList()))));
-        return desk;
+        return board;
     }
 
-    private static Element element(BoardState desk, String name) {
-        return desk.scrolled().plan().lanes().stream()
+    private static Element element(BoardState board, String name) {
+        return board.scrolled().plan().lanes().stream()
                 .flatMap(l -> IntStream.range(0, l.size()).mapToObj(l::get))
                 .map(BoardColumn.Slot::element)
                 .filter(e -> e.label().equals(name) && !(e instanceof Element.Heading))
@@ -79,13 +81,13 @@ class RunOverlayTest {
                 .orElseThrow();
     }
 
-    private static Optional<String> word(BoardState desk, String name, Optional<Element> pointed) {
-        desk.point(pointed);
-        return desk.sign(element(desk, name)).map(s -> s.mark().word());
+    private static Optional<String> word(BoardState board, String name, Optional<Element> pointed) {
+        board.point(pointed);
+        return board.sign(element(board, name)).map(s -> s.mark().word());
     }
 
-    private static Optional<String> word(BoardState desk, String name) {
-        return word(desk, name, Optional.empty());
+    private static Optional<String> word(BoardState board, String name) {
+        return word(board, name, Optional.empty());
     }
 
     private BoardState corp() {
@@ -101,47 +103,47 @@ class RunOverlayTest {
 
     @Test
     void onlyWhatIsReloadedBearsASignAndAllOfItUntilTheVerdictIsClosed() {
-        BoardState desk = corp();
-        assertEquals(Optional.of("waiting"), word(desk, "auth/corp/"));
-        assertEquals(Optional.of("waiting"), word(desk, "corp-sso"));
-        assertEquals(Optional.empty(), word(desk, "kv/"));
-        assertEquals(Optional.empty(), word(desk, "kv"));
+        BoardState board = corp();
+        assertEquals(Optional.of("waiting"), word(board, "auth/corp/"));
+        assertEquals(Optional.of("waiting"), word(board, "corp-sso"));
+        assertEquals(Optional.empty(), word(board, "kv/"));
+        assertEquals(Optional.empty(), word(board, "kv"));
         runs.sent(0).done(0).down(place("auth/corp/"), 4).closed();
-        assertEquals(Optional.of("down on bao-4"), word(desk, "auth/corp/"));
-        assertEquals(Optional.of("1 down"), word(desk, "corp-sso"));
-        desk.model().runProperty().set(Optional.empty());
-        assertEquals(Optional.empty(), word(desk, "auth/corp/"));
+        assertEquals(Optional.of("down on bao-4"), word(board, "auth/corp/"));
+        assertEquals(Optional.of("1 down"), word(board, "corp-sso"));
+        board.model().runProperty().set(Optional.empty());
+        assertEquals(Optional.empty(), word(board, "auth/corp/"));
     }
 
     @Test
     void aMountWithTheSamePathInAnotherNamespaceIsNotPartOfTheReload() {
         ClusterSnapshot here = SampleCluster.reachable();
-        BoardState desk =
+        BoardState board =
                 begin(
-                        Desks.ofAll(here, SpreadCluster.all(), _ -> {}),
+                        Boards.ofAll(here, SpreadCluster.all(), _ -> {}),
                         here,
                         Pace.TOGETHER,
                         m -> m.plugin().equals("corp-sso"));
-        assertEquals(Optional.of("waiting"), word(desk, "team-payments/auth/corp/"));
-        assertEquals(Optional.empty(), word(desk, "team-payments/eu/auth/corp/"));
+        assertEquals(Optional.of("waiting"), word(board, "team-payments/auth/corp/"));
+        assertEquals(Optional.empty(), word(board, "team-payments/eu/auth/corp/"));
         runs.sent(0).done(0).down(place("auth/corp/"), 4).closed();
-        assertEquals(Optional.of("1 down"), word(desk, "corp-sso"));
+        assertEquals(Optional.of("1 down"), word(board, "corp-sso"));
     }
 
     @Test
     void whatIsPointedAtSaysWhatTheOthersAreThere() {
-        BoardState desk = corp();
+        BoardState board = corp();
         runs.sent(0).done(0).seen(place("auth/corp/"), 1, SampleCluster.CORP_NEW);
-        Element corp = element(desk, "auth/corp/");
-        assertEquals(Optional.of("v0.9.2 ✓"), word(desk, "bao-1", Optional.of(corp)));
-        assertEquals(Optional.of("reloading"), word(desk, "bao-2", Optional.of(corp)));
-        Element node = element(desk, "bao-1");
-        assertEquals(Optional.of("v0.9.2 ✓"), word(desk, "auth/corp/", Optional.of(node)));
-        assertEquals(Optional.of("reloading"), word(desk, "auth/corp-ci/", Optional.of(node)));
+        Element corp = element(board, "auth/corp/");
+        assertEquals(Optional.of("v0.9.2 ✓"), word(board, "bao-1", Optional.of(corp)));
+        assertEquals(Optional.of("reloading"), word(board, "bao-2", Optional.of(corp)));
+        Element node = element(board, "bao-1");
+        assertEquals(Optional.of("v0.9.2 ✓"), word(board, "auth/corp/", Optional.of(node)));
+        assertEquals(Optional.of("reloading"), word(board, "auth/corp-ci/", Optional.of(node)));
     }
 
-    private static List<Double> tops(BoardState desk) {
-        return desk.scrolled().plan().lanes().stream()
+    private static List<Double> tops(BoardState board) {
+        return board.scrolled().plan().lanes().stream()
                 .flatMap(BoardColumn::slots)
                 .map(BoardColumn.Slot::y)
                 .toList();
@@ -150,122 +152,124 @@ class RunOverlayTest {
     /// The user may be about to click.
     @Test
     void cardsStayInPlaceWhateverTheReloadSays() {
-        BoardState desk = corp();
-        desk.resize(
+        BoardState board = corp();
+        board.resize(
                 600, new CardRoom(Columns.of(700, 1.4), (_, text) -> text.length() * 6.5 * 1.4));
-        List<Double> before = tops(desk);
+        List<Double> before = tops(board);
         runs.sent(0);
-        assertEquals(before, tops(desk));
+        assertEquals(before, tops(board));
         runs.done(0).seen(place("auth/corp/"), 1, SampleCluster.CORP_NEW);
-        assertEquals(before, tops(desk));
+        assertEquals(before, tops(board));
         runs.down(place("auth/corp-partners/"), 4).down(place("auth/corp-partners/"), 3);
-        assertEquals(before, tops(desk));
+        assertEquals(before, tops(board));
         runs.closed();
-        assertEquals(before, tops(desk));
+        assertEquals(before, tops(board));
     }
 
     /// Otherwise the good result would vanish from the filter in which the user selected the mounts.
     @Test
     void itsMountsStayInTheFilterUntilTheVerdictIsClosed() {
-        BoardState desk =
+        BoardState board =
                 begin(SampleCluster.reachable(), Pace.TOGETHER, m -> m.plugin().equals("jwt"));
-        desk.model().show(MountFilter.DUE);
+        board.model().show(MountFilter.DUE);
         runs.sent(0).done(0).closed();
-        assertTrue(Desks.column(desk).contains("auth/jwt-github/"), Desks.column(desk)::toString);
-        desk.model().runProperty().set(Optional.empty());
-        assertFalse(Desks.column(desk).contains("auth/jwt-github/"));
-        assertTrue(Desks.column(desk).contains("auth/corp/"));
+        assertTrue(
+                Boards.column(board).contains("auth/jwt-github/"), Boards.column(board)::toString);
+        board.model().runProperty().set(Optional.empty());
+        assertFalse(Boards.column(board).contains("auth/jwt-github/"));
+        assertTrue(Boards.column(board).contains("auth/corp/"));
     }
 
-    private static String badge(BoardState desk, String name) {
-        return CardStatus.of(element(desk, name), desk).badge().orElseThrow().word();
+    private static String badge(BoardState board, String name) {
+        return CardStatus.of(element(board, name), board).badge().orElseThrow().word();
     }
 
     /// Neither a plugin's card nor a mount may show a good result beside a mount that is down.
     @Test
     void whatIsDownSaysSoWhateverTheReloadDid() {
         ClusterSnapshot troubled = SampleCluster.reachable(TroubledCluster.snapshot());
-        BoardState desk =
+        BoardState board =
                 begin(troubled, Pace.TOGETHER, m -> m.path().equals(MountPath.auth("corp")));
         runs.sent(0).done(0);
         IntStream.range(0, 5).forEach(n -> runs.seen(0, n, SampleCluster.CORP_NEW));
         runs.closed();
-        assertEquals("v0.9.2 ✓", badge(desk, "auth/corp/"));
-        assertEquals("down on bao-3", badge(desk, "auth/corp-ci/"));
-        assertTrue(CardStatus.of(element(desk, "corp-sso"), desk).run().isEmpty());
-        assertEquals("1 of 3 down", desk.card(element(desk, "corp-sso")).lines().get(1).text());
+        assertEquals("v0.9.2 ✓", badge(board, "auth/corp/"));
+        assertEquals("down on bao-3", badge(board, "auth/corp-ci/"));
+        assertTrue(CardStatus.of(element(board, "corp-sso"), board).run().isEmpty());
+        assertEquals("1 of 3 down", board.card(element(board, "corp-sso")).lines().get(1).text());
     }
 
     @Test
     void aMountThatIsDownSaysSoAlsoWhileItWaits() {
-        BoardState desk =
+        BoardState board =
                 begin(
                         TroubledCluster.snapshot(),
                         Pace.ONE_BY_ONE,
                         m -> m.plugin().equals("corp-sso"));
-        Element mount = element(desk, "auth/corp-ci/");
-        assertEquals("down on bao-3", badge(desk, "auth/corp-ci/"));
+        Element mount = element(board, "auth/corp-ci/");
+        assertEquals("down on bao-3", badge(board, "auth/corp-ci/"));
         assertEquals(
-                Optional.of(CellStatus.DOWN), desk.standing(mount, mount.plugin().orElseThrow()));
+                Optional.of(CellStatus.DOWN), board.standing(mount, mount.plugin().orElseThrow()));
     }
 
     @Test
     void onlyWhatReloadsNowIsFoundAndMarked() {
-        BoardState desk =
+        BoardState board =
                 begin(
                         SampleCluster.reachable(),
                         Pace.ONE_BY_ONE,
                         m -> m.plugin().equals("corp-sso"));
-        assertEquals(Optional.empty(), desk.reloading());
+        assertEquals(Optional.empty(), board.reloading());
         runs.sent(0);
-        MountPath now = desk.reloading().orElseThrow();
-        assertEquals(1, desk.reloadingNow().cardinality());
-        desk.showReloading();
-        assertEquals(now.value(), Desks.focus(desk));
-        assertFalse(desk.showsChoice(element(desk, "kv/")), "its blue would hide the running one");
+        MountPath now = board.reloading().orElseThrow();
+        assertEquals(1, board.reloadingNow().cardinality());
+        board.showReloading();
+        assertEquals(now.value(), Boards.focus(board));
+        assertFalse(
+                board.showsChoice(element(board, "kv/")), "its blue would hide the running one");
         runs.done(0).stopped(ReloadEvent.Cause.PERSON, "Stopped by you.").closed();
-        assertTrue(desk.showsChoice(element(desk, "kv/")));
+        assertTrue(board.showsChoice(element(board, "kv/")));
     }
 
-    private static String why(BoardState desk, String name) {
-        return new ElementTooltip(desk).of(element(desk, name));
+    private static String why(BoardState board, String name) {
+        return new ElementTooltip(board).of(element(board, name));
     }
 
     @Test
     void whatTheReloadNeverReachedStillSaysWhyItNeedsOne() {
-        BoardState desk =
+        BoardState board =
                 begin(
                         SampleCluster.reachable(),
                         Pace.ONE_BY_ONE,
                         m -> m.plugin().equals("corp-sso"));
-        assertTrue(why(desk, "auth/corp/").contains("It runs v0.9.1"));
+        assertTrue(why(board, "auth/corp/").contains("It runs v0.9.1"));
         runs.sent(0).done(0);
         runs.stopped(ReloadEvent.Cause.PERSON, "Stopped by you.").closed();
-        assertEquals(Optional.of("not reloaded"), word(desk, "auth/corp/"));
-        assertTrue(why(desk, "auth/corp/").contains("It runs v0.9.1"), why(desk, "auth/corp/"));
+        assertEquals(Optional.of("not reloaded"), word(board, "auth/corp/"));
+        assertTrue(why(board, "auth/corp/").contains("It runs v0.9.1"), why(board, "auth/corp/"));
     }
 
     /// The user may leave a verdict open for hours.
     @Test
     void aMountThatFailsAfterTheVerdictShowsThat() {
         ClusterSnapshot before = SampleCluster.reachable();
-        CurrentSnapshot snapshots = new CurrentSnapshot(Desks.HERE);
-        BoardState desk = Desks.of(before, new DetailsHistory(), snapshots);
-        begin(desk, before, Pace.TOGETHER, m -> m.path().equals(MountPath.auth("corp")));
+        CurrentSnapshot snapshots = new CurrentSnapshot(Boards.HERE);
+        BoardState board = Boards.of(before, new DetailsHistory(), snapshots);
+        begin(board, before, Pace.TOGETHER, m -> m.path().equals(MountPath.auth("corp")));
         runs.sent(0).done(0);
         for (int n = 0; n < 5; n++) {
             runs.seen(0, n, SampleCluster.CORP_NEW);
         }
         runs.closed();
-        assertTrue(why(desk, "auth/corp/").endsWith("5 of 5 nodes verified."));
+        assertTrue(why(board, "auth/corp/").endsWith("5 of 5 nodes verified."));
         snapshots.publish(before.withExternal(down(SampleCluster.READ)));
-        assertFalse(why(desk, "auth/corp/").contains("plugin is gone"), "read before the verdict");
+        assertFalse(why(board, "auth/corp/").contains("plugin is gone"), "read before the verdict");
         Instant later = SampleCluster.READ.plusSeconds(3600);
         snapshots.publish(
                 before.withAuths(new Part.Known<>(before.auths().known().get(), later))
                         .withSecrets(new Part.Known<>(before.secrets().known().get(), later))
                         .withExternal(down(later)));
-        assertTrue(why(desk, "auth/corp/").contains("plugin is gone"), why(desk, "auth/corp/"));
+        assertTrue(why(board, "auth/corp/").contains("plugin is gone"), why(board, "auth/corp/"));
     }
 
     private static Part<ExternalMounts> down(Instant readAt) {
@@ -285,22 +289,22 @@ class RunOverlayTest {
     @Test
     void foldedGroupsOfThousandsCountTheirMounts() {
         ClusterSnapshot large = LargeCluster.of(14_000);
-        BoardState desk = begin(large, Pace.TOGETHER, m -> m.plugin().equals("kv"));
+        BoardState board = begin(large, Pace.TOGETHER, m -> m.plugin().equals("kv"));
         int all = runs.run().plan().mounts().size();
         assertTrue(all > 1000, "there is a group to fold");
         Element group =
-                IntStream.range(0, desk.scrolled().plan().mounts().size())
-                        .mapToObj(i -> desk.scrolled().plan().mounts().get(i).element())
+                IntStream.range(0, board.scrolled().plan().mounts().size())
+                        .mapToObj(i -> board.scrolled().plan().mounts().get(i).element())
                         .filter(e ->
                                 e instanceof Element.OfGroup g && g.group().name().equals("kv"))
                         .findFirst()
                         .orElseThrow();
-        assertEquals("waiting", desk.sign(group).orElseThrow().mark().word());
+        assertEquals("waiting", board.sign(group).orElseThrow().mark().word());
         runs.then(n -> new dev.reseat.reload.ReloadEvent.Intended(n, SampleCluster.READ, 0));
         assertEquals(
                 "reloading · 0 of " + "%,d".formatted(all),
-                desk.sign(group).orElseThrow().mark().word());
+                board.sign(group).orElseThrow().mark().word());
         runs.down(0, 1);
-        assertEquals("1 down", desk.sign(group).orElseThrow().mark().word());
+        assertEquals("1 down", board.sign(group).orElseThrow().mark().word());
     }
 }

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.SpreadCluster;
-import dev.reseat.ui.board.Desks;
+import dev.reseat.ui.board.Boards;
 import dev.reseat.ui.board.content.Element;
 import dev.reseat.ui.board.content.Range;
 import dev.reseat.ui.board.content.UnreadableGroup;
@@ -12,18 +12,19 @@ import dev.reseat.ui.board.model.BoardColumn;
 import dev.reseat.ui.board.model.BoardState;
 import dev.reseat.ui.board.model.Columns;
 import dev.reseat.vault.AllNamespaces;
+
 import org.junit.jupiter.api.Test;
 
 /// The minimap of a board on which most namespaces are unreadable.
 class MinimapTest {
     private static final Columns COLUMNS = Columns.of(900, 1);
 
-    private BoardState desk = Desks.ofAll(SpreadCluster.all(), _ -> {});
+    private BoardState board = Boards.ofAll(SpreadCluster.all(), _ -> {});
 
     private void show(AllNamespaces read) {
-        desk = Desks.ofAll(read, _ -> {});
-        desk.resize(500, desk.room());
-        desk.renew();
+        board = Boards.ofAll(read, _ -> {});
+        board.resize(500, board.room());
+        board.renew();
     }
 
     /// Shows 2,400 mounts, and 9,200 namespaces that are unreadable for five reasons.
@@ -32,7 +33,7 @@ class MinimapTest {
     }
 
     private Minimap strip() {
-        return Minimap.of(desk, COLUMNS).orElseThrow();
+        return Minimap.of(board, COLUMNS).orElseThrow();
     }
 
     @Test
@@ -53,12 +54,12 @@ class MinimapTest {
     @Test
     void aClickOnTheMarkOfAReasonLeadsToItAndTheFrameLiesAroundIt() {
         showTorn();
-        for (UnreadableGroup reason : desk.model().picture().all().unread()) {
+        for (UnreadableGroup reason : board.model().picture().all().unread()) {
             double middle = strip().y(reason.first() + reason.size() / 2);
             int number = strip().number(middle);
             assertTrue(reason.range().has(number), () -> number + " " + reason.name());
-            desk.centre(number);
-            Range seen = desk.scrolled().seen();
+            board.centre(number);
+            Range seen = board.scrolled().seen();
             assertTrue(seen.from() <= number && number < seen.to(), () -> number + " " + seen);
             assertTrue(strip().frameTop() <= middle + 1);
             assertTrue(strip().frameTop() + strip().frameHeight() >= middle - 1);
@@ -68,17 +69,17 @@ class MinimapTest {
     @Test
     void amongTheRowsOfAReasonTheFrameLiesWhereTheyStand() {
         showTorn();
-        UnreadableGroup denied = desk.model().picture().all().unread().get(1);
-        desk.fold(denied, true);
+        UnreadableGroup denied = board.model().picture().all().unread().get(1);
+        board.fold(denied, true);
         for (int i = 0; i < 3; i++) {
-            desk.more(new Element.OfMore(denied, new Range(10, denied.size())), denied);
+            board.more(new Element.OfMore(denied, new Range(10, denied.size())), denied);
         }
         int number = denied.first() + 200;
-        desk.centre(number);
-        Range seen = desk.scrolled().seen();
+        board.centre(number);
+        Range seen = board.scrolled().seen();
         assertTrue(seen.from() > denied.first(), seen::toString);
         assertTrue(seen.to() - seen.from() < 20, seen::toString);
-        BoardColumn.Slot slot = desk.scrolled().plan().slotOf(number);
+        BoardColumn.Slot slot = board.scrolled().plan().slotOf(number);
         assertEquals(denied.namespaces().get(200).namespace().label(), slot.element().label());
     }
 
@@ -96,8 +97,8 @@ class MinimapTest {
     @Test
     void whatIsOutOfSightIsCountedWithoutWhatCouldNotBeRead() {
         showTorn();
-        desk.scroll(desk.scrolled().range());
-        Range seen = desk.scrolled().seen();
+        board.scroll(board.scrolled().range());
+        Range seen = board.scrolled().seen();
         assertEquals(2_400 + 9_200, seen.to());
         assertEquals(2_400, seen.below(2_400).to());
     }
@@ -105,8 +106,8 @@ class MinimapTest {
     @Test
     void aTickOfWhatCouldNotBeReadSaysInWordsWhatItIs() {
         showTorn();
-        ElementTooltip tooltip = new ElementTooltip(desk);
-        for (UnreadableGroup reason : desk.model().picture().all().unread()) {
+        ElementTooltip tooltip = new ElementTooltip(board);
+        for (UnreadableGroup reason : board.model().picture().all().unread()) {
             String said = tooltip.of(strip(), strip().y(reason.first() + reason.size() / 2));
             assertTrue(said.startsWith(reason.mark().word() + ": "), said);
             assertTrue(said.contains("namespaces were not read"), said);

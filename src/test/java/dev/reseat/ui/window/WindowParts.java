@@ -9,20 +9,22 @@ import dev.reseat.ui.reload.ReloadModel;
 import dev.reseat.ui.reload.history.PastModel;
 import dev.reseat.ui.state.UiServices;
 import dev.reseat.vault.signin.Environment;
+
 import javafx.stage.Stage;
 
 /// The complete window with its reload views, on fakes. Used for screenshots and journeys.
-public record Desk(WindowModel shell, ReloadModel reload, PastModel past, MainWindow window) {
+public record WindowParts(
+        WindowModel shell, ReloadModel reload, PastModel past, MainWindow window) {
     /// Adds the reload views to a window. Call this on the FX thread.
-    public static Desk of(WindowModel shell, FakeRuns runs) {
+    public static WindowParts of(WindowModel shell, FakeRuns runs) {
         ReloadFeature feature = new ReloadFeature(shell, runs);
         MainWindow window = new MainWindow(shell, feature, new ExternalRequest(shell));
-        return new Desk(shell, feature.reload(), feature.past(), window);
+        return new WindowParts(shell, feature.reload(), feature.past(), window);
     }
 
     /// Opens a window that is signed in already, so that only the tested screen is styled. The focus is where the screen
     /// wants it.
-    static Desk signedIn(
+    static WindowParts signedIn(
             UiServices services,
             FakeCluster cluster,
             FakeRuns runs,
@@ -40,19 +42,19 @@ public record Desk(WindowModel shell, ReloadModel reload, PastModel past, MainWi
         QuickRobot.until(() ->
                 shell.snapshots().shownProperty().get().isPresent()
                         && !shell.readingProperty().get());
-        Desk desk =
+        WindowParts parts =
                 Toolkit.on(() -> {
                     shell.go(place);
-                    Desk made = of(shell, runs).shown(stage, width);
+                    WindowParts made = of(shell, runs).shown(stage, width);
                     made.window().workspace().page().focusContent();
                     return made;
                 });
         Eyes.frame();
-        return desk;
+        return parts;
     }
 
     /// Shows the window. Call this on the FX thread.
-    Desk shown(Stage stage, int width) {
+    WindowParts shown(Stage stage, int width) {
         stage.setScene(Pictures.scene(window, Theme.LIGHT, width, 760));
         stage.show();
         window.shown();

@@ -8,6 +8,7 @@ import dev.reseat.screen.Eyes;
 import dev.reseat.ui.state.Threads;
 import dev.reseat.vault.signin.Environment;
 import dev.reseat.vault.signin.SignIn;
+
 import javafx.application.Platform;
 import javafx.scene.Node;
 import javafx.scene.Scene;
@@ -15,68 +16,68 @@ import javafx.scene.input.KeyCode;
 import javafx.stage.Stage;
 
 /// The complete window for keyboard tests, on fakes that answer at once.
-final class KeyboardDesk {
+final class KeyboardWindow {
     private static final Threads THREADS = new Threads(Platform::runLater, Runnable::run);
 
     final QuickRobot robot = new QuickRobot();
     final FakeRuns runs;
     final FakeCluster cluster;
-    final Desk desk;
+    final WindowParts parts;
     final WindowModel model;
     final Scene scene;
 
-    private KeyboardDesk(Desk desk, FakeCluster cluster, FakeRuns runs) {
-        this.desk = desk;
+    private KeyboardWindow(WindowParts parts, FakeCluster cluster, FakeRuns runs) {
+        this.parts = parts;
         this.cluster = cluster;
         this.runs = runs;
-        model = desk.shell();
-        scene = desk.window().getScene();
+        model = parts.shell();
+        scene = parts.window().getScene();
     }
 
     /// Opens the Connect screen.
-    static KeyboardDesk connect(SignIn signIn) {
+    static KeyboardWindow connect(SignIn signIn) {
         return connect(signIn, THREADS);
     }
 
     /// Opens the Connect screen of a window with threads of its own.
-    static KeyboardDesk connect(SignIn signIn, Threads threads) {
+    static KeyboardWindow connect(SignIn signIn, Threads threads) {
         Stage stage = Toolkit.stage();
         FakeRuns runs = FakeRuns.willing();
-        Desk desk =
+        WindowParts parts =
                 Toolkit.on(() -> {
                     WindowModel model =
                             Pictures.model(FakeServices.of(threads, Pictures.CLOCK), signIn);
-                    return Desk.of(model, runs).shown(stage, 1280);
+                    return WindowParts.of(model, runs).shown(stage, 1280);
                 });
         Eyes.frame();
-        return new KeyboardDesk(desk, new FakeCluster(SampleCluster.reachable()), runs);
+        return new KeyboardWindow(parts, new FakeCluster(SampleCluster.reachable()), runs);
     }
 
     /// Opens a screen of the sample cluster.
-    static KeyboardDesk at(Screen place, Environment environment, int width) {
+    static KeyboardWindow at(Screen place, Environment environment, int width) {
         FakeRuns runs = FakeRuns.willing();
         FakeCluster cluster = new FakeCluster(SampleCluster.reachable());
-        Desk desk =
-                Desk.signedIn(
+        WindowParts parts =
+                WindowParts.signedIn(
                         FakeServices.of(THREADS, Pictures.CLOCK),
                         cluster,
                         runs,
                         environment,
                         place,
                         width);
-        return new KeyboardDesk(desk, cluster, runs);
+        return new KeyboardWindow(parts, cluster, runs);
     }
 
-    KeyboardDesk go(Screen place) {
+    KeyboardWindow go(Screen place) {
         return act(() -> model.go(place));
     }
 
-    KeyboardDesk act(Runnable action) {
+    KeyboardWindow act(Runnable action) {
         robot.interact(action);
         return this;
     }
 
-    KeyboardDesk type(KeyCode key, KeyCode... held) {
+    KeyboardWindow type(KeyCode key, KeyCode... held) {
         for (KeyCode h : held) {
             robot.press(h);
         }
@@ -101,7 +102,7 @@ final class KeyboardDesk {
     }
 
     /// Moves the focus to a node, as Tab does.
-    KeyboardDesk at(String selector) {
+    KeyboardWindow at(String selector) {
         Node node = node(selector);
         return act(node::requestFocus);
     }

@@ -10,17 +10,18 @@ import dev.reseat.session.Connection;
 import dev.reseat.ui.state.UiServices;
 import dev.reseat.vault.signin.EnvironmentDefaults;
 import dev.reseat.vault.signin.SignIn;
+
 import java.util.ArrayList;
 import java.util.List;
 
 /// The Connect screen without a window. Everything happens at once, and the server lets everybody in.
-record ConnectDesk(
+record ConnectScreen(
         UiServices host, FakePractice practice, FakeSignIn server, List<Connection> made) {
-    ConnectDesk() {
+    ConnectScreen() {
         this(FakeServices.atOnce());
     }
 
-    ConnectDesk(UiServices host) {
+    ConnectScreen(UiServices host) {
         this(
                 host,
                 new FakePractice(),

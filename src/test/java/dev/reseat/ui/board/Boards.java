@@ -16,6 +16,7 @@ import dev.reseat.ui.state.Threads;
 import dev.reseat.vault.AllNamespaces;
 import dev.reseat.vault.ClusterSnapshot;
 import dev.reseat.vault.Part;
+
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,10 +24,10 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /// Boards that run everything at once on the calling thread, without a toolkit.
-public final class Desks {
+public final class Boards {
     public static final Threads HERE = new Threads(Runnable::run, Runnable::run);
 
-    private Desks() {}
+    private Boards() {}
 
     public static BoardState of(ClusterSnapshot snapshot) {
         return of(snapshot, new DetailsHistory());
@@ -46,10 +47,10 @@ public final class Desks {
                         FakeServices.of(HERE, Clock.systemUTC()),
                         opening);
         snapshots.publish(snapshot);
-        BoardState desk = new BoardState(model, () -> {});
-        model.shownProperty().addListener((_, _, _) -> desk.renew());
-        model.look().denseProperty().addListener((_, _, _) -> desk.renew());
-        return desk;
+        BoardState board = new BoardState(model, () -> {});
+        model.shownProperty().addListener((_, _, _) -> board.renew());
+        model.look().denseProperty().addListener((_, _, _) -> board.renew());
+        return board;
     }
 
     /// Creates a board with mounts of other namespaces only.
@@ -64,32 +65,32 @@ public final class Desks {
     public static BoardState ofAll(
             ClusterSnapshot here, AllNamespaces read, Consumer<OtherNamespace> gone) {
         CurrentSnapshot snapshots = new CurrentSnapshot(HERE);
-        BoardState desk = of(here, new DetailsHistory(), snapshots);
+        BoardState board = of(here, new DetailsHistory(), snapshots);
         snapshots.mounts().onGo(gone);
         snapshots.mounts().wantAll(true);
         snapshots.mounts().showAll(Optional.of(read));
-        return desk;
+        return board;
     }
 
     /// Finds an element by its identity, such as the path of a mount.
-    public static Element element(BoardState desk, Object key) {
-        return desk.scrolled().plan().slot(key).orElseThrow().element();
+    public static Element element(BoardState board, Object key) {
+        return board.scrolled().plan().slot(key).orElseThrow().element();
     }
 
-    public static void group(BoardState desk, Grouping by) {
-        desk.model().look().groupingProperty().set(by.place());
+    public static void group(BoardState board, Grouping by) {
+        board.model().look().groupingProperty().set(by.place());
     }
 
-    public static BoardGroup group(BoardState desk, String name) {
-        return desk.model().picture().all().groups().stream()
+    public static BoardGroup group(BoardState board, String name) {
+        return board.model().picture().all().groups().stream()
                 .filter(g -> g.name().equals(name))
                 .findFirst()
                 .orElseThrow();
     }
 
     /// Lists the names in the mounts column. Group rows are in brackets, rows that represent hidden ones in braces.
-    public static List<String> column(BoardState desk) {
-        BoardColumn lane = desk.scrolled().plan().mounts();
+    public static List<String> column(BoardState board) {
+        BoardColumn lane = board.scrolled().plan().mounts();
         List<String> names = new ArrayList<>();
         for (int i = 0; i < lane.size(); i++) {
             names.add(
@@ -103,7 +104,7 @@ public final class Desks {
         return names;
     }
 
-    public static String focus(BoardState desk) {
-        return desk.focused().map(Element::label).orElse("nothing");
+    public static String focus(BoardState board) {
+        return board.focused().map(Element::label).orElse("nothing");
     }
 }
