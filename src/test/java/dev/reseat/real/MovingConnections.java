@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
+import dev.reseat.reload.ReloadTarget.Connections.Config;
 import dev.reseat.reload.Verdict;
 import dev.reseat.servers.DevServer;
 import dev.reseat.servers.LabPlugins;
@@ -76,7 +77,7 @@ final class MovingConnections {
                 new ReloadTarget.Connections(
                         NEXT.name(),
                         NEXT.version(),
-                        Stream.of(names).map(n -> new Connection(ENGINE, n)).toList());
+                        Stream.of(names).map(n -> new Config(ENGINE, n)).toList());
         return operator.run(operator.plan(target, ReloadScope.LOCAL, Pace.CAREFUL))
                 .verdict()
                 .orElseThrow();
