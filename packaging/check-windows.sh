@@ -100,7 +100,7 @@ check_tour() {
 }
 
 check_keychain() {
-    java "${program[@]}" --patch-module dev.reseat="$work/test-classes" --module dev.reseat/dev.reseat.app.KeychainCheck \
+    java "${program[@]}" --patch-module dev.reseat="$work/test-classes" --module dev.reseat/dev.reseat.profile.KeychainCheck \
         | tee "$work/keychain.log"
 }
 

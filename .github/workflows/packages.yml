@@ -39,7 +39,7 @@ jobs:
       - run: packaging/package.sh
       - if: runner.os != 'Linux'
         name: Try the keychain with the packaged runtime
-        run: target/image/bin/java --patch-module dev.reseat=target/test-classes --module dev.reseat/dev.reseat.app.KeychainCheck
+        run: target/image/bin/java --patch-module dev.reseat=target/test-classes --module dev.reseat/dev.reseat.profile.KeychainCheck
       - if: runner.os == 'macOS'
         name: Install, try and remove the dmg
         run: |

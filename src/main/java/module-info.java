@@ -31,8 +31,6 @@ module dev.reseat {
             tools.jackson.databind;
     opens dev.reseat.history to
             tools.jackson.databind;
-    opens dev.reseat.profile to
-            tools.jackson.databind;
     opens dev.reseat.practice to
             tools.jackson.databind;
     opens dev.reseat.reload to

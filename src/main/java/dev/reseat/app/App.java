@@ -3,8 +3,14 @@ package dev.reseat.app;
 import dev.reseat.client.EnvironmentProxies;
 import dev.reseat.client.HttpSignIn;
 import dev.reseat.history.SqliteJournal;
+import dev.reseat.profile.Defaults;
+import dev.reseat.profile.Directories;
+import dev.reseat.profile.EnvironmentOffer;
+import dev.reseat.profile.JsonConnections;
 import dev.reseat.profile.Keychain;
 import dev.reseat.profile.SavedConnection;
+import dev.reseat.profile.SystemKeychain;
+import dev.reseat.profile.json.JsonFile;
 import dev.reseat.reload.ReloadRun;
 import dev.reseat.ui.kit.Theme;
 import dev.reseat.ui.reload.ReloadModel;
@@ -108,10 +114,7 @@ final class App implements AutoCloseable {
                                 new ThrowAwayFile(
                                         new JsonFile(folders.throwAwayFile()), trouble::add)));
         looks = opened(new PreferencesFile(folders.looksFile(), io, trouble::add));
-        connections =
-                opened(
-                        JsonConnections.open(
-                                new JsonFile(folders.connectionsFile()), threads, trouble));
+        connections = opened(SavedConnections.open(folders.connectionsFile(), threads, trouble));
         seen = opened(new SeenClusters(folders.seenClusters(), io));
         first = make();
         restoreLook(first.model());

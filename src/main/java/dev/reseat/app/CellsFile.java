@@ -1,15 +1,18 @@
 package dev.reseat.app;
 
+import dev.reseat.profile.json.JsonFile;
 import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.Verdict;
 import dev.reseat.vault.PluginBuild;
+
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /// A run's verdict and final cells as JSON, so that a script can check a tour.
 record CellsFile(String run, String verdict, String sentence, String beside, List<Line> cells) {

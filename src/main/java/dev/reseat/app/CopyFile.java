@@ -3,12 +3,14 @@ package dev.reseat.app;
 import dev.reseat.practice.ClusterCopy;
 import dev.reseat.practice.ClusterCopy.CopiedMount;
 import dev.reseat.practice.Flavour;
+import dev.reseat.profile.json.JsonFile;
 import dev.reseat.ui.state.Practice;
 import dev.reseat.vault.Assessment;
 import dev.reseat.vault.HiddenCharacters;
 import dev.reseat.vault.Product;
 import dev.reseat.vault.ServerTraits;
 import dev.reseat.vault.TextFile;
+
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

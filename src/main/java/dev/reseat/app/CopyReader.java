@@ -4,9 +4,12 @@ import dev.reseat.practice.ClusterCopy;
 import dev.reseat.practice.ClusterCopy.CopiedMount;
 import dev.reseat.practice.ClusterCopy.Plugin;
 import dev.reseat.practice.Flavour;
+import dev.reseat.profile.json.FileKind;
+import dev.reseat.profile.json.JsonReader;
 import dev.reseat.vault.MountPath;
 import dev.reseat.vault.Namespace;
 import dev.reseat.vault.PluginType;
+
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;

@@ -1,6 +1,11 @@
 package dev.reseat.app;
 
+import dev.reseat.profile.Defaults;
+import dev.reseat.profile.Directories;
 import dev.reseat.ui.kit.Fonts;
+
+import javafx.application.Platform;
+
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -14,7 +19,6 @@ import java.util.concurrent.Executors;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
-import javafx.application.Platform;
 
 /// Decides between opening a window, running a tour, and handing over to a running Reseat. Creates the program while JavaFX
 /// starts.

@@ -1,10 +1,12 @@
 package dev.reseat.app;
 
+import dev.reseat.profile.json.JsonFile;
 import dev.reseat.reload.rehearsal.ThrowAwayMount;
 import dev.reseat.reload.rehearsal.ThrowAwayMounts;
 import dev.reseat.vault.Namespace;
 import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.PluginType;
+
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -8,6 +8,7 @@ import dev.reseat.fakes.Plans;
 import dev.reseat.practice.BadDay;
 import dev.reseat.practice.Flavour;
 import dev.reseat.practice.PracticeCluster;
+import dev.reseat.profile.json.JsonFile;
 import dev.reseat.real.Operator;
 import dev.reseat.reload.CellState;
 import dev.reseat.reload.CheckAgain;
@@ -34,6 +35,14 @@ import dev.reseat.vault.MountPath;
 import dev.reseat.vault.Node;
 import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.TestRead;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -44,12 +53,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// Problems of the practice cluster, played from sign-in to verdict, and back to health by what the verdict offers.
 @Tag("slow") // waits for what a real server would take

@@ -8,6 +8,7 @@ import dev.reseat.history.SqliteJournal;
 import dev.reseat.practice.BadDay;
 import dev.reseat.practice.Flavour;
 import dev.reseat.practice.PracticeCluster;
+import dev.reseat.profile.Directories;
 import dev.reseat.reload.Journal;
 import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.Verdict;
@@ -18,17 +19,20 @@ import dev.reseat.screen.Shown;
 import dev.reseat.screen.XClient;
 import dev.reseat.ui.window.Toolkit;
 import dev.reseat.vault.MountPath;
-import java.nio.file.Path;
-import java.time.Clock;
-import java.util.Map;
-import java.util.stream.Stream;
+
 import javafx.scene.Node;
 import javafx.scene.input.KeyCode;
 import javafx.stage.Stage;
+
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.Map;
+import java.util.stream.Stream;
 
 /// Presses the window's close button through the X server. Uses the complete program with a journal on disk, and a server
 /// that answers a reload only when told to.

@@ -5,12 +5,31 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
+
 import dev.reseat.fakes.FakeKeychain;
 import dev.reseat.practice.BadDay;
 import dev.reseat.practice.Flavour;
 import dev.reseat.practice.PracticeCluster;
+import dev.reseat.profile.Defaults;
+import dev.reseat.profile.Directories;
+import dev.reseat.profile.EnvironmentOffer;
 import dev.reseat.ui.window.Toolkit;
 import dev.reseat.vault.Token;
+import dev.reseat.vault.TokenHelper;
+
+import javafx.application.Platform;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceAccessMode;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.slf4j.LoggerFactory;
+
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -22,20 +41,10 @@ import java.util.Base64;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import javafx.application.Platform;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledOnOs;
-import org.junit.jupiter.api.condition.OS;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.ResourceAccessMode;
-import org.junit.jupiter.api.parallel.ResourceLock;
-import org.slf4j.LoggerFactory;
 
 /// Looks for secrets in all that a whole session leaves behind, on a server that repeats them wherever it can.
 @Tag("slow")
@@ -85,7 +94,7 @@ class LeakTest {
             session.look();
             session.register();
             session.reload();
-            new CliTokenHelper(helper().toString()).store(server.address(), new Token(token));
+            helper().store(server.address(), new Token(token));
             Toolkit.run(() -> window.hide());
             assertEquals(0, server.strayed(), "requests to a stranger");
         }
@@ -108,11 +117,14 @@ class LeakTest {
     }
 
     /// A token helper that forgets what it is given.
-    private Path helper() throws IOException {
+    private TokenHelper helper() throws IOException {
         Path helper = folder.resolve("token-helper");
         Files.writeString(helper, "#!/bin/sh\ncat > /dev/null");
         Files.setPosixFilePermissions(helper, PosixFilePermissions.fromString("rwx------"));
-        return helper;
+        Files.writeString(folder.resolve(".vault"), "token_helper = \"%s\"".formatted(helper));
+        Defaults none = new Defaults(Map.of(), List.of());
+        return Objects.requireNonNull(
+                new EnvironmentOffer(Map.of(), folder, none, folder).read().helper());
     }
 
     /// Makes the JDK log each process that it starts, with the arguments that others on the computer can see.

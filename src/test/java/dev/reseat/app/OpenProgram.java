@@ -2,21 +2,25 @@ package dev.reseat.app;
 
 import static dev.reseat.ui.window.QuickRobot.until;
 
+import dev.reseat.profile.Defaults;
+import dev.reseat.profile.Directories;
 import dev.reseat.ui.window.Toolkit;
 import dev.reseat.ui.window.WindowModel;
 import dev.reseat.vault.Assessment;
 import dev.reseat.vault.Part;
 import dev.reseat.vault.signin.Environment;
+
+import javafx.application.Platform;
+import javafx.stage.Stage;
+import javafx.stage.Window;
+import javafx.stage.WindowEvent;
+
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import javafx.application.Platform;
-import javafx.stage.Stage;
-import javafx.stage.Window;
-import javafx.stage.WindowEvent;
 
 /// The complete program with its window. Keeps all files in one folder.
 final class OpenProgram {

@@ -6,6 +6,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.reseat.fakes.AskedVariables;
 import dev.reseat.practice.BadDay;
 import dev.reseat.practice.Flavour;
+import dev.reseat.profile.Defaults;
+import dev.reseat.profile.Directories;
+import dev.reseat.profile.EnvironmentOffer;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import picocli.CommandLine;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,9 +25,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import picocli.CommandLine;
 
 /// `reference.md` and the man page name what the program knows, and nothing else.
 class ReferenceTest {

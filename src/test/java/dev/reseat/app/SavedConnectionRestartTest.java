@@ -16,14 +16,16 @@ import dev.reseat.vault.Token;
 import dev.reseat.vault.signin.Environment;
 import dev.reseat.vault.signin.EnvironmentDefaults;
 import dev.reseat.vault.signin.EnvironmentDefaults.Sourced;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /// What the user has set for a connection, after Reseat was closed and started again with the same files.
 class SavedConnectionRestartTest {
@@ -35,8 +37,7 @@ class SavedConnectionRestartTest {
     private final List<Connection> made = new ArrayList<>();
 
     private SavedConnections stored() {
-        return JsonConnections.open(
-                new JsonFile(folder.resolve("connections.json")), threads, List.of());
+        return SavedConnections.open(folder.resolve("connections.json"), threads, List.of());
     }
 
     /// Starts Reseat as in a shell with `VAULT_ADDR`, unless the address is empty.
@@ -125,8 +126,8 @@ class SavedConnectionRestartTest {
     @Test
     void aChangeIsWrittenBeforeTheProcessEnds() {
         SavedConnections late =
-                JsonConnections.open(
-                        new JsonFile(folder.resolve("connections.json")),
+                SavedConnections.open(
+                        folder.resolve("connections.json"),
                         new Threads(Runnable::run, _ -> {}),
                         List.of());
         late.add(SavedConnection.of(Map.of("name", "a", "address", TUNNEL)));

@@ -1,19 +1,22 @@
 package dev.reseat.app;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import static java.util.Map.entry;
 import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toSet;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.FakeServices;
 import dev.reseat.fakes.MemoryThrowAwayMounts;
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.history.RunReports;
 import dev.reseat.history.SqliteJournal;
+import dev.reseat.profile.Directories;
 import dev.reseat.profile.SavedConnection;
+import dev.reseat.profile.json.JsonFile;
 import dev.reseat.reload.Journal;
 import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.ReportFormat;
@@ -23,6 +26,7 @@ import dev.reseat.reload.rehearsal.ThrowAwayMount;
 import dev.reseat.ui.mounts.MountsModel;
 import dev.reseat.ui.state.CurrentSnapshot;
 import dev.reseat.ui.state.Preferences;
+import dev.reseat.ui.state.SavedConnections;
 import dev.reseat.ui.state.Threads;
 import dev.reseat.ui.state.UiServices;
 import dev.reseat.ui.table.View;
@@ -33,6 +37,16 @@ import dev.reseat.vault.MountPath;
 import dev.reseat.vault.Namespace;
 import dev.reseat.vault.signin.AuthMethod;
 import dev.reseat.vault.signin.Environment;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Assertions;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import tools.jackson.databind.json.JsonMapper;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -46,13 +60,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Assertions;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-import tools.jackson.databind.json.JsonMapper;
 
 /// Opens files that earlier versions have written, each in a folder named after its commit. Every later version must do so.
 /// The last runs in the journals were in flight when their process was killed.
@@ -155,8 +162,7 @@ class StoredByReleasesTest {
     }
 
     private List<SavedConnection> connections(String commit) {
-        JsonFile file = new JsonFile(written(commit).connectionsFile());
-        return JsonConnections.open(file, threads, List.of()).all();
+        return SavedConnections.open(written(commit).connectionsFile(), threads, List.of()).all();
     }
 
     @Test

@@ -1,7 +1,8 @@
 package dev.reseat.fakes;
 
+import dev.reseat.profile.ConnectionFiles;
 import dev.reseat.profile.SavedConnection;
-import dev.reseat.ui.state.ConnectionFiles;
+
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package dev.reseat.fakes;
 
-import dev.reseat.ui.state.ConnectionFiles;
+import dev.reseat.profile.ConnectionFiles;
 import dev.reseat.ui.state.LastSeen;
 import dev.reseat.ui.state.Notifications;
 import dev.reseat.ui.state.Preferences;
@@ -10,12 +10,14 @@ import dev.reseat.ui.state.SavedFiles;
 import dev.reseat.ui.state.Threads;
 import dev.reseat.ui.state.UiServices;
 import dev.reseat.vault.ClusterSnapshot;
+
+import javafx.beans.property.SimpleStringProperty;
+
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import javafx.beans.property.SimpleStringProperty;
 
 /// Services of a window without a disk.
 public final class FakeServices {

@@ -1,26 +1,29 @@
 package dev.reseat.ui.state;
 
+import dev.reseat.profile.ConnectionMerge;
+import dev.reseat.profile.ConnectionsFile;
 import dev.reseat.profile.SavedConnection;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.Executor;
-import java.util.function.Consumer;
-import java.util.stream.Collectors;
+
 import javafx.beans.InvalidationListener;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.property.ReadOnlyStringProperty;
+import javafx.beans.property.SimpleStringProperty;
+import javafx.beans.property.StringProperty;
 import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
 
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+
 /// The user's saved connections, in the user's order. Stores each change. FX thread only.
 public final class SavedConnections implements AutoCloseable {
+    private static final System.Logger LOG = System.getLogger(SavedConnections.class.getName());
+
     private final ObservableList<SavedConnection> all;
     private final ObservableList<SavedConnection> shown;
     private final LatestOnlyWorker<List<SavedConnection>> store;
@@ -44,6 +47,25 @@ public final class SavedConnections implements AutoCloseable {
         all.addListener((InvalidationListener) _ -> this.store.ask(List.copyOf(all)));
     }
 
+    /// Reads the user's connections, and writes each change. Shows the user what went wrong with either.
+    ///
+    /// @param earlier what went wrong with other files, as sentences
+    public static SavedConnections open(Path path, Threads threads, List<String> earlier) {
+        List<String> unread = new ArrayList<>(earlier);
+        ConnectionsFile file = ConnectionsFile.read(path, unread::add);
+        unread.forEach(sentence -> LOG.log(System.Logger.Level.WARNING, sentence));
+        String trouble = String.join("\n", unread);
+        StringProperty shown = new SimpleStringProperty(trouble);
+        return new SavedConnections(
+                file.connections(),
+                threads.background(),
+                all -> {
+                    String unsaved = file.write(all);
+                    threads.fx().execute(() -> shown.set(unsaved.isEmpty() ? trouble : unsaved));
+                },
+                shown);
+    }
+
     public ObservableList<SavedConnection> all() {
         return shown;
     }
@@ -62,36 +84,13 @@ public final class SavedConnections implements AutoCloseable {
         return insert(all.size(), made);
     }
 
-    /// Adds those that aren't there yet, and changes none. Of two with the same name and address, a read-only one counts.
+    /// Adds those that aren't there yet, and changes none.
     ///
     /// @return how many it has added
     public int addMissing(List<SavedConnection> others) {
-        Set<Object> known = new HashSet<>();
-        all.forEach(s -> known.addAll(marks(s)));
-        Set<String> names = names(all);
-        List<SavedConnection> missing = new ArrayList<>();
-        Map<Object, SavedConnection> strictest = new LinkedHashMap<>();
-        others.forEach(
-                other -> strictest.merge(place(other), other, (a, b) -> a.readOnly() ? a : b));
-        for (SavedConnection other : strictest.values()) {
-            if (Collections.disjoint(known, marks(other))) {
-                SavedConnection unique = other.named(unique(other.name(), names));
-                missing.add(unique);
-                names.add(unique.name());
-                known.addAll(marks(unique));
-            }
-        }
+        List<SavedConnection> missing = ConnectionMerge.missing(all, others);
         all.addAll(missing);
         return missing.size();
-    }
-
-    /// Two connections have one of these in common if they are alike, or if one is a changed version of the other.
-    private static List<Object> marks(SavedConnection connection) {
-        return List.of(connection.likeness(), place(connection));
-    }
-
-    private static Object place(SavedConnection connection) {
-        return Map.entry(connection.name(), connection.address());
     }
 
     /// Replaces a connection. Changes the new name if another connection has it.
@@ -102,29 +101,15 @@ public final class SavedConnections implements AutoCloseable {
         }
         List<SavedConnection> others = new ArrayList<>(all);
         others.remove(place);
-        SavedConnection unique = now.named(unique(now.name(), names(others)));
+        SavedConnection unique = ConnectionMerge.uniquelyNamed(now, others);
         all.set(place, unique);
         return unique;
     }
 
     private SavedConnection insert(int place, SavedConnection made) {
-        SavedConnection unique = made.named(unique(made.name(), names(all)));
+        SavedConnection unique = ConnectionMerge.uniquelyNamed(made, all);
         all.add(place, unique);
         return unique;
-    }
-
-    private static Set<String> names(List<SavedConnection> connections) {
-        return connections.stream()
-                .map(SavedConnection::name)
-                .collect(Collectors.toCollection(HashSet::new));
-    }
-
-    private static String unique(String name, Set<String> taken) {
-        String free = name;
-        for (int i = 2; taken.contains(free); i++) {
-            free = name + " " + i;
-        }
-        return free;
     }
 
     /// Deletes a connection. If it comes back, its secret has to be entered again.

@@ -1,17 +1,17 @@
-package dev.reseat.app;
+package dev.reseat.profile.json;
 
 import java.io.IOException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// The kinds of JSON files that Reseat writes, which their field `format` tells apart. All have version 1.
-enum FileKind {
+public enum FileKind {
     /// Connections, settings, looks and rehearsals. Files of the first releases have no format.
     SETTINGS("", "it has settings or a connection"),
     COPY("reseat-cluster-copy/", "it is the copy of a cluster"),
     REPORT("reseat-run/", "it is the report of a reload");
 
-    static final String FIELD = "format";
+    public static final String FIELD = "format";
 
     /// Spreadsheets and scripts write 1 as `1.0`.
     private static final Pattern FORMAT = Pattern.compile("(.+/|)0*(\\d+?)(?:[.,]0+|([.,]\\d+))?");
@@ -20,11 +20,11 @@ enum FileKind {
     private final String clause;
 
     /// The file needs a newer version of Reseat.
-    static final class Newer extends IOException {
+    public static final class Newer extends IOException {
         private static final long serialVersionUID = 1L;
 
         /// @param more continues the clause; may be empty
-        Newer(String more) {
+        public Newer(String more) {
             super("a newer version of Reseat has written it" + more);
         }
     }
@@ -37,7 +37,7 @@ enum FileKind {
     /// Reads the value of `format`.
     ///
     /// @throws IOException if the file is of another kind or version; the message says what it is
-    void check(JsonReader json) throws IOException {
+    public void check(JsonReader json) throws IOException {
         String text = json.hasText() ? json.text().strip() : "";
         if (text.isEmpty() && this == SETTINGS) {
             return;

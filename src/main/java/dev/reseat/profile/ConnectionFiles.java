@@ -1,12 +1,11 @@
-package dev.reseat.ui.state;
+package dev.reseat.profile;
 
-import dev.reseat.profile.SavedConnection;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// Hands connections on as files. Blocks, so don't call it on the FX thread.
+/// Hands connections on as files. Blocks.
 public interface ConnectionFiles {
     /// Returns the content of a file with these connections.
     byte[] content(List<SavedConnection> connections);

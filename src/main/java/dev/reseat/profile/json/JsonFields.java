@@ -1,4 +1,6 @@
-package dev.reseat.app;
+package dev.reseat.profile.json;
+
+import tools.jackson.databind.util.RawValue;
 
 import java.io.IOException;
 import java.util.HashMap;
@@ -9,21 +11,20 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
-import tools.jackson.databind.util.RawValue;
 
 /// The fields of a JSON object.
 ///
 /// @param texts texts, numbers and booleans by name
 /// @param json all but texts, as the file has it: a newer version may need it
-record JsonFields(Map<String, String> texts, Map<String, String> json) {
-    static final JsonFields NONE = new JsonFields(Map.of(), Map.of());
+public record JsonFields(Map<String, String> texts, Map<String, String> json) {
+    public static final JsonFields NONE = new JsonFields(Map.of(), Map.of());
 
     private static final int NEWEST = 1;
 
     /// Reads one object, or the objects of a list.
     ///
     /// @throws IOException if it is anything else; the message is a clause about the file
-    static List<JsonFields> parse(String text, int most) throws IOException {
+    public static List<JsonFields> parse(String text, int most) throws IOException {
         return JsonReader.read(
                 text,
                 json ->
@@ -50,7 +51,7 @@ record JsonFields(Map<String, String> texts, Map<String, String> json) {
     }
 
     /// Returns what to write for these texts. Numbers and the like keep their form if they haven't changed.
-    Map<String, Object> with(Map<String, String> now) {
+    public Map<String, Object> with(Map<String, String> now) {
         Map<String, Object> all = new LinkedHashMap<>();
         all.put(FileKind.FIELD, NEWEST);
         all.putAll(now);
@@ -64,7 +65,7 @@ record JsonFields(Map<String, String> texts, Map<String, String> json) {
     }
 
     /// Returns the fields with their usual names. A field keeps its name if another one has the usual name.
-    JsonFields renamed(UnaryOperator<String> usual) {
+    public JsonFields renamed(UnaryOperator<String> usual) {
         JsonFields all = without(Set.of());
         Set<String> names = new TreeSet<>(texts.keySet());
         names.addAll(json.keySet());
@@ -87,7 +88,7 @@ record JsonFields(Map<String, String> texts, Map<String, String> json) {
         }
     }
 
-    JsonFields without(Set<String> names) {
+    public JsonFields without(Set<String> names) {
         JsonFields rest = new JsonFields(new HashMap<>(texts), new HashMap<>(json));
         rest.texts().keySet().removeAll(names);
         rest.json().keySet().removeAll(names);

@@ -1,10 +1,16 @@
-package dev.reseat.app;
+package dev.reseat.profile.json;
 
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 import static java.nio.file.StandardCopyOption.COPY_ATTRIBUTES;
 import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 
 import dev.reseat.vault.TextFile;
+
+import org.jspecify.annotations.Nullable;
+
+import tools.jackson.databind.SerializationFeature;
+import tools.jackson.databind.json.JsonMapper;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -13,12 +19,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.SerializationFeature;
-import tools.jackson.databind.json.JsonMapper;
 
 /// Stores named texts as one JSON object, or as a list of them.
-final class JsonFile {
+public final class JsonFile {
     private static final System.Logger LOG = System.getLogger(JsonFile.class.getName());
 
     private static final int MOST_ENTRIES = 10_000;
@@ -31,20 +34,20 @@ final class JsonFile {
     /// The object as it was read last.
     private JsonFields last = JsonFields.NONE;
 
-    JsonFile(Path file) {
+    public JsonFile(Path file) {
         this.file = file;
     }
 
     /// Reads one object. Empty if the file doesn't exist. An unreadable file stays until another one is written, and is then renamed.
     ///
     /// @param trouble receives a sentence if the file could not be read
-    Map<String, String> read(Consumer<String> trouble) {
+    public Map<String, String> read(Consumer<String> trouble) {
         last = readList(trouble).stream().findFirst().orElse(JsonFields.NONE);
         return last.texts();
     }
 
     /// Reads a list of objects in the same way.
-    List<JsonFields> readList(Consumer<String> trouble) {
+    public List<JsonFields> readList(Consumer<String> trouble) {
         aside = null;
         if (!Files.exists(file)) {
             return List.of();
@@ -73,7 +76,7 @@ final class JsonFile {
     /// Writes one object. Keeps what the file has besides texts.
     ///
     /// @return false if that failed, which is logged
-    boolean write(Map<String, String> texts) {
+    public boolean write(Map<String, String> texts) {
         try {
             writeValue(last.with(new TreeMap<>(texts)));
             return true;
@@ -83,7 +86,7 @@ final class JsonFile {
         }
     }
 
-    void write(List<Map<String, Object>> objects) throws IOException {
+    public void write(List<Map<String, Object>> objects) throws IOException {
         writeValue(objects);
     }
 
@@ -98,7 +101,7 @@ final class JsonFile {
 
     /// Writes a new file and moves it into place, so that a crash or a full disk leaves either the old or the new version. Links
     /// and rights stay.
-    static void replace(Path file, byte[] content) throws IOException {
+    public static void replace(Path file, byte[] content) throws IOException {
         boolean there = Files.exists(file, LinkOption.NOFOLLOW_LINKS);
         Path place = Files.isRegularFile(file) ? file.toRealPath() : file;
         Path next = place.resolveSibling(place.getFileName() + ".reseat-new");
@@ -136,7 +139,7 @@ final class JsonFile {
     }
 
     /// Creates the mapper on demand, because a start without changes doesn't need it.
-    static byte[] bytes(Object value) {
+    public static byte[] bytes(Object value) {
         return JsonMapper.builder()
                 .enable(SerializationFeature.INDENT_OUTPUT)
                 .build()

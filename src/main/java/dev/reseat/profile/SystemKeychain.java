@@ -1,4 +1,4 @@
-package dev.reseat.app;
+package dev.reseat.profile;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -6,7 +6,9 @@ import com.microsoft.credentialstorage.SecretStore;
 import com.microsoft.credentialstorage.StorageProvider;
 import com.microsoft.credentialstorage.StorageProvider.SecureOption;
 import com.microsoft.credentialstorage.model.StoredCredential;
-import dev.reseat.profile.Keychain;
+
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
@@ -17,10 +19,9 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /// The keychain of macOS, the Credential Manager of Windows, or the Secret Service of a Linux desktop.
-final class SystemKeychain implements Keychain {
+public final class SystemKeychain implements Keychain {
     private static final System.Logger LOG = System.getLogger(SystemKeychain.class.getName());
     private static final int SECONDS = 10;
 
@@ -30,7 +31,7 @@ final class SystemKeychain implements Keychain {
 
     private final Supplier<@Nullable SecretStore<StoredCredential>> system;
 
-    SystemKeychain() {
+    public SystemKeychain() {
         this(() -> StorageProvider.getCredentialStorage(true, SecureOption.REQUIRED));
     }
 

@@ -1,4 +1,6 @@
-package dev.reseat.app;
+package dev.reseat.profile;
+
+import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -8,17 +10,18 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /// Folders for settings and data: the system's usual ones, or one that the user has chosen.
 ///
 /// @param home where the CLIs keep their token file and configuration
 /// @param settings small files with the user's preferences
 /// @param state journal, locks and logs
-record Directories(Path home, Path settings, Path state) {
+public record Directories(Path home, Path settings, Path state) {
+    /// Finds the folders of this system. Creates none.
+    ///
     /// @param given one folder for everything; null for the system's usual ones
     /// @param system the property `os.name`
-    static Directories of(
+    public static Directories of(
             @Nullable Path given, String system, Map<String, String> environment, Path home) {
         String os = system.toLowerCase(Locale.ROOT);
         // Java ignores HOME, the CLIs don't, not even on Windows. One that Java can't decode names
@@ -61,12 +64,12 @@ record Directories(Path home, Path settings, Path state) {
     }
 
     /// Creates the folder for journal, locks and log.
-    void makeState() throws IOException {
+    public void makeState() throws IOException {
         makePrivate(state);
     }
 
     /// Creates a folder that only its owner can access, because it contains server text. Leaves an existing one unchanged.
-    static void makePrivate(Path folder) throws IOException {
+    public static void makePrivate(Path folder) throws IOException {
         if (folder.getFileSystem().supportedFileAttributeViews().contains("posix")) {
             Files.createDirectories(
                     folder,
@@ -77,38 +80,38 @@ record Directories(Path home, Path settings, Path state) {
         }
     }
 
-    Path settingsFile() {
+    public Path settingsFile() {
         return settings.resolve("settings.json");
     }
 
-    Path looksFile() {
+    public Path looksFile() {
         return settings.resolve("looks.json");
     }
 
-    Path connectionsFile() {
+    public Path connectionsFile() {
         return settings.resolve("connections.json");
     }
 
     /// Certificates that the user's environment has as text.
-    Path certificates() {
+    public Path certificates() {
         return settings.resolve("certificates");
     }
 
-    Path journalFile() {
+    public Path journalFile() {
         return state.resolve("journal.db");
     }
 
     /// Mounts of rehearsals that may have to be removed.
-    Path throwAwayFile() {
+    public Path throwAwayFile() {
         return state.resolve("rehearsals.json");
     }
 
     /// What clusters looked like when the user was last connected.
-    Path seenClusters() {
+    public Path seenClusters() {
         return state.resolve("seen");
     }
 
-    Path logFile() {
+    public Path logFile() {
         return state.resolve("reseat.log");
     }
 }

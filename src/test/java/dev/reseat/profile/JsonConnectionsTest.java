@@ -1,14 +1,18 @@
-package dev.reseat.app;
+package dev.reseat.profile;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.reseat.profile.SavedConnection;
-import dev.reseat.ui.state.SavedConnections;
-import dev.reseat.ui.state.Threads;
 import dev.reseat.vault.signin.Environment;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -21,11 +25,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class JsonConnectionsTest {
     @TempDir Path folder;
@@ -93,41 +92,8 @@ class JsonConnectionsTest {
         assertEquals("", read.user());
     }
 
-    private SavedConnections open() {
-        return JsonConnections.open(
-                new JsonFile(folder.resolve("deep/connections.json")),
-                new Threads(Runnable::run, Runnable::run),
-                List.of());
-    }
-
-    @Test
-    void theUserLearnsWhyTheConnectionsAreGone() throws IOException {
-        Path file = Files.createDirectory(folder.resolve("deep")).resolve("connections.json");
-        Files.writeString(file, "[null, {\"address\": \"https://eu\"}]");
-        SavedConnections saved = open();
-        assertEquals(List.of(), saved.all());
-        String trouble = saved.troubleProperty().get();
-        assertTrue(trouble.contains("connections.json.broken"), trouble);
-
-        saved.add(SavedConnection.of(Map.of("address", "https://us")));
-        assertEquals(trouble, saved.troubleProperty().get(), "the others are still gone");
-        assertEquals(saved.all(), open().all());
-        assertEquals("", open().troubleProperty().get());
-    }
-
-    @Test
-    void theUserLearnsThatChangesAreNotSavedUntilTheyAre() throws IOException {
-        Path folderThere = Files.writeString(folder.resolve("deep"), "no folder");
-        SavedConnections saved = open();
-        assertEquals("", saved.troubleProperty().get());
-        saved.add(SavedConnection.of(Map.of("address", "https://eu")));
-        String trouble = saved.troubleProperty().get();
-        assertTrue(trouble.startsWith("Your connections couldn’t be saved"), trouble);
-
-        Files.delete(folderThere);
-        saved.add(SavedConnection.of(Map.of("address", "https://us")));
-        assertEquals("", saved.troubleProperty().get());
-        assertEquals(saved.all(), open().all());
+    private ConnectionsFile open() {
+        return ConnectionsFile.read(folder.resolve("deep/connections.json"), remarks::add);
     }
 
     @ParameterizedTest
@@ -255,10 +221,11 @@ class JsonConnectionsTest {
                   "url": "https://docs/eu"},
                  {"name": "us", "address": "https://us"}]
                 """);
-        SavedConnections saved = open();
-        assertEquals("https://eu", saved.all().getFirst().address());
-        assertFalse(saved.all().getFirst().readOnly());
-        saved.replace(saved.all().getFirst(), saved.all().getFirst().named("europe"));
+        ConnectionsFile saved = open();
+        SavedConnection eu = saved.connections().getFirst();
+        assertEquals("https://eu", eu.address());
+        assertFalse(eu.readOnly());
+        assertEquals("", saved.write(List.of(eu.named("europe"), saved.connections().getLast())));
         String json = Files.readString(file);
         for (String kept :
                 List.of(
@@ -276,8 +243,10 @@ class JsonConnectionsTest {
     void aStoredAddressSurvivesAChangeOfAnotherConnection(String address) throws IOException {
         Path file = Files.createDirectory(folder.resolve("deep")).resolve("connections.json");
         Files.writeString(file, "[{\"address\": \"%s\"}]".formatted(address));
-        open().add(SavedConnection.of(Map.of("address", "https://us")));
-        assertEquals(address, open().all().getFirst().address());
+        ConnectionsFile saved = open();
+        SavedConnection other = SavedConnection.of(Map.of("address", "https://us"));
+        assertEquals("", saved.write(List.of(saved.connections().getFirst(), other)));
+        assertEquals(address, open().connections().getFirst().address());
     }
 
     @Test

@@ -1,4 +1,4 @@
-package dev.reseat.app;
+package dev.reseat.profile;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -6,19 +6,22 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+
 import com.microsoft.credentialstorage.SecretStore;
 import com.microsoft.credentialstorage.model.StoredCredential;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.HashMap;
-import java.util.Map;
+
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.slf4j.LoggerFactory;
+
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
 
 @Isolated("configures the log")
 class SystemKeychainTest {
@@ -66,21 +69,24 @@ class SystemKeychainTest {
     }
 
     @Test
-    void theLogHasEveryCauseButNoSecret(@TempDir Path folder) throws IOException {
-        Path file = folder.resolve("reseat.log");
-        LoggerContext log =
-                assertInstanceOf(LoggerContext.class, LoggerFactory.getILoggerFactory());
-        Logging.into(file, "INFO");
+    void theLogHasEveryCauseButNoSecret() {
+        Logger log = assertInstanceOf(Logger.class, LoggerFactory.getLogger(SystemKeychain.class));
+        ListAppender<ILoggingEvent> events = new ListAppender<>();
+        events.start();
+        log.addAppender(events);
+        log.setLevel(Level.INFO);
         try {
             store.broken = true;
             assertThrows(IOException.class, () -> keychain.store("a", "hunter 2"));
             store.entries.put("b", new StoredCredential("somebody", "%hunter".toCharArray()));
             assertThrows(IOException.class, () -> keychain.read("b"));
         } finally {
-            log.reset();
-            new QuietLog().configure(log);
+            log.detachAppender(events);
+            log.setLevel(null);
         }
-        String logged = Files.readString(file);
+        assertTrue(events.list.stream().allMatch(e -> e.getThrowableProxy() == null));
+        String logged =
+                events.list.stream().map(ILoggingEvent::getFormattedMessage).toList().toString();
         assertTrue(
                 logged.contains("no service, caused by java.io.IOException: -w [redacted]"),
                 logged);

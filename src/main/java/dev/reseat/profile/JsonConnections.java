@@ -1,15 +1,13 @@
-package dev.reseat.app;
+package dev.reseat.profile;
 
-import dev.reseat.profile.SavedConnection;
-import dev.reseat.ui.state.ConnectionFiles;
-import dev.reseat.ui.state.SavedConnections;
-import dev.reseat.ui.state.Threads;
+import dev.reseat.profile.json.JsonFields;
+import dev.reseat.profile.json.JsonFile;
+import dev.reseat.profile.json.JsonReader;
 import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.TextFile;
+
 import java.io.IOException;
-import java.lang.System.Logger.Level;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -20,13 +18,9 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import javafx.beans.property.SimpleStringProperty;
-import javafx.beans.property.StringProperty;
 
-/// Connections in the format of `connections.json`: a list, because colleagues with older versions import it.
-final class JsonConnections implements ConnectionFiles {
-    private static final System.Logger LOG = System.getLogger(JsonConnections.class.getName());
-
+/// Exports and imports connections in the format of `connections.json`: a list, because colleagues with older versions import it.
+public final class JsonConnections implements ConnectionFiles {
     private static final String READ_ONLY = "readOnly";
 
     /// Each one is a card in every window. More would freeze the windows for seconds.
@@ -47,62 +41,14 @@ final class JsonConnections implements ConnectionFiles {
                                     (a, _) -> a,
                                     () -> new HashMap<>(Map.of("url", "address"))));
 
-    /// Reads the user's connections, and writes each change. Shows the user what went wrong with either.
-    ///
-    /// @param earlier what went wrong with other files, as sentences
-    static SavedConnections open(JsonFile file, Threads threads, List<String> earlier) {
-        List<String> unread = new ArrayList<>(earlier);
-        List<JsonFields> stored =
-                file.readList(unread::add).stream()
-                        .map(f -> f.renamed(JsonConnections::usual))
-                        .toList();
-        unread.forEach(sentence -> LOG.log(Level.WARNING, sentence));
-        String trouble = String.join("\n", unread);
-        StringProperty shown = new SimpleStringProperty(trouble);
-        return new SavedConnections(
-                stored.stream().map(JsonConnections::texts).map(SavedConnection::of).toList(),
-                threads.background(),
-                all -> {
-                    String unsaved = write(file, all, stored);
-                    threads.fx().execute(() -> shown.set(unsaved.isEmpty() ? trouble : unsaved));
-                },
-                shown);
-    }
-
-    /// @param stored what the file had, with fields that only a newer version knows
-    /// @return empty on success, otherwise a sentence for the user
-    private static String write(JsonFile file, List<SavedConnection> all, List<JsonFields> stored) {
-        try {
-            file.write(all.stream().map(c -> fields(c, before(c, stored))).toList());
-            return "";
-        } catch (IOException e) {
-            LOG.log(Level.WARNING, "connections not written", e);
-            return "Your connections couldn’t be saved (%s). Changes last until Reseat ends."
-                    .formatted(e.getMessage());
-        }
-    }
-
-    /// Returns the unknown fields of a stored connection, which may have got another name or address.
-    private static JsonFields before(SavedConnection connection, List<JsonFields> stored) {
-        return stored.stream()
-                .filter(f -> connection.name().equals(f.texts().get("name")))
-                .findFirst()
-                .or(() ->
-                        stored.stream()
-                                .filter(f -> connection.address().equals(f.texts().get("address")))
-                                .findFirst())
-                .orElse(JsonFields.NONE)
-                .without(SavedConnection.FIELDS);
-    }
-
-    private static Map<String, Object> fields(SavedConnection connection, JsonFields unknown) {
+    static Map<String, Object> fields(SavedConnection connection, JsonFields unknown) {
         Map<String, String> texts = connection.texts();
         unknown.texts().forEach(texts::putIfAbsent);
         return unknown.with(texts);
     }
 
     /// Returns the usual name of a field, however a person or tool spells it. Leaves unknown names as they are.
-    private static String usual(String name) {
+    static String usual(String name) {
         return saysReadOnly(name) ? READ_ONLY : NAMES.getOrDefault(bare(name), name);
     }
 
@@ -114,7 +60,7 @@ final class JsonConnections implements ConnectionFiles {
         return bare(name).contains("readonly");
     }
 
-    private static Map<String, String> texts(JsonFields fields) {
+    static Map<String, String> texts(JsonFields fields) {
         Map<String, String> texts = new HashMap<>(fields.texts());
         stated(fields)
                 .forEach((name, value) -> {

@@ -1,4 +1,4 @@
-package dev.reseat.app;
+package dev.reseat.profile;
 
 import java.io.IOException;
 import java.util.List;

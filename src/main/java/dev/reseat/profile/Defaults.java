@@ -1,4 +1,4 @@
-package dev.reseat.app;
+package dev.reseat.profile;
 
 import dev.reseat.vault.ServerAddress;
 import dev.reseat.vault.TextFile;
@@ -30,8 +30,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param values by name, only known ones
 /// @param trouble a sentence for each ignored line
-record Defaults(Map<String, String> values, List<String> trouble) {
-    static final Set<String> KNOWN =
+public record Defaults(Map<String, String> values, List<String> trouble) {
+    public static final Set<String> KNOWN =
             Set.of("address", "namespace", "cacert", "software", "proxy", "no-proxy");
 
     /// Limits the sentences about a file that is something else.
@@ -56,7 +56,7 @@ record Defaults(Map<String, String> values, List<String> trouble) {
     /// Path of the file: `/etc/reseat`, `%ProgramData%\reseat` or `/Library/Application Support/reseat`.
     ///
     /// @param system the property `os.name`
-    static Path file(String system, Map<String, String> environment) {
+    public static Path file(String system, Map<String, String> environment) {
         String os = system.toLowerCase(Locale.ROOT);
         String folder =
                 os.contains("win")
@@ -66,7 +66,7 @@ record Defaults(Map<String, String> values, List<String> trouble) {
     }
 
     /// Reads the file. Returns no values if it doesn't exist. Never throws.
-    static Defaults read(Path file) {
+    public static Defaults read(Path file) {
         if (!Files.exists(file)) {
             return new Defaults(Map.of(), List.of());
         }
@@ -161,14 +161,14 @@ record Defaults(Map<String, String> values, List<String> trouble) {
     }
 
     /// Returns true to draw without the graphics card.
-    boolean software() {
+    public boolean software() {
         return YES.contains(lower(values.getOrDefault("software", "false")));
     }
 
     /// Sets the Java runtime's proxy, unless the user has set one.
     ///
     /// @param properties the system properties
-    void applyProxy(Properties properties) {
+    public void applyProxy(Properties properties) {
         InetSocketAddress at = proxy(values.getOrDefault("proxy", ""));
         if (at == null || properties.containsKey("https.proxyHost")) {
             return;

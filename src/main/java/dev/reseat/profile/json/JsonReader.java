@@ -1,14 +1,9 @@
-package dev.reseat.app;
+package dev.reseat.profile.json;
 
 import dev.reseat.vault.HiddenCharacters;
-import java.io.IOException;
-import java.util.ArrayList;
-import java.util.HashSet;
-import java.util.List;
-import java.util.Locale;
-import java.util.Set;
-import java.util.regex.Pattern;
+
 import org.jspecify.annotations.Nullable;
+
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
@@ -19,11 +14,19 @@ import tools.jackson.core.exc.StreamConstraintsException;
 import tools.jackson.core.json.JsonFactory;
 import tools.jackson.core.json.JsonReadFeature;
 
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Pattern;
+
 /// Reads all JSON that people bring, value by value. Accepts comments and trailing commas. Each refusal is an [IOException]
 /// whose message is a clause about the file, with line and cause. It repeats no value, which could be a secret.
 ///
 /// Uses tokens, because binding to a type would take the largest part of a start with settings.
-final class JsonReader {
+public final class JsonReader {
     /// Of the outermost object, which has one for each remembered thing.
     private static final int MOST_FIELDS = 100_000;
 
@@ -44,12 +47,12 @@ final class JsonReader {
     private final JsonParser parser;
 
     /// Reads the current value completely.
-    interface Reading<T> {
+    public interface Reading<T> {
         T read(JsonReader json) throws IOException;
     }
 
     /// Reads the value of a field. An object or list that it leaves unread is skipped.
-    interface Field {
+    public interface Field {
         void read(String name) throws IOException;
     }
 
@@ -59,7 +62,7 @@ final class JsonReader {
     }
 
     /// Reads a text with one value.
-    static <T> T read(String text, Reading<T> reading) throws IOException {
+    public static <T> T read(String text, Reading<T> reading) throws IOException {
         try (JsonParser parser = FACTORY.createParser(ObjectReadContext.empty(), text)) {
             JsonReader json = new JsonReader(text, parser);
             try {
@@ -82,7 +85,7 @@ final class JsonReader {
         return parser.currentToken() == JsonToken.START_OBJECT;
     }
 
-    boolean isList() {
+    public boolean isList() {
         return parser.currentToken() == JsonToken.START_ARRAY;
     }
 
@@ -95,7 +98,7 @@ final class JsonReader {
         return !isObject() && !isList() && parser.currentToken() != JsonToken.VALUE_NULL;
     }
 
-    String text() throws IOException {
+    public String text() throws IOException {
         if (!hasText()) {
             throw mistake("must be a text in double quotes");
         }
@@ -115,7 +118,7 @@ final class JsonReader {
     /// Reads an object.
     ///
     /// @param needed names of the fields that it must have
-    void fields(Field field, String... needed) throws IOException {
+    public void fields(Field field, String... needed) throws IOException {
         if (!isObject()) {
             throw mistake("must be an object in { }");
         }
@@ -146,7 +149,7 @@ final class JsonReader {
     /// Reads a list, and stops as soon as it is too long.
     ///
     /// @param plural names the entries for the user
-    <T> List<T> list(int most, String plural, Reading<T> entry) throws IOException {
+    public <T> List<T> list(int most, String plural, Reading<T> entry) throws IOException {
         if (!isList()) {
             throw mistake("must be a list in [ ]");
         }
@@ -160,18 +163,18 @@ final class JsonReader {
         return entries;
     }
 
-    static IOException tooMany(int most, String plural) {
+    public static IOException tooMany(int most, String plural) {
         return new IOException(String.format(Locale.US, "it has more than %,d %s", most, plural));
     }
 
-    int line() {
+    public int line() {
         return parser.currentTokenLocation().getLineNr();
     }
 
     /// Returns a refusal of the current value.
     ///
     /// @param predicate such as *must be a list*
-    IOException mistake(String predicate) {
+    public IOException mistake(String predicate) {
         return new IOException(
                 "%s in line %d %s".formatted(subject(parser.currentName()), line(), predicate));
     }

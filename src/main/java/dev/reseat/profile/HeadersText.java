@@ -1,5 +1,6 @@
-package dev.reseat.app;
+package dev.reseat.profile;
 
+import dev.reseat.profile.json.JsonReader;
 import dev.reseat.vault.ExtraHeaders;
 import java.io.IOException;
 import java.util.LinkedHashMap;

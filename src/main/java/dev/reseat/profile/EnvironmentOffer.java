@@ -1,4 +1,4 @@
-package dev.reseat.app;
+package dev.reseat.profile;
 
 import dev.reseat.client.tls.Trust;
 import dev.reseat.vault.ExtraHeaders;
@@ -8,6 +8,9 @@ import dev.reseat.vault.Token;
 import dev.reseat.vault.TokenHelper;
 import dev.reseat.vault.signin.EnvironmentDefaults;
 import dev.reseat.vault.signin.EnvironmentDefaults.Sourced;
+
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
@@ -21,11 +24,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /// Reads the variables that the servers' CLIs use. As in these, `BAO_X` overrides `VAULT_X` even if it is empty, and both
 /// share the token file. The administrator's [Defaults] fill the gaps.
-final class EnvironmentOffer {
+public final class EnvironmentOffer {
     private static final int LARGEST_TOKEN = 16 * 1024;
 
     private final Map<String, String> environment;
@@ -35,14 +37,15 @@ final class EnvironmentOffer {
     private volatile String trouble = "";
 
     /// @param kept a folder for certificates that only a variable has
-    EnvironmentOffer(Map<String, String> environment, Path home, Defaults defaults, Path kept) {
+    public EnvironmentOffer(
+            Map<String, String> environment, Path home, Defaults defaults, Path kept) {
         this.kept = kept;
         this.environment = environment;
         this.home = home;
         this.defaults = defaults;
     }
 
-    EnvironmentDefaults read() {
+    public EnvironmentDefaults read() {
         Sourced<String> address = address(environment);
         Sourced<String> namespace = namespace(environment);
         Sourced<String> file = variable("CACERT");
@@ -131,13 +134,13 @@ final class EnvironmentOffer {
     }
 
     /// A local agent goes before the server, as in the CLIs.
-    static @Nullable Sourced<String> address(Map<String, String> environment) {
+    public static @Nullable Sourced<String> address(Map<String, String> environment) {
         Sourced<String> agent = variable(environment, "AGENT_ADDR");
         return agent != null ? agent : variable(environment, "ADDR");
     }
 
     /// An address that was copied from the browser can name one too.
-    static @Nullable Sourced<String> namespace(Map<String, String> environment) {
+    public static @Nullable Sourced<String> namespace(Map<String, String> environment) {
         Sourced<String> set = variable(environment, "NAMESPACE");
         Sourced<String> address = address(environment);
         String open = address == null ? "" : ServerAddress.namespaceIn(address.value());
@@ -152,7 +155,7 @@ final class EnvironmentOffer {
     }
 
     /// Why the last reading left out a token, as a sentence; empty if it didn't.
-    String trouble() {
+    public String trouble() {
         return trouble;
     }
 

@@ -1,4 +1,4 @@
-package dev.reseat.app;
+package dev.reseat.profile.json;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;

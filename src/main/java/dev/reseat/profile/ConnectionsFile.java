@@ -1,0 +1,69 @@
+package dev.reseat.profile;
+
+import dev.reseat.profile.json.JsonFields;
+import dev.reseat.profile.json.JsonFile;
+
+import java.io.IOException;
+import java.lang.System.Logger.Level;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Consumer;
+
+/// The user's `connections.json`. Blocks.
+public final class ConnectionsFile {
+    private static final System.Logger LOG = System.getLogger(ConnectionsFile.class.getName());
+
+    private final JsonFile file;
+
+    /// The entries as they were read, with fields that only a newer version knows.
+    private final List<JsonFields> stored;
+
+    private ConnectionsFile(JsonFile file, List<JsonFields> stored) {
+        this.file = file;
+        this.stored = stored;
+    }
+
+    /// Reads the file. A missing or unreadable one has no connections.
+    ///
+    /// @param trouble receives a sentence if the file can't be read
+    public static ConnectionsFile read(Path path, Consumer<String> trouble) {
+        JsonFile file = new JsonFile(path);
+        return new ConnectionsFile(
+                file,
+                file.readList(trouble).stream()
+                        .map(f -> f.renamed(JsonConnections::usual))
+                        .toList());
+    }
+
+    /// Returns the connections that the file had when it was read, in the user's order.
+    public List<SavedConnection> connections() {
+        return stored.stream().map(JsonConnections::texts).map(SavedConnection::of).toList();
+    }
+
+    /// Replaces all connections.
+    ///
+    /// @return empty on success, otherwise a sentence for the user
+    public String write(List<SavedConnection> all) {
+        try {
+            file.write(all.stream().map(c -> JsonConnections.fields(c, before(c))).toList());
+            return "";
+        } catch (IOException e) {
+            LOG.log(Level.WARNING, "connections not written", e);
+            return "Your connections couldn’t be saved (%s). Changes last until Reseat ends."
+                    .formatted(e.getMessage());
+        }
+    }
+
+    /// Returns the unknown fields of a stored connection, which may have got another name or address.
+    private JsonFields before(SavedConnection connection) {
+        return stored.stream()
+                .filter(f -> connection.name().equals(f.texts().get("name")))
+                .findFirst()
+                .or(() ->
+                        stored.stream()
+                                .filter(f -> connection.address().equals(f.texts().get("address")))
+                                .findFirst())
+                .orElse(JsonFields.NONE)
+                .without(SavedConnection.FIELDS);
+    }
+}
