@@ -6,6 +6,8 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.annotation.PropertyAccessor;
+
+import dev.reseat.reload.Check;
 import dev.reseat.reload.Expectation;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
@@ -21,9 +23,9 @@ import dev.reseat.vault.Probe;
 import dev.reseat.vault.ServerTraits;
 import dev.reseat.vault.TestRead;
 import dev.reseat.vault.TestResult;
-import java.util.List;
-import java.util.stream.IntStream;
+
 import org.jspecify.annotations.Nullable;
+
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.MapperFeature;
@@ -32,6 +34,10 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.jsontype.NamedType;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
 
 /// Converts plans and events to JSON, the same on disk and in an export. The annotations are on mix-ins here, so that the
 /// types don't depend on the format. A missing field is an error, except for those that older plans don't have.
@@ -216,6 +222,7 @@ final class StoredJson {
         }
         nodes(plan);
         located(plan);
+        plan.path("checks").forEach(check -> forgetUnknown(check, "code", Check.Code.values()));
         eachUsual(
                 plan,
                 (part, field, usual) -> {
@@ -231,6 +238,15 @@ final class StoredJson {
             traits.set("hazards", hazards);
         }
         return MAPPER.treeToValue(plan, ReloadPlan.class);
+    }
+
+    /// Removes a code of a newer release, so that its part reads like one that was stored without a code.
+    private static void forgetUnknown(JsonNode part, String field, Enum<?>[] known) {
+        String name = part.path(field).asString("");
+        if (part instanceof ObjectNode object
+                && Arrays.stream(known).noneMatch(code -> code.name().equals(name))) {
+            object.remove(field);
+        }
     }
 
     /// Older plans choose at most one node, and each of their steps concerns all of the plan's nodes.

@@ -1,15 +1,16 @@
 package dev.reseat.reload;
 
-import java.util.List;
 import org.jspecify.annotations.Nullable;
+
+import java.util.List;
 
 /// A result that the user should read before a reload.
 ///
 /// @param text a sentence for the user
-/// @param fails true if a node was found that can't start a new version. The plan is sent only if the user overrides this.
+/// @param fails true for [Code#FAILS_ON_NODE]. Older journals have only this field for it.
 /// @param rehearsal the run that found it; null if it was found in another way
 /// @param command shell commands that help; empty if there are none
-/// @param nodes names of the nodes that it is about, if its code needs them
+/// @param nodes names of the nodes that it is about; empty if it names none
 public record Check(
         Level level,
         String text,
@@ -18,12 +19,6 @@ public record Check(
         String command,
         Code code,
         List<String> nodes) {
-    /// Begins the check that names the versions to go back to.
-    public static final String WAY_BACK = "You can go back to ";
-
-    /// Begins each check for a right without which the server refuses a request of the plan.
-    public static final String LACKS = "Your token lacks ";
-
     public enum Level {
         PASS,
         /// True for every such reload on this server. The plan lists it, but the user doesn't have to confirm it.
@@ -34,31 +29,146 @@ public record Check(
         STOP
     }
 
-    /// Identifies the checks that other rules depend on. Journals contain these names: never change them.
+    /// Identifies a check, whatever its words. Journals and exports contain these names: never change them.
     public enum Code {
+        /// The check was stored without a code, or with one of a newer release. No new check has it.
         OTHER,
+
+        // The connection and its token
+        READ_ONLY,
+        MAY_RELOAD,
+        /// The server will refuse a request of the plan.
+        LACKS_RIGHT,
+        RIGHTS_UNREAD,
+        TOKEN_UNREAD,
+        TOKEN_EXPIRES,
+        TOKEN_USES_LIMITED,
+        /// The active node may not get the token.
+        TOKEN_WITHHELD,
+
+        // The server and the scope
+        UNKNOWN_SERVER,
+        MIXED_SERVER_VERSIONS,
+        NO_NAMESPACES,
+        GLOBAL_IGNORED,
+        /// The server accepts the global scope, but reloads only the active node.
+        GLOBAL_NOT_DONE,
+        RELOADS_ALL_NODES,
+        /// Nodes report under IDs that don't name them.
+        REPORTS_UNNAMED,
+        MANY_GLOBAL_REQUESTS,
+
+        // Nodes that the requests reach
+        NO_ACTIVE_NODE,
+        NODES_UNREAD,
+        NODES_PARTLY_READ,
+        UNLISTED_MEMBERS,
+        NODE_SILENT,
+        /// A node can't be reloaded by itself.
+        NODE_NOT_ALONE,
+        /// The active node is asked at the connection's address, which may be a load balancer.
+        ASKED_ELSEWHERE,
         /// The reload reaches nodes that serve, but that Reseat can't see. It is sent only if the user accepts that.
         UNSEEN_NODES,
-        /// Nodes run no plugins now, but need a new program before they do.
-        NEEDS_FILE,
+        UNSEEN_OUTSIDE_PLAN,
         /// Nodes are sealed or stopped.
         ABSENT_NODES,
+        OTHER_NODES_KEEP,
         /// Other nodes or mounts keep what they run, and start the new version by themselves later.
-        STARTS_LATER
+        STARTS_LATER,
+
+        // Standbys
+        STANDBYS_RUN_NOTHING,
+        /// Nodes run no plugins now, but need a new program before they do.
+        NEEDS_FILE,
+        /// The named standbys of the plan take on a changed version only when they restart.
+        NEEDS_RESTART,
+        /// All standbys take on a changed version only when they restart.
+        STANDBYS_KEEP_VERSION,
+        STANDBY_RELOADS_ACTIVE,
+        /// A standby that can't start one plugin restarts all of them.
+        STANDBY_MAY_RESTART,
+        /// Setting a version starts it on the standbys.
+        SETTING_SPREADS,
+        /// A reload of one node reloads the standbys too.
+        RELOAD_SPREADS,
+
+        // Trials of a new version
+        STARTS_ON_NODES,
+        /// Nodes can't start a new version. The plan is sent only if the user overrides this.
+        FAILS_ON_NODE,
+        START_UNKNOWN,
+        NO_REHEARSAL,
+
+        // Mounts of the plan
+        NO_MOUNTS,
+        MOUNTS_UNREAD,
+        MOUNTS_PARTLY_READ,
+        NOT_IN_CATALOG,
+        /// Two catalog entries use one file with different checksums.
+        SHARED_FILE,
+        FAILURE_STAYS_DOWN,
+        STOPS_AT_FIRST_FAILURE,
+        CANNOT_SAVE,
+        MAY_NOT_SAVE,
+        BUILTINS_RESTART,
+        CONNECTIONS_REOPEN,
+        TEST_READS,
+
+        // Other mounts
+        RESTARTS_NEIGHBORS,
+        /// The version has another binary now, which all mounts of its process will run.
+        REGISTERED_AGAIN,
+        NAMESPACES_UNREAD,
+        NEIGHBORS_UNREAD,
+        /// The new pin leaves another mount without a version to start.
+        BREAKS_OTHER_MOUNT,
+
+        // Going back
+        WAY_BACK,
+        WAY_BACK_NEEDS_RIGHT,
+        NO_WAY_BACK,
+        /// Somebody else has set a version since the run that this plan undoes.
+        OVERWRITES_SETTING,
+
+        // Step-downs
+        HAS_SUCCESSOR,
+        NO_SUCCESSOR,
+        SUCCESSOR_UNCHECKED,
+        SUCCESSOR_CANNOT_START,
+        SUCCESSOR_NEEDS_FILES,
+
+        // Changes of the catalog
+        /// See [CatalogGuard].
+        CATALOG_CHANGE_FORBIDDEN,
+        /// The server's configuration must not declare this version later.
+        NEVER_DECLARE,
+        DECLARATIONS_UNREAD,
+        REPLACES_BUILTIN,
+        ALREADY_REGISTERED,
+        REPLACES_FILE,
+        VERSION_IN_USE,
+        VERSION_PINNED,
+        /// Mounts that Reseat hasn't read may be set to the version.
+        USES_UNREAD
     }
 
     public Check {
         nodes = List.copyOf(nodes);
     }
 
-    public Check(
-            Level level, String text, boolean fails, @Nullable RunId rehearsal, String command) {
-        this(level, text, fails, rehearsal, command, Code.OTHER, List.of());
+    public Check(Level level, Code code, String text) {
+        this(level, code, List.of(), text, "");
     }
 
     /// Creates a check about nodes.
     public Check(Level level, Code code, List<String> nodes, String text, String command) {
-        this(level, text, false, null, command, code, nodes);
+        this(level, text, code == Code.FAILS_ON_NODE, null, command, code, nodes);
+    }
+
+    /// Returns a copy that names the rehearsal which found it.
+    public Check foundBy(@Nullable RunId run) {
+        return new Check(level, text, fails, run, command, code, nodes);
     }
 
     /// Returns true if it still holds after a good reload, so that the verdict and the report repeat it.
@@ -66,21 +176,13 @@ public record Check(
         return code == Code.NEEDS_FILE || code == Code.ABSENT_NODES || code == Code.STARTS_LATER;
     }
 
-    public Check(Level level, String text) {
-        this(level, text, false, null);
-    }
-
     /// Returns true if it names the versions that the user can go back to.
     public boolean leadsBack() {
-        return level == Level.PASS && text.startsWith(WAY_BACK);
+        return code == Code.WAY_BACK;
     }
 
     /// Returns true if the server will refuse a request of the plan, because the token lacks a right.
     public boolean denied() {
-        return level == Level.WARNING && text.startsWith(LACKS);
-    }
-
-    public Check(Level level, String text, boolean fails, @Nullable RunId rehearsal) {
-        this(level, text, fails, rehearsal, "");
+        return code == Code.LACKS_RIGHT;
     }
 }

@@ -24,14 +24,17 @@ import dev.reseat.vault.Answer;
 import dev.reseat.vault.CsvField;
 import dev.reseat.vault.Mount;
 import dev.reseat.vault.PluginBuild;
-import java.time.ZoneOffset;
-import java.util.ArrayList;
-import java.util.List;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+
 import tools.jackson.databind.JsonNode;
+
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
 
 /// Content of the reports.
 class RunReportsTest {
@@ -115,7 +118,8 @@ class RunReportsTest {
     void aReloadNamesTheRehearsalBehindItsChecks() {
         ReloadPlan p = Samples.plan();
         Check found =
-                new Check(Check.Level.PASS, "It starts on all nodes.", false, new RunId("run-7"));
+                new Check(Check.Level.PASS, Check.Code.STARTS_ON_NODES, "It starts on all nodes.")
+                        .foundBy(new RunId("run-7"));
         ReloadPlan plan =
                 Plans.with(p, p.choice(), p.mounts(), p.steps(), p.interrupted(), List.of(found));
 

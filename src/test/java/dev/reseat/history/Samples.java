@@ -32,6 +32,7 @@ import dev.reseat.vault.ReloadStatus;
 import dev.reseat.vault.ServerTraits;
 import dev.reseat.vault.ServerVersion;
 import dev.reseat.vault.TestResult;
+
 import java.time.Instant;
 import java.util.List;
 
@@ -113,7 +114,11 @@ final class Samples {
                         step(1, Step.Role.LIST, List.of(1, 2, 3))),
                 List.of(new LeftOut(MountPath.secret("sys"), "A singleton is never reloaded.")),
                 List.of(new MountLocation(new Namespace("team/a"), MountPath.secret("other"))),
-                List.of(new Check(Check.Level.WARNING, "Mixed versions, \"quoted\" | piped.")));
+                List.of(
+                        new Check(
+                                Check.Level.WARNING,
+                                Check.Code.OTHER,
+                                "Mixed versions, \"quoted\" | piped.")));
     }
 
     private static Step step(int number, Step.Role role, List<Integer> mounts) {
@@ -262,7 +267,9 @@ final class Samples {
                 List.of(),
                 List.of(),
                 List.of(),
-                List.of(new Check(Check.Level.WARNING, "It fails.", true, p.id())));
+                List.of(
+                        new Check(Check.Level.WARNING, Check.Code.FAILS_ON_NODE, "It fails.")
+                                .foundBy(p.id())));
     }
 
     private static ReloadPlan with(ReloadChoice choice, Step step) {

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.Plans;
+import dev.reseat.reload.Check;
 import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadEvent;
@@ -15,6 +16,12 @@ import dev.reseat.reload.ReloadPlan;
 import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.TestRead;
 import dev.reseat.vault.Token;
+
+import org.junit.jupiter.api.Test;
+
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.jsontype.NamedType;
+
 import java.io.InputStream;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
@@ -28,9 +35,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.jsontype.NamedType;
 
 /// The format on disk is complete, stable and without secrets.
 class StoredJsonTest {
@@ -247,7 +251,23 @@ class StoredJsonTest {
                         "ByName STOPS_SILENT STOPS_STRICT STOPS_WARNS CONTINUES_WARNS",
                         "Cause PERSON BAD_SIGN GATE DISK CRASH",
                         "GlobalScope IGNORED ANSWERED_WITHOUT_DOING EVERY_NODE DISPATCHED",
-                        "Code OTHER UNSEEN_NODES NEEDS_FILE ABSENT_NODES STARTS_LATER",
+                        """
+                        Code OTHER READ_ONLY MAY_RELOAD LACKS_RIGHT RIGHTS_UNREAD TOKEN_UNREAD TOKEN_EXPIRES \
+                        TOKEN_USES_LIMITED TOKEN_WITHHELD UNKNOWN_SERVER MIXED_SERVER_VERSIONS NO_NAMESPACES \
+                        GLOBAL_IGNORED GLOBAL_NOT_DONE RELOADS_ALL_NODES REPORTS_UNNAMED MANY_GLOBAL_REQUESTS \
+                        NO_ACTIVE_NODE NODES_UNREAD NODES_PARTLY_READ UNLISTED_MEMBERS NODE_SILENT NODE_NOT_ALONE \
+                        ASKED_ELSEWHERE UNSEEN_NODES UNSEEN_OUTSIDE_PLAN ABSENT_NODES OTHER_NODES_KEEP \
+                        STARTS_LATER STANDBYS_RUN_NOTHING NEEDS_FILE NEEDS_RESTART STANDBYS_KEEP_VERSION \
+                        STANDBY_RELOADS_ACTIVE STANDBY_MAY_RESTART SETTING_SPREADS RELOAD_SPREADS STARTS_ON_NODES \
+                        FAILS_ON_NODE START_UNKNOWN NO_REHEARSAL NO_MOUNTS MOUNTS_UNREAD MOUNTS_PARTLY_READ \
+                        NOT_IN_CATALOG SHARED_FILE FAILURE_STAYS_DOWN STOPS_AT_FIRST_FAILURE CANNOT_SAVE \
+                        MAY_NOT_SAVE BUILTINS_RESTART CONNECTIONS_REOPEN TEST_READS RESTARTS_NEIGHBORS \
+                        REGISTERED_AGAIN NAMESPACES_UNREAD NEIGHBORS_UNREAD BREAKS_OTHER_MOUNT WAY_BACK \
+                        WAY_BACK_NEEDS_RIGHT NO_WAY_BACK OVERWRITES_SETTING HAS_SUCCESSOR NO_SUCCESSOR \
+                        SUCCESSOR_UNCHECKED SUCCESSOR_CANNOT_START SUCCESSOR_NEEDS_FILES CATALOG_CHANGE_FORBIDDEN \
+                        NEVER_DECLARE DECLARATIONS_UNREAD REPLACES_BUILTIN ALREADY_REGISTERED REPLACES_FILE \
+                        VERSION_IN_USE VERSION_PINNED USES_UNREAD\
+                        """,
                         "Detail NONE NOT_SENT HELD UNFINISHED PARTLY_VERIFIED UNCONFIRMED",
                         "Level PASS NOTE WARNING STOP",
                         "NodeRole ACTIVE STANDBY PERFORMANCE_STANDBY UNKNOWN",
@@ -259,6 +279,19 @@ class StoredJsonTest {
                         "Standbys RUN_NO_PLUGINS ANSWER_FOR_THEMSELVES SHOW_REPLICATED_STATE",
                         "Word UNKNOWN REFUSED NOTHING_MATCHED FAILED PARTIAL LOCAL_ONLY DISPATCHED ACCEPTED VERIFIED"),
                 names);
+    }
+
+    @Test
+    void aCheckWithTheCodeOfANewerReleaseStillOpensAndStillFails() {
+        ReloadPlan p = Samples.plan();
+        Check fails = new Check(Check.Level.WARNING, Check.Code.FAILS_ON_NODE, "It fails.");
+        String json = StoredJson.of(p.with(p.origin(), p.interrupted(), List.of(fails)));
+
+        Check read = StoredJson.plan(json.replace("FAILS_ON_NODE", "NEWER")).checks().getFirst();
+
+        assertEquals(Check.Code.OTHER, read.code());
+        assertEquals("It fails.", read.text());
+        assertTrue(read.fails());
     }
 
     @Test

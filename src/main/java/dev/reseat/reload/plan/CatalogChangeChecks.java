@@ -1,7 +1,7 @@
 package dev.reseat.reload.plan;
 
 import dev.reseat.reload.CatalogGuard;
-import dev.reseat.reload.Check;
+import dev.reseat.reload.Check.Code;
 import dev.reseat.reload.Plurals;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.Risk;
@@ -28,7 +28,7 @@ record CatalogChangeChecks(Assessment assessment, CheckList found) {
     void add(ReloadTarget.CatalogEntry entry) {
         Optional<String> forbidden = CatalogGuard.forbids(entry, traits(), catalog());
         if (forbidden.isPresent()) {
-            found.stop(forbidden.get());
+            found.stop(Code.CATALOG_CHANGE_FORBIDDEN, forbidden.get());
             return;
         }
         rights(entry);
@@ -49,6 +49,7 @@ record CatalogChangeChecks(Assessment assessment, CheckList found) {
         if (!entry.removes() && traits().conflictsWithDeclaration()) {
             found.warn(
                     Risk.NODE_RESTARTS,
+                    Code.NEVER_DECLARE,
                     ("Don’t declare %s in the server’s configuration later. With a version that is both registered"
                                     + " and declared, no node becomes active after a restart or step-down.")
                             .formatted(entry.label()));
@@ -56,6 +57,7 @@ record CatalogChangeChecks(Assessment assessment, CheckList found) {
         if (traits().declaresPlugins() && catalog().filter(c -> sourcesKnown(c, entry)).isEmpty()) {
             found.warn(
                     Risk.NODE_RESTARTS,
+                    Code.DECLARATIONS_UNREAD,
                     entry.removes()
                             ? ("Reseat couldn’t read whether the server’s configuration declares %s. If it does, remove"
                                             + " its plugin block instead.")
@@ -85,7 +87,8 @@ record CatalogChangeChecks(Assessment assessment, CheckList found) {
                 .ifPresent(_ ->
                         found.warn(
                                 Risk.NO_EFFECT,
-                                (Check.LACKS + "%s or sudo on %s, so the server will refuse this.")
+                                Code.LACKS_RIGHT,
+                                "Your token lacks %s or sudo on %s, so the server will refuse this."
                                         .formatted(verb, path)));
     }
 
@@ -99,17 +102,20 @@ record CatalogChangeChecks(Assessment assessment, CheckList found) {
         if (same.filter(Plugin::builtin).isPresent()) {
             found.warn(
                     Risk.HITS_OTHERS,
+                    Code.REPLACES_BUILTIN,
                     "Without a version, this plugin replaces the server’s own "
                             + r.name()
                             + " for all mounts that have no version set.");
         } else if (same.isPresent() && same.get().build().equals(r.build())) {
             found.note(
+                    Code.ALREADY_REGISTERED,
                     r.label()
                             + " is already registered with this file. Only its arguments and environment change,"
                             + " and mounts use them after a reload.");
         } else if (same.isPresent()) {
             found.warn(
                     Risk.NO_WAY_BACK,
+                    Code.REPLACES_FILE,
                     r.label()
                             + " is already registered with another file (sha256 "
                             + same.get().build().shortSha()
@@ -120,6 +126,7 @@ record CatalogChangeChecks(Assessment assessment, CheckList found) {
                 catalog().map(c -> c.rivals(r.command(), r.build().sha256())).orElse(List.of())) {
             found.warn(
                     Risk.NO_WAY_BACK,
+                    Code.SHARED_FILE,
                     other.fullName()
                             + " uses the file "
                             + r.command()
@@ -134,6 +141,7 @@ record CatalogChangeChecks(Assessment assessment, CheckList found) {
                 r.type() == PluginType.AUTH ? snapshot.auths() : snapshot.secrets();
         if (table.known().isEmpty()) {
             found.stop(
+                    Code.MOUNTS_UNREAD,
                     "Reseat can’t tell whether %s is in use, because the mounts haven’t been read."
                             .formatted(r.label()));
         }
@@ -152,6 +160,7 @@ record CatalogChangeChecks(Assessment assessment, CheckList found) {
         }
         if (!using.isEmpty()) {
             found.stop(
+                    Code.VERSION_IN_USE,
                     r.label()
                             + " is in use by "
                             + Plurals.some(using.stream().map(MountLocation::fullPath).toList())
@@ -160,11 +169,13 @@ record CatalogChangeChecks(Assessment assessment, CheckList found) {
         catalog()
                 .flatMap(c -> c.pin(r.type(), r.name()))
                 .filter(pin -> pin.version().equals(r.build().version()))
-                .ifPresent(_ -> found.stop(r.name() + " is pinned to this version."));
+                .ifPresent(_ ->
+                        found.stop(Code.VERSION_PINNED, r.name() + " is pinned to this version."));
         if (table instanceof Part.Partial<?>
                 || (assessment.all().isEmpty() && snapshot.traits().namespaces())) {
             found.warn(
                     Risk.HITS_OTHERS,
+                    Code.USES_UNREAD,
                     "Reseat hasn’t read which versions all other mounts are set to. If one is set to "
                             + r.label()
                             + ", it can’t start again.");

@@ -1,7 +1,9 @@
 package dev.reseat.reload.plan;
 
 import dev.reseat.reload.Check;
+import dev.reseat.reload.Check.Code;
 import dev.reseat.reload.Risk;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -16,36 +18,37 @@ final class CheckList {
 
     private record Warning(Risk risk, Check check) {}
 
-    void pass(String text) {
-        passed.add(new Check(Check.Level.PASS, text));
+    void pass(Code code, String text) {
+        add(new Check(Check.Level.PASS, code, text));
     }
 
     /// Adds a fact that is true for every such reload on this server.
-    void note(String text) {
-        notes.add(new Check(Check.Level.NOTE, text));
+    void note(Code code, String text) {
+        note(code, List.of(), text);
     }
 
-    /// Adds such a fact with commands that help.
-    void note(String text, String command) {
-        notes.add(new Check(Check.Level.NOTE, text, false, null, command));
+    void note(Code code, List<String> nodes, String text) {
+        add(new Check(Check.Level.NOTE, code, nodes, text, ""));
     }
 
-    void warn(Risk risk, String text) {
-        warn(risk, text, "");
+    void warn(Risk risk, Code code, String text) {
+        warn(risk, code, List.of(), text);
     }
 
-    /// Adds a warning with commands that help.
-    void warn(Risk risk, String text, String command) {
-        warnings.add(new Warning(risk, new Check(Check.Level.WARNING, text, false, null, command)));
+    void warn(Risk risk, Code code, List<String> nodes, String text) {
+        warn(risk, new Check(Check.Level.WARNING, code, nodes, text, ""));
     }
 
-    /// Adds a warning that other rules can find.
-    void warn(Risk risk, Check.Code code, String text) {
-        warnings.add(new Warning(risk, new Check(Check.Level.WARNING, code, List.of(), text, "")));
+    void warn(Risk risk, Check check) {
+        warnings.add(new Warning(risk, check));
     }
 
-    void stop(String text) {
-        stops.add(new Check(Check.Level.STOP, text));
+    void stop(Code code, String text) {
+        stop(code, List.of(), text);
+    }
+
+    void stop(Code code, List<String> nodes, String text) {
+        add(new Check(Check.Level.STOP, code, nodes, text, ""));
     }
 
     /// Adds what was found out about the nodes.
@@ -53,8 +56,7 @@ final class CheckList {
         switch (check.level()) {
             case PASS -> passed.add(check);
             case NOTE -> notes.add(check);
-            case WARNING ->
-                    warnings.add(new Warning(check.fails() ? Risk.FAILS : Risk.UNSEEN, check));
+            case WARNING -> warn(check.fails() ? Risk.FAILS : Risk.UNSEEN, check);
             case STOP -> stops.add(check);
         }
     }

@@ -1,6 +1,7 @@
 package dev.reseat.reload.plan;
 
 import dev.reseat.reload.Check;
+import dev.reseat.reload.Check.Code;
 import dev.reseat.reload.Findings;
 import dev.reseat.reload.Plurals;
 import dev.reseat.reload.ReloadPlan;
@@ -15,6 +16,7 @@ import dev.reseat.vault.PluginType;
 import dev.reseat.vault.Rights;
 import dev.reseat.vault.ServerTraits;
 import dev.reseat.vault.TokenFacts;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -67,7 +69,7 @@ final class Checks {
         rights();
         token();
         server();
-        TestSentences.planned(plan).ifPresent(found::note);
+        TestSentences.planned(plan).ifPresent(text -> found.note(Code.TEST_READS, text));
         new NodeChecks(snapshot, plan, found).add();
         new HarmChecks(assessment, plan, found, findings).add();
         new NeighborChecks(snapshot, plan, found).add();
@@ -84,6 +86,7 @@ final class Checks {
         if (!foreign.isEmpty()) {
             found.warn(
                     Risk.HITS_OTHERS,
+                    Code.OVERWRITES_SETTING,
                     "Somebody else has set %s since. This plan overwrites that."
                             .formatted(Plurals.some(foreign)));
         }
@@ -98,9 +101,12 @@ final class Checks {
                                         .isEmpty())
                         .isPresent();
         if (gone) {
-            found.stop(moved.plugin() + " " + moved.version() + " isn’t in the catalog.");
+            found.stop(
+                    Code.NOT_IN_CATALOG,
+                    moved.plugin() + " " + moved.version() + " isn’t in the catalog.");
         }
         found.note(
+                Code.CONNECTIONS_REOPEN,
                 "Each connection closes, and opens with the new version. If that can’t connect, the"
                         + " server keeps the present one.");
     }
@@ -108,15 +114,20 @@ final class Checks {
     private void rights() {
         Optional<Rights> rights = snapshot.rights().known();
         if (rights.isEmpty()) {
-            found.warn(Risk.NO_EFFECT, "Couldn’t check whether your token may reload plugins.");
+            found.warn(
+                    Risk.NO_EFFECT,
+                    Code.RIGHTS_UNREAD,
+                    "Couldn’t check whether your token may reload plugins.");
         } else if (rights.get().may("update", Rights.RELOAD)) {
             found.pass(
+                    Code.MAY_RELOAD,
                     "Your token may reload plugins. Policies can also limit parameters, which only the server"
                             + " checks.");
         } else {
             found.warn(
                     Risk.NO_EFFECT,
-                    (Check.LACKS + "update on %s, so the server will refuse the reload.")
+                    Code.LACKS_RIGHT,
+                    "Your token lacks update on %s, so the server will refuse the reload."
                             .formatted(Rights.RELOAD));
         }
     }
@@ -126,6 +137,7 @@ final class Checks {
         if (facts.isEmpty()) {
             found.warn(
                     Risk.UNSEEN,
+                    Code.TOKEN_UNREAD,
                     "Couldn’t read when your token expires or how many uses it has left.");
             return;
         }
@@ -135,11 +147,13 @@ final class Checks {
                 .ifPresent(_ ->
                         found.warn(
                                 Risk.PARTIAL,
+                                Code.TOKEN_EXPIRES,
                                 "Your token has expired or will within 5 minutes. Reseat stops before any request"
                                         + " the token can’t make."));
         if (facts.get().usesLeft() > 0) {
             found.warn(
                     Risk.UNSEEN,
+                    Code.TOKEN_USES_LIMITED,
                     "Your token has "
                             + facts.get().usesLeft()
                             + " uses left and every read takes one, so Reseat may not see how the reload ends.");
@@ -149,6 +163,7 @@ final class Checks {
     private void server() {
         if (!traits.known()) {
             found.note(
+                    Code.UNKNOWN_SERVER,
                     traits.version().hidden()
                             ? "This server hides its version. Reseat treats it like the latest one it knows."
                             : "Reseat doesn’t know this version yet and treats it like the closest one it knows.");
@@ -158,6 +173,7 @@ final class Checks {
         }
         if (!plan.origin().namespace().root() && !traits.namespaces()) {
             found.stop(
+                    Code.NO_NAMESPACES,
                     "This server doesn’t support namespaces, so the reload would affect root. Connect without a"
                             + " namespace.");
         }
@@ -168,13 +184,16 @@ final class Checks {
             case IGNORED ->
                     found.warn(
                             Risk.PARTIAL,
+                            Code.GLOBAL_IGNORED,
                             "This server ignores the global scope and reloads only the active node.");
             case ANSWERED_WITHOUT_DOING ->
                     found.warn(
                             Risk.PARTIAL,
+                            Code.GLOBAL_NOT_DONE,
                             "This server accepts the global scope but reloads only the active node.");
             case EVERY_NODE ->
                     found.pass(
+                            Code.RELOADS_ALL_NODES,
                             plan.origin().unlisted().isEmpty()
                                             && plan.nodes().stream()
                                                     .allMatch(n -> n.unseen() == null)
@@ -182,11 +201,13 @@ final class Checks {
                                     : "This server reloads all nodes.");
             case DISPATCHED -> {
                 found.note(
+                        Code.REPORTS_UNNAMED,
                         "Other nodes report under IDs that don’t name them, so the best possible verdict is"
                                 + " “sent to cluster”.");
                 if (plan.steps().size() > MANY_GLOBAL) {
                     found.warn(
                             Risk.HITS_OTHERS,
+                            Code.MANY_GLOBAL_REQUESTS,
                             plan.steps().size()
                                     + " cluster-wide requests. More than "
                                     + MANY_GLOBAL

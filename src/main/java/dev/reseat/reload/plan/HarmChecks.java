@@ -1,6 +1,7 @@
 package dev.reseat.reload.plan;
 
 import dev.reseat.reload.Check;
+import dev.reseat.reload.Check.Code;
 import dev.reseat.reload.Expectation;
 import dev.reseat.reload.Findings;
 import dev.reseat.reload.PlannedMount;
@@ -22,6 +23,7 @@ import dev.reseat.vault.PluginBuild;
 import dev.reseat.vault.Rights;
 import dev.reseat.vault.Rights.Right;
 import dev.reseat.vault.ServerTraits;
+
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -44,7 +46,7 @@ record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, Findi
             byName();
             plan.mounts().forEach(this::notInCatalog);
         } else if (plan.mounts().isEmpty()) {
-            found.stop("None of the selected mounts can be reloaded.");
+            found.stop(Code.NO_MOUNTS, "None of the selected mounts can be reloaded.");
         }
         if (plan.mounts().stream().anyMatch(PlannedMount::external)) {
             sharedFiles();
@@ -61,6 +63,7 @@ record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, Findi
                 .ifPresent(a -> {
                     if (a.next() instanceof NextStart.NoRow n) {
                         found.stop(
+                                Code.NOT_IN_CATALOG,
                                 "%s: %s isn’t in the catalog, so the reload would fail."
                                         .formatted(mount.path(), n.missing()));
                     }
@@ -86,13 +89,14 @@ record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, Findi
                         }
                     });
         }
-        shared.forEach(text -> found.warn(Risk.FAILS, text));
+        shared.forEach(text -> found.warn(Risk.FAILS, Code.SHARED_FILE, text));
     }
 
     private void failures() {
         if (plan.traits().afterFailure() == ServerTraits.AfterFailure.STAYS_DEAD) {
             boolean lists = plan.steps().stream().anyMatch(s -> s.mounts().size() > 1);
             found.note(
+                    Code.FAILURE_STAYS_DOWN,
                     "On this version, a mount whose reload fails stays down until a reload succeeds."
                             + (lists
                                     ? " If the connection drops during a request, its remaining mounts go down too."
@@ -131,9 +135,9 @@ record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, Findi
         if (!starting.isEmpty()
                 || !findings.missing().isEmpty()
                 || findings.checks().stream().anyMatch(Check::fails)) {
-            found.warn(Risk.NODE_RESTARTS, text);
+            found.warn(Risk.NODE_RESTARTS, Code.STANDBY_MAY_RESTART, text);
         } else {
-            found.note(text);
+            found.note(Code.STANDBY_MAY_RESTART, text);
         }
     }
 
@@ -151,6 +155,7 @@ record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, Findi
         if (!stuck.isEmpty()) {
             found.warn(
                     Risk.CANNOT_SAVE,
+                    Code.CANNOT_SAVE,
                     Plurals.some(stuck)
                             + (stuck.size() == 1 ? " was" : " were")
                             + " down when this node became active. After a reload, "
@@ -167,6 +172,7 @@ record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, Findi
         if (!failed.isEmpty()) {
             found.warn(
                     Risk.CANNOT_SAVE,
+                    Code.MAY_NOT_SAVE,
                     "The last reload of "
                             + Plurals.some(failed)
                             + " failed. After this one, it may respond but not save anything. If so, step down"
@@ -190,6 +196,7 @@ record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, Findi
         if (!builtins.isEmpty()) {
             found.warn(
                     Risk.SIDE_EFFECT,
+                    Code.BUILTINS_RESTART,
                     "These builtin plugins restart and rebuild their state: %s."
                             .formatted(Plurals.some(builtins)));
         }
@@ -200,6 +207,7 @@ record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, Findi
         for (Part<?> table : List.of(snapshot().secrets(), snapshot().auths())) {
             if (table.known().isEmpty()) {
                 found.stop(
+                        Code.MOUNTS_UNREAD,
                         "Reseat can’t tell what this would affect, because the mounts haven’t all been read.");
                 return;
             }
@@ -208,11 +216,13 @@ record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, Findi
                 || snapshot().auths() instanceof Part.Partial<?>) {
             found.warn(
                     Risk.HITS_OTHERS,
+                    Code.MOUNTS_PARTLY_READ,
                     "Your token sees only some mounts. By plugin name, the server reloads the others too.");
         }
         if (plan.mounts().size() > 1) {
             found.warn(
                     Risk.PARTIAL,
+                    Code.STOPS_AT_FIRST_FAILURE,
                     "By plugin name, this server stops at the first mount that fails and skips the rest.");
         }
     }
@@ -231,7 +241,8 @@ record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, Findi
         if (!missing.isEmpty()) {
             found.warn(
                     Risk.NO_EFFECT,
-                    Check.LACKS
+                    Code.LACKS_RIGHT,
+                    "Your token lacks "
                             + Plurals.some(missing.stream().map(Right::toString).toList())
                             + ", so this plan will stop there.");
         }
@@ -281,11 +292,12 @@ record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, Findi
         }
         if (!needed.isEmpty()) {
             found.note(
+                    Code.WAY_BACK_NEEDS_RIGHT,
                     "To go back to the present version, your token needs %s."
                             .formatted(Plurals.some(needed)));
         }
         if (!good.isEmpty()) {
-            found.pass(Check.WAY_BACK + Plurals.some(good) + ".");
+            found.pass(Code.WAY_BACK, "You can go back to " + Plurals.some(good) + ".");
         }
         noWayBack(gone, "the catalog no longer has the binary that runs now");
         noWayBack(unversioned, "a mount can’t be set back to no version");
@@ -295,6 +307,7 @@ record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, Findi
         if (!builds.isEmpty()) {
             found.warn(
                     Risk.NO_WAY_BACK,
+                    Code.NO_WAY_BACK,
                     "You can’t go back to " + Plurals.some(builds) + ": " + why + ".");
         }
     }

@@ -1,5 +1,6 @@
 package dev.reseat.reload.plan;
 
+import dev.reseat.reload.Check.Code;
 import dev.reseat.reload.Expectation;
 import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.Plurals;
@@ -9,6 +10,7 @@ import dev.reseat.vault.ClusterSnapshot;
 import dev.reseat.vault.ExternalMounts;
 import dev.reseat.vault.Part;
 import dev.reseat.vault.PluginBuild;
+
 import java.util.List;
 import java.util.TreeSet;
 
@@ -26,6 +28,7 @@ record NeighborChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found
         if (!plan.interrupted().isEmpty()) {
             found.warn(
                     Risk.HITS_OTHERS,
+                    Code.RESTARTS_NEIGHBORS,
                     Plurals.of(plan.interrupted().size(), "mount")
                             + " you didn’t select may restart too: "
                             + Plurals.some(
@@ -51,6 +54,7 @@ record NeighborChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found
         if (!again.isEmpty()) {
             found.warn(
                     Risk.HITS_OTHERS,
+                    Code.REGISTERED_AGAIN,
                     Plurals.some(again)
                             + (again.size() == 1 ? " was" : " were")
                             + " registered again with a different binary. Reloading one mount moves all mounts"
@@ -64,9 +68,11 @@ record NeighborChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found
                 snapshot.external().gaps().stream().filter(g -> !ofSilentNode(g)).toList();
         if (snapshot.everywhere() instanceof Part.Awaited<ExternalMounts>) {
             found.note(
+                    Code.NAMESPACES_UNREAD,
                     "Mounts in other namespaces haven’t been read. They may share a process and restart too.");
         } else if (!gaps.isEmpty()) {
             found.note(
+                    Code.NEIGHBORS_UNREAD,
                     "More mounts may share a process and restart too. Not read: %s."
                             .formatted(Plurals.some(gaps)));
         }

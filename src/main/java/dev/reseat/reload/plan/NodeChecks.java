@@ -1,6 +1,6 @@
 package dev.reseat.reload.plan;
 
-import dev.reseat.reload.Check;
+import dev.reseat.reload.Check.Code;
 import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.Plurals;
@@ -15,6 +15,7 @@ import dev.reseat.vault.Raft;
 import dev.reseat.vault.Rights;
 import dev.reseat.vault.ServerTraits.Standbys;
 import dev.reseat.vault.VaultFailure;
+
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -49,15 +50,17 @@ record NodeChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) {
                                         && n.troubled().isEmpty()
                                         && !cannotLead(n));
         if (!successor) {
-            found.stop("No other node can take over. Restart the server instead.");
+            found.stop(
+                    Code.NO_SUCCESSOR, "No other node can take over. Restart the server instead.");
             return;
         }
         if (snapshot.raft() instanceof Part.Unreadable<Raft>(VaultFailure.Denied why)) {
             found.note(
+                    Code.SUCCESSOR_UNCHECKED,
                     "Another node is ready, but Reseat can’t check whether it may lead: %s."
                             .formatted(why.brief()));
         } else {
-            found.pass("Another node can take over.");
+            found.pass(Code.HAS_SUCCESSOR, "Another node can take over.");
         }
         if (!plan.traits().othersRunPlugins()) {
             new StandbyFiles(snapshot, found).forStepDown();
@@ -84,7 +87,8 @@ record NodeChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) {
         if (lacking) {
             found.warn(
                     Risk.NO_EFFECT,
-                    (Check.LACKS + "update and sudo on %s, so the server will refuse.")
+                    Code.LACKS_RIGHT,
+                    "Your token lacks update and sudo on %s, so the server will refuse."
                             .formatted(Rights.STEP_DOWN));
         }
     }
@@ -94,6 +98,8 @@ record NodeChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) {
         if (active.isPresent()) {
             if (active.get().withheld()) {
                 found.stop(
+                        Code.TOKEN_WITHHELD,
+                        List.of(active.get().name()),
                         "The request would go to %s, which may not get your token: %s."
                                 .formatted(
                                         active.get().name(),
@@ -104,9 +110,12 @@ record NodeChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) {
         if (snapshot.nodes() instanceof Part.Unreadable<?>) {
             found.warn(
                     Risk.HITS_OTHERS,
+                    Code.NODES_UNREAD,
                     "The list of nodes can’t be read, so the request may not go to the active node.");
         } else {
-            found.stop("No active node is known right now. Refresh and try again.");
+            found.stop(
+                    Code.NO_ACTIVE_NODE,
+                    "No active node is known right now. Refresh and try again.");
         }
     }
 
@@ -117,9 +126,15 @@ record NodeChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) {
         for (PlannedNode n : plan.nodes()) {
             if (nodes().stream()
                     .noneMatch(m -> m.asked().equals(n.asked()) && m.troubled().isEmpty())) {
-                found.stop(n.name() + " doesn’t answer, so it can’t be reloaded.");
+                found.stop(
+                        Code.NODE_SILENT,
+                        List.of(n.name()),
+                        n.name() + " doesn’t answer, so it can’t be reloaded.");
             } else if (plan.choice().nodeByNode() && n.unseen() != null && !n.needsRestart()) {
-                found.stop(n.name() + " can’t be reloaded by itself: " + n.unseen() + ".");
+                found.stop(
+                        Code.NODE_NOT_ALONE,
+                        List.of(n.name()),
+                        n.name() + " can’t be reloaded by itself: " + n.unseen() + ".");
             }
         }
         if (plan.traits().hazards().standbyReloadsActive()
@@ -127,6 +142,7 @@ record NodeChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) {
                         .anyMatch(n -> n.role() != NodeRole.ACTIVE && !n.needsRestart())) {
             found.warn(
                     Risk.HITS_OTHERS,
+                    Code.STANDBY_RELOADS_ACTIVE,
                     "On this version, a standby that starts another binary makes the active node reload too.");
         }
     }
@@ -144,9 +160,9 @@ record NodeChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) {
                 "Restart %s: on this version, standbys take on a changed plugin version only then."
                         .formatted(Plurals.some(names));
         if (plan.steps().isEmpty()) {
-            found.stop(text);
+            found.stop(Code.NEEDS_RESTART, names, text);
         } else {
-            found.warn(Risk.PARTIAL, text);
+            found.warn(Risk.PARTIAL, Code.NEEDS_RESTART, names, text);
         }
     }
 
@@ -159,11 +175,13 @@ record NodeChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) {
         } else if (plan.traits().hazards().localSpreads() && plan.choice().version() != null) {
             found.warn(
                     Risk.HITS_OTHERS,
+                    Code.SETTING_SPREADS,
                     "On this version, setting a plugin version already starts it on the standbys, which may"
                             + " restart all their plugins.");
         } else if (plan.traits().hazards().localSpreads()) {
             found.warn(
                     Risk.HITS_OTHERS,
+                    Code.RELOAD_SPREADS,
                     "Only one node gets the request, but on this version the standbys reload too, or restart"
                             + " all their plugins.");
         } else if (plan.choice().scope() == ReloadScope.LOCAL
@@ -175,13 +193,13 @@ record NodeChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) {
             boolean later =
                     plan.mounts().stream().anyMatch(PlannedMount::changes)
                             && (plan.choice().nodes().isEmpty() || plan.choice().changesVersions());
-            Check.Code code = later ? Check.Code.STARTS_LATER : Check.Code.OTHER;
+            Code code = later ? Code.STARTS_LATER : Code.OTHER_NODES_KEEP;
             String text =
                     kept + (later ? " They start the new version at their next restart." : "");
             if (plan.traits().offersGlobal()) {
                 found.warn(Risk.PARTIAL, code, text);
             } else {
-                found.add(new Check(Check.Level.NOTE, code, List.of(), text, ""));
+                found.note(code, text);
             }
         }
     }
@@ -200,6 +218,7 @@ record NodeChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) {
                 && nodes().size() > 1) {
             found.warn(
                     Risk.HITS_OTHERS,
+                    Code.ASKED_ELSEWHERE,
                     active.get().name()
                             + " isn’t asked at its own address, so the request goes to "
                             + active.get().asked().value()
@@ -213,6 +232,7 @@ record NodeChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) {
         if (versions.size() > 1) {
             found.warn(
                     Risk.SIDE_EFFECT,
+                    Code.MIXED_SERVER_VERSIONS,
                     "Nodes run different versions: " + String.join(", ", versions) + ".");
         }
         if (plan.traits().standbys() == Standbys.ANSWER_FOR_THEMSELVES
@@ -221,6 +241,7 @@ record NodeChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) {
                 && plan.mounts().stream().anyMatch(PlannedMount::changes)) {
             found.warn(
                     Risk.PARTIAL,
+                    Code.STANDBYS_KEEP_VERSION,
                     "On this version, standbys pick up a changed plugin version only when they restart.");
         }
     }

@@ -1,6 +1,6 @@
 package dev.reseat.reload.plan;
 
-import dev.reseat.reload.Check;
+import dev.reseat.reload.Check.Code;
 import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.Plurals;
 import dev.reseat.reload.ReloadPlan;
@@ -14,6 +14,7 @@ import dev.reseat.vault.MountLocation;
 import dev.reseat.vault.Namespace;
 import dev.reseat.vault.NextStart;
 import dev.reseat.vault.Part;
+
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -49,6 +50,7 @@ record PinChecks(Assessment assessment, ReloadPlan plan, CheckList found) {
             }
             if (next instanceof NextStart.NoRow n) {
                 found.stop(
+                        Code.BREAKS_OTHER_MOUNT,
                         "%s couldn’t start again, because %s isn’t in the catalog."
                                 .formatted(a.location().seenFrom(here), n.missing()));
             } else {
@@ -67,7 +69,7 @@ record PinChecks(Assessment assessment, ReloadPlan plan, CheckList found) {
         if (!others.isEmpty()) {
             found.warn(
                     Risk.HITS_OTHERS,
-                    Check.Code.STARTS_LATER,
+                    Code.STARTS_LATER,
                     "The pin also changes what "
                             + Plurals.of(others.size(), "other mount")
                             + (others.size() == 1 ? " starts" : " start")

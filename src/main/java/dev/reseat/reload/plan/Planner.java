@@ -23,6 +23,9 @@ import dev.reseat.vault.PluginBuild;
 import dev.reseat.vault.ServerTraits;
 import dev.reseat.vault.TestRead;
 import dev.reseat.vault.TokenFacts;
+
+import org.jspecify.annotations.Nullable;
+
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -31,7 +34,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /// Creates a plan from a choice and one snapshot. The same input gives the same plan, except for id and time.
 public final class Planner {
@@ -120,7 +122,11 @@ public final class Planner {
                 bare.with(bare.origin(), SharedProcesses.neighbors(assessment, bare), List.of());
         List<Check> checks =
                 connection.readOnly()
-                        ? List.of(new Check(Check.Level.STOP, "This connection is read-only."))
+                        ? List.of(
+                                new Check(
+                                        Check.Level.STOP,
+                                        Check.Code.READ_ONLY,
+                                        "This connection is read-only."))
                         : new Checks(assessment, located, clock.instant(), findings.apply(located))
                                 .all();
         return located.with(located.origin(), located.interrupted(), checks);

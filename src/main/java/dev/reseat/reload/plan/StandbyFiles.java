@@ -1,6 +1,7 @@
 package dev.reseat.reload.plan;
 
 import dev.reseat.reload.Check;
+import dev.reseat.reload.Check.Code;
 import dev.reseat.reload.Expectation;
 import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.Plurals;
@@ -13,6 +14,7 @@ import dev.reseat.vault.Node;
 import dev.reseat.vault.Part;
 import dev.reseat.vault.Plugin;
 import dev.reseat.vault.Raft;
+
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -28,6 +30,8 @@ final class StandbyFiles {
 
     private final ClusterSnapshot snapshot;
     private final CheckList found;
+
+    /// Empty if the list of nodes is incomplete.
     private final List<String> standbys;
 
     StandbyFiles(ClusterSnapshot snapshot, CheckList found) {
@@ -35,13 +39,18 @@ final class StandbyFiles {
         this.found = found;
         this.standbys =
                 snapshot.nodes() instanceof Part.Partial<?>
-                        ? List.of("Every other node")
+                        ? List.of()
                         : Stream.concat(
                                         snapshot.nodes().known().orElse(List.of()).stream()
                                                 .filter(n -> !n.active())
                                                 .map(Node::name),
                                         snapshot.unlisted().stream().map(Raft.Server::id))
                                 .toList();
+    }
+
+    /// The standbys as a sentence or a command names them.
+    private List<String> named() {
+        return snapshot.nodes() instanceof Part.Partial<?> ? List.of("Every other node") : standbys;
     }
 
     private Set<Plugin> newPrograms(ReloadPlan plan) {
@@ -61,23 +70,23 @@ final class StandbyFiles {
     void forReload(ReloadPlan plan) {
         Set<Plugin> programs = newPrograms(plan);
         if (programs.isEmpty()) {
-            found.pass("Standbys don’t run plugins on this server.");
+            found.pass(Code.STANDBYS_RUN_NOTHING, "Standbys don’t run plugins on this server.");
         }
         for (Plugin p : programs) {
             String text =
                     "%s %s %s too (%s), or its mounts go down when the active node changes. Reseat can’t check that."
                             .formatted(
-                                    Plurals.some(standbys),
-                                    standbys.size() == 1 ? "needs" : "need",
+                                    Plurals.some(named()),
+                                    named().size() == 1 ? "needs" : "need",
                                     p.fullName(),
                                     described(p));
             found.add(
                     new Check(
                             Check.Level.NOTE,
-                            Check.Code.NEEDS_FILE,
+                            Code.NEEDS_FILE,
                             standbys,
                             text,
-                            command(p, standbys)));
+                            command(p, named())));
         }
     }
 
@@ -97,7 +106,7 @@ final class StandbyFiles {
         // Where standbys run no plugins, another check names the programs for all of them.
         Set<Plugin> programs = plan.traits().othersRunPlugins() ? newPrograms(plan) : Set.of();
         if (programs.isEmpty()) {
-            found.add(new Check(Check.Level.NOTE, Check.Code.ABSENT_NODES, absent, state, ""));
+            found.note(Code.ABSENT_NODES, absent, state);
         }
         for (Plugin p : programs) {
             String text =
@@ -110,7 +119,7 @@ final class StandbyFiles {
             found.add(
                     new Check(
                             Check.Level.WARNING,
-                            Check.Code.NEEDS_FILE,
+                            Code.NEEDS_FILE,
                             absent,
                             text,
                             command(p, absent)));
@@ -134,19 +143,24 @@ final class StandbyFiles {
         if (!gone.isEmpty()) {
             found.warn(
                     Risk.NODE_RESTARTS,
+                    Code.SUCCESSOR_CANNOT_START,
                     "The next active node can’t start %s: the version isn’t in the catalog."
                             .formatted(Plurals.some(gone)));
         }
         if (!programs.isEmpty()) {
             found.warn(
                     Risk.NODE_RESTARTS,
-                    "The next active node starts all plugins from its own files. Mounts whose file is missing"
-                            + " there go down. Check first: "
-                            + Plurals.some(programs.stream().map(Plugin::fullName).toList())
-                            + ".",
-                    programs.stream()
-                            .map(p -> command(p, standbys))
-                            .collect(Collectors.joining("\n")));
+                    new Check(
+                            Check.Level.WARNING,
+                            Code.SUCCESSOR_NEEDS_FILES,
+                            standbys,
+                            "The next active node starts all plugins from its own files. Mounts whose file is missing"
+                                    + " there go down. Check first: "
+                                    + Plurals.some(programs.stream().map(Plugin::fullName).toList())
+                                    + ".",
+                            programs.stream()
+                                    .map(p -> command(p, named()))
+                                    .collect(Collectors.joining("\n"))));
         }
     }
 

@@ -1,6 +1,6 @@
 package dev.reseat.reload.plan;
 
-import dev.reseat.reload.Check;
+import dev.reseat.reload.Check.Code;
 import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.Plurals;
 import dev.reseat.reload.ReloadPlan;
@@ -9,6 +9,7 @@ import dev.reseat.vault.ClusterSnapshot;
 import dev.reseat.vault.Node;
 import dev.reseat.vault.Part;
 import dev.reseat.vault.Raft;
+
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -28,6 +29,7 @@ record UnseenChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) 
         } else if (snapshot.nodes() instanceof Part.Partial<List<Node>> p) {
             found.warn(
                     Risk.UNSEEN,
+                    Code.NODES_PARTLY_READ,
                     "There may be more nodes that this plan doesn’t cover: %s."
                             .formatted(p.why().brief()));
         } else {
@@ -38,6 +40,8 @@ record UnseenChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) 
                             .toList();
             if (!members.isEmpty()) {
                 found.note(
+                        Code.UNLISTED_MEMBERS,
+                        members,
                         "The cluster has members that aren’t in its list of nodes: %s."
                                 .formatted(Plurals.some(members)));
             }
@@ -76,12 +80,14 @@ record UnseenChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) 
         }
         if (!beside.isEmpty()) {
             found.note(
+                    Code.UNSEEN_OUTSIDE_PLAN,
+                    beside,
                     "Reseat can’t check %s, which this plan doesn’t reload."
                             .formatted(Plurals.some(beside)));
         }
     }
 
     private void add(List<String> nodes, String text) {
-        found.add(new Check(Check.Level.WARNING, Check.Code.UNSEEN_NODES, nodes, text, ""));
+        found.warn(Risk.UNSEEN, Code.UNSEEN_NODES, nodes, text);
     }
 }

@@ -5,7 +5,6 @@ import dev.reseat.reload.Findings;
 import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.Plurals;
 import dev.reseat.reload.ReloadPlan;
-import dev.reseat.reload.RunId;
 import dev.reseat.reload.Verdict;
 import dev.reseat.reload.rehearsal.RehearsalResult.Awaited;
 import dev.reseat.reload.rehearsal.RehearsalResult.CannotTell;
@@ -20,6 +19,7 @@ import dev.reseat.vault.Probe;
 import dev.reseat.vault.Product;
 import dev.reseat.vault.ServerTraits;
 import dev.reseat.vault.ServerTraits.AfterFailure;
+
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -27,7 +27,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /// Describes where new builds start: as checks of a plan, and as the verdict of a rehearsal. Pure.
 public final class TrialWords {
@@ -96,7 +95,8 @@ public final class TrialWords {
         }
         if (!changes.isEmpty()) {
             Rehearsal.objection(plan.traits())
-                    .ifPresent(why -> checks.add(new Check(Check.Level.NOTE, why)));
+                    .ifPresent(why ->
+                            checks.add(new Check(Check.Level.NOTE, Check.Code.NO_REHEARSAL, why)));
         }
         List<String> missing =
                 known.stream()
@@ -164,28 +164,33 @@ public final class TrialWords {
                 checks.add(
                         check(
                                 Check.Level.WARNING,
+                                Check.Code.FAILS_ON_NODE,
                                 build + " doesn’t start on " + names(at) + harm + why,
-                                true,
                                 at)));
         unknown.forEach((why, at) ->
                 checks.add(
                         check(
                                 Check.Level.WARNING,
+                                Check.Code.START_UNKNOWN,
                                 "It’s unknown whether %s starts on %s: %s."
                                         .formatted(build, names(at), why),
-                                false,
                                 at)));
         if (!starts.isEmpty()) {
             boolean all = starts.size() == trials.size() && starts.size() > 1;
             String where = all ? "all " + Plurals.of(starts.size(), "node") : names(starts);
-            checks.add(check(Check.Level.PASS, build + " starts on " + where + ".", false, starts));
+            checks.add(
+                    check(
+                            Check.Level.PASS,
+                            Check.Code.STARTS_ON_NODES,
+                            build + " starts on " + where + ".",
+                            starts));
         }
         return checks;
     }
 
-    private static Check check(Check.Level level, String text, boolean fails, List<Trial> at) {
-        @Nullable RunId run = at.getFirst().run();
-        return new Check(level, text, fails, run);
+    private static Check check(Check.Level level, Check.Code code, String text, List<Trial> at) {
+        List<String> nodes = at.stream().map(t -> t.node().name()).toList();
+        return new Check(level, code, nodes, text, "").foundBy(at.getFirst().run());
     }
 
     private static void add(Map<String, List<Trial>> to, String why, Trial trial) {
