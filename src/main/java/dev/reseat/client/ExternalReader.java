@@ -16,6 +16,7 @@ import dev.reseat.vault.VaultFailure;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -30,6 +31,7 @@ final class ExternalReader {
     private final ServerTraits traits;
     private final InstantSource clock;
     private final Set<String> gaps = new ConcurrentSkipListSet<>();
+    private final Map<String, String> nodeByGap = new ConcurrentHashMap<>();
     private final Set<NodeAddress> silent = ConcurrentHashMap.newKeySet();
 
     private record Place(Node node, Namespace namespace) {}
@@ -77,7 +79,8 @@ final class ExternalReader {
                                         : tables.apply(place).stream()
                                                 .flatMap(table -> rows(place, table))
                                                 .toList());
-        return new ExternalMounts(rows.stream().flatMap(List::stream).toList(), List.copyOf(gaps));
+        return new ExternalMounts(
+                rows.stream().flatMap(List::stream).toList(), List.copyOf(gaps), nodeByGap);
     }
 
     private boolean own() {
@@ -97,8 +100,14 @@ final class ExternalReader {
                 : asked;
     }
 
+    private void unread(Node node, VaultFailure why) {
+        String gap = node.name() + ": " + why.brief();
+        gaps.add(gap);
+        nodeByGap.put(gap, node.name());
+    }
+
     private boolean runsPlugins(Node node) {
-        node.troubled().ifPresent(why -> gaps.add(node.name() + ": " + why.brief()));
+        node.troubled().ifPresent(why -> unread(node, why));
         return node.troubled().isEmpty() && !node.seal().closed();
     }
 
@@ -143,7 +152,7 @@ final class ExternalReader {
                     VaultFailure.TokenWithheld _,
                     VaultFailure.RateLimited _ -> {
                 silent.add(place.node().asked());
-                gaps.add(place.node().name() + ": " + why.brief());
+                unread(place.node(), why);
             }
             default -> gaps.add(place.namespace().label() + ": " + why.brief());
         }

@@ -220,7 +220,7 @@ final class HttpCluster implements Cluster {
                 .at(
                         node,
                         () -> revived.probe(node, new MountLocation(namespace(), mount)),
-                        why -> new Probe.CannotTell(why.brief()));
+                        why -> Probe.CannotTell.of(why));
     }
 
     @Override

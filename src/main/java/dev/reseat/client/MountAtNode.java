@@ -88,7 +88,7 @@ record MountAtNode(ReadClient client, Namespace namespace) {
                             0,
                             "no answer within %s s, although the node answers other requests"
                                     .formatted(late.limit().toSeconds()))
-                    : new Probe.CannotTell(u.why().brief());
+                    : Probe.CannotTell.of(u.why());
         }
     }
 

@@ -90,7 +90,10 @@ final class MountProbes {
         listed.rows().forEach(r -> places.add(Place.of(r)));
         // a node that was away is probed again when it returns
         results.keySet().retainAll(places);
-        return new ExternalMounts(listed.rows().stream().map(this::newest).toList(), listed.gaps());
+        return new ExternalMounts(
+                listed.rows().stream().map(this::newest).toList(),
+                listed.gaps(),
+                listed.nodeByGap());
     }
 
     private Row newest(Row row) {

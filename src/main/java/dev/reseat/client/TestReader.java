@@ -23,7 +23,7 @@ record TestReader(ReadClient client, Namespace namespace) {
                             .unforwarded();
             return result(client.askOnce(read.lists() ? request.query("list", "true") : request));
         } catch (RequestFailedException e) {
-            return new TestResult.Unclear(e.why().brief());
+            return TestResult.Unclear.of(e.why());
         }
     }
 
@@ -34,7 +34,7 @@ record TestReader(ReadClient client, Namespace namespace) {
         VaultFailure why = Failures.of(reply);
         boolean refused = why instanceof VaultFailure.Rejected || !why.leavesOpen();
         if (!refused || MountAtNode.passing(reply.errors())) {
-            return new TestResult.Unclear(why.brief());
+            return TestResult.Unclear.of(why);
         }
         return new TestResult.Fails(
                 reply.status(), why.words().isEmpty() ? why.brief() : why.words());

@@ -251,7 +251,7 @@ final class JournalFile implements AutoCloseable {
 
     private static Verdict.Detail detail(ResultSet row) throws SQLException {
         String stored = row.getString(9);
-        Verdict.Detail old = OldVerdicts.detail(row.getString(7), row.getString(8));
+        Verdict.Detail old = OldWords.detail(row.getString(7), row.getString(8));
         return Arrays.stream(Verdict.Detail.values())
                 .filter(d -> d.name().equals(stored))
                 .findFirst()

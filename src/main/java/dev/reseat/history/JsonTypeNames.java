@@ -19,6 +19,10 @@ final class JsonTypeNames {
     static final String TAKEN_OVER = "taken-over";
     static final String CHECKED_AGAIN = "checked-again";
     static final String CLOSED = "closed";
+    static final String NOT_READ = "not-read";
+    static final String STOPPED = "stopped";
+    static final String CANNOT_TELL = "cannot-tell";
+    static final String UNCLEAR = "unclear";
 
     static final List<NamedType> ALL =
             List.of(
@@ -26,7 +30,7 @@ final class JsonTypeNames {
                     new NamedType(ReloadEvent.Sent.class, "sent"),
                     new NamedType(ReloadEvent.Answered.class, "answered"),
                     new NamedType(ReloadEvent.Read.class, "read"),
-                    new NamedType(ReloadEvent.NotRead.class, "not-read"),
+                    new NamedType(ReloadEvent.NotRead.class, NOT_READ),
                     new NamedType(ReloadEvent.Probed.class, "probed"),
                     new NamedType(ReloadEvent.Tested.class, "tested"),
                     new NamedType(ReloadEvent.GivenUp.class, "given-up"),
@@ -38,7 +42,7 @@ final class JsonTypeNames {
                     new NamedType(ReloadEvent.Requested.class, "requested"),
                     new NamedType(ReloadEvent.Tried.class, "tried"),
                     new NamedType(ReloadEvent.Listed.class, "listed"),
-                    new NamedType(ReloadEvent.Stopped.class, "stopped"),
+                    new NamedType(ReloadEvent.Stopped.class, STOPPED),
                     new NamedType(ReloadEvent.Closed.class, CLOSED),
                     new NamedType(Answer.Done.class, "done"),
                     new NamedType(Answer.Failed.class, "failed"),
@@ -47,10 +51,10 @@ final class JsonTypeNames {
                     new NamedType(Probe.Serves.class, "serves"),
                     new NamedType(Probe.CannotSave.class, "cannot-save"),
                     new NamedType(Probe.Down.class, "down"),
-                    new NamedType(Probe.CannotTell.class, "cannot-tell"),
+                    new NamedType(Probe.CannotTell.class, CANNOT_TELL),
                     new NamedType(TestResult.Works.class, "works"),
                     new NamedType(TestResult.Fails.class, "fails"),
-                    new NamedType(TestResult.Unclear.class, "unclear"),
+                    new NamedType(TestResult.Unclear.class, UNCLEAR),
                     new NamedType(Expectation.Changes.class, "changes"),
                     new NamedType(Expectation.SameBinary.class, "same-binary"),
                     new NamedType(Expectation.Builtin.class, "builtin"),

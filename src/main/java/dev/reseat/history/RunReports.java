@@ -60,18 +60,29 @@ public final class RunReports {
 
     private static String json(Journal.Stored stored) {
         ReloadRun run = stored.run();
+        ObjectNode plan = StoredJson.tree(stored.plan());
+        List<ReloadEvent> events = stored.events();
+        if (OldWords.endedWithoutCodes(events)) {
+            plan.path("nodes").forEach(OldWords::asStored);
+            events = events.stream().map(OldWords::asStored).toList();
+        }
+        // A run without an end gets the verdict that its events support now.
+        Verdict verdict =
+                events.reversed().stream()
+                        .filter(ReloadEvent.Closed.class::isInstance)
+                        .map(e -> ((ReloadEvent.Closed) e).verdict())
+                        .findFirst()
+                        .orElseGet(() -> Verdicts.of(run));
         return StoredJson.plain()
                         .writerWithDefaultPrettyPrinter()
                         .writeValueAsString(
                                 new Document(
                                         FORMAT,
-                                        StoredJson.tree(stored.plan()),
-                                        stored.events(),
+                                        plan,
+                                        events,
                                         run.placedCells().map(RunReports::line).toList(),
                                         run.verdict().isPresent(),
-                                        // A run without an end gets the verdict that its events
-                                        // support now.
-                                        run.verdict().orElseGet(() -> Verdicts.of(run))))
+                                        verdict))
                 + "\n";
     }
 

@@ -189,7 +189,7 @@ public final class SqliteJournal implements Journal {
                     events.add(StoredJson.event(event.body()));
                 }
             } while (piece.size() == PIECE);
-            return new Stored(plan, events);
+            return new Stored(plan, OldWords.withRemarks(plan, events));
         } catch (JacksonException e) {
             String end = row.closed() ? "" : ", which has no verdict";
             throw trouble.unreadable(which + " of " + row.name() + end, e);

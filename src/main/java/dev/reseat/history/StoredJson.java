@@ -6,14 +6,15 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.annotation.PropertyAccessor;
-
 import dev.reseat.reload.Check;
 import dev.reseat.reload.Expectation;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadTarget;
+import dev.reseat.reload.Remark;
 import dev.reseat.reload.RunId;
 import dev.reseat.reload.Step;
+import dev.reseat.reload.Stop;
 import dev.reseat.reload.Verdict;
 import dev.reseat.vault.Answer;
 import dev.reseat.vault.MountPath;
@@ -23,9 +24,11 @@ import dev.reseat.vault.Probe;
 import dev.reseat.vault.ServerTraits;
 import dev.reseat.vault.TestRead;
 import dev.reseat.vault.TestResult;
-
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.MapperFeature;
@@ -34,10 +37,6 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.jsontype.NamedType;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
-
-import java.util.Arrays;
-import java.util.List;
-import java.util.stream.IntStream;
 
 /// Converts plans and events to JSON, the same on disk and in an export. The annotations are on mix-ins here, so that the
 /// types don't depend on the format. A missing field is an error, except for those that older plans don't have.
@@ -67,7 +66,11 @@ final class StoredJson {
                     JsonTypeNames.SURVEYED,
                     JsonTypeNames.TAKEN_OVER,
                     JsonTypeNames.CHECKED_AGAIN,
-                    JsonTypeNames.CLOSED);
+                    JsonTypeNames.CLOSED,
+                    JsonTypeNames.NOT_READ,
+                    JsonTypeNames.STOPPED,
+                    JsonTypeNames.CANNOT_TELL,
+                    JsonTypeNames.UNCLEAR);
 
     private static final JsonMapper MAPPER = mapper();
 
@@ -79,6 +82,7 @@ final class StoredJson {
                       "origin": {"cluster": "", "unlisted": "", "by": "", "note": ""},
                       "choice": {"nodes": [], "version": null, "byBatch": false, "pinning": "KEEP", "earlier": []},
                       "mounts": {"accessor": "", "pinned": "", "overridesPin": false, "testRead": null},
+                      "nodes": {"needsRestart": false, "sharing": 0},
                       "steps": {"pin": false},
                       "checks": {"fails": false, "rehearsal": null, "command": "", "code": "OTHER", "nodes": []}
                     }
@@ -123,15 +127,28 @@ final class StoredJson {
         @JsonInclude(JsonInclude.Include.NON_EMPTY)
         List<String> silent();
 
-        @JsonInclude(value = JsonInclude.Include.CUSTOM, valueFilter = NoDetail.class)
+        @JsonInclude(value = JsonInclude.Include.CUSTOM, valueFilter = SaysNothing.class)
         Verdict.Detail detail();
+
+        @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        List<Remark> remarks();
+
+        @JsonInclude(value = JsonInclude.Include.CUSTOM, valueFilter = SaysNothing.class)
+        Object code();
+
+        @JsonInclude(value = JsonInclude.Include.CUSTOM, valueFilter = SaysNothing.class)
+        boolean limited();
     }
 
     /// Jackson omits the values that equal this.
-    static final class NoDetail {
+    static final class SaysNothing {
         @Override
         public boolean equals(@Nullable Object other) {
-            return other == Verdict.Detail.NONE || other instanceof NoDetail;
+            return other == Verdict.Detail.NONE
+                    || other == Stop.Code.OTHER
+                    || other == ReloadEvent.Trouble.OTHER
+                    || Objects.equals(other, false)
+                    || other instanceof SaysNothing;
         }
 
         @Override
@@ -163,6 +180,10 @@ final class StoredJson {
                 .addMixIn(ReloadEvent.CheckedAgain.class, IfAny.class)
                 .addMixIn(ReloadEvent.Surveyed.class, IfAny.class)
                 .addMixIn(Verdict.class, IfAny.class)
+                .addMixIn(ReloadEvent.NotRead.class, IfAny.class)
+                .addMixIn(ReloadEvent.Stopped.class, IfAny.class)
+                .addMixIn(Probe.CannotTell.class, IfAny.class)
+                .addMixIn(TestResult.Unclear.class, IfAny.class)
                 .build();
     }
 
@@ -222,7 +243,8 @@ final class StoredJson {
         }
         nodes(plan);
         located(plan);
-        plan.path("checks").forEach(check -> forgetUnknown(check, "code", Check.Code.values()));
+        plan.path("nodes").forEach(OldWords::completeNode);
+        plan.path("checks").forEach(check -> otherIfUnknown(check, "code", Check.Code.values()));
         eachUsual(
                 plan,
                 (part, field, usual) -> {
@@ -240,12 +262,12 @@ final class StoredJson {
         return MAPPER.treeToValue(plan, ReloadPlan.class);
     }
 
-    /// Removes a code of a newer release, so that its part reads like one that was stored without a code.
-    private static void forgetUnknown(JsonNode part, String field, Enum<?>[] known) {
+    /// Replaces a code that is missing or of a newer release. Each kind of code has the constant `OTHER`.
+    private static void otherIfUnknown(JsonNode part, String field, Enum<?>[] known) {
         String name = part.path(field).asString("");
         if (part instanceof ObjectNode object
                 && Arrays.stream(known).noneMatch(code -> code.name().equals(name))) {
-            object.remove(field);
+            object.put(field, "OTHER");
         }
     }
 
@@ -285,9 +307,7 @@ final class StoredJson {
     ///
     /// @throws tools.jackson.core.JacksonException if it is invalid
     static ReloadEvent event(String json) {
-        // Only these events have fields that older journals lack. Reading all others as a tree
-        // first
-        // would take longer.
+        // Only these have fields that older journals lack. A tree would slow down all others.
         if (GROWN.stream().noneMatch(json::contains)) {
             return MAPPER.readValue(json, ReloadEvent.class);
         }
@@ -303,17 +323,35 @@ final class StoredJson {
             case JsonTypeNames.TAKEN_OVER -> event.putIfAbsent("asked", event.nullNode());
             case JsonTypeNames.SURVEYED -> event.putIfAbsent("silent", event.arrayNode());
             case JsonTypeNames.CHECKED_AGAIN -> event.putIfAbsent("impaired", event.arrayNode());
+            case JsonTypeNames.NOT_READ -> {
+                String found = OldWords.trouble(event.path("why").asString("")).name();
+                event.putIfAbsent("code", event.stringNode(found));
+                otherIfUnknown(event, "code", ReloadEvent.Trouble.values());
+            }
+            case JsonTypeNames.STOPPED -> otherIfUnknown(event, "code", Stop.Code.values());
+            case JsonTypeNames.CANNOT_TELL, JsonTypeNames.UNCLEAR ->
+                    event.putIfAbsent("limited", event.booleanNode(false));
             case JsonTypeNames.CLOSED -> {
-                if (event.path("verdict") instanceof ObjectNode verdict && !verdict.has("detail")) {
-                    verdict.put(
-                            "detail",
-                            OldVerdicts.detail(
-                                            verdict.path("word").asString(""),
-                                            verdict.path("sentence").asString(""))
-                                    .name());
+                if (event.path("verdict") instanceof ObjectNode verdict) {
+                    completeVerdict(verdict);
                 }
             }
-            default -> {}
+            default -> {
+                for (String field : List.of("probe", "result")) {
+                    if (event.path(field) instanceof ObjectNode result) {
+                        complete(result);
+                    }
+                }
+            }
         }
+    }
+
+    private static void completeVerdict(ObjectNode verdict) {
+        Verdict.Detail found =
+                OldWords.detail(
+                        verdict.path("word").asString(""), verdict.path("sentence").asString(""));
+        verdict.putIfAbsent("detail", verdict.stringNode(found.name()));
+        verdict.putIfAbsent("remarks", verdict.arrayNode());
+        verdict.path("remarks").forEach(r -> otherIfUnknown(r, "topic", Remark.Topic.values()));
     }
 }

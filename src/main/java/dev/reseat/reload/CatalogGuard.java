@@ -59,25 +59,29 @@ public final class CatalogGuard {
     }
 
     /// Reads the plugin's versions again, and returns why the step must not be sent now. Empty if it may be sent.
-    static Optional<String> closed(Cluster cluster, RateLimit limit, ReloadPlan plan, Step step) {
+    static Optional<Stop> closed(Cluster cluster, RateLimit limit, ReloadPlan plan, Step step) {
         if (!(plan.choice().target() instanceof CatalogEntry entry)) {
             return Optional.empty();
         }
         ServerTraits traits = cluster.traits();
         if (!traits.declaresPlugins()) {
-            return forbids(entry, traits, Optional.empty());
+            return forbids(entry, traits, Optional.empty()).map(CatalogGuard::forbidden);
         }
         Part<Catalog> now =
                 limit.part(() ->
                         cluster.readVersions(
                                 step.asked(), entry.type(), entry.name(), entry.build().version()));
         if (now.known().isPresent()) {
-            return forbids(entry, traits, now.known());
+            return forbids(entry, traits, now.known()).map(CatalogGuard::forbidden);
         }
-        return Optional.of(
+        return Stop.checkFailed(
                 "Not sent, because Reseat couldn’t read whether the server’s configuration declares %s%s."
                         .formatted(
                                 entry.name(),
                                 now instanceof Part.Unreadable<?> u ? ": " + u.why().brief() : ""));
+    }
+
+    private static Stop forbidden(String why) {
+        return new Stop(Stop.Code.CATALOG_CHANGE_FORBIDDEN, why);
     }
 }

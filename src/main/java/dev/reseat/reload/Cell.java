@@ -1,5 +1,7 @@
 package dev.reseat.reload;
 
+import dev.reseat.reload.ReloadEvent.NotRead;
+import dev.reseat.reload.ReloadEvent.Trouble;
 import dev.reseat.vault.PluginBuild;
 import dev.reseat.vault.Probe;
 import java.time.Instant;
@@ -13,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 ///     is none
 /// @param probe the newest probe since the step was answered; null if there is none
 /// @param tests results of the mount's test read, if the user named one
-/// @param trouble why the newest reading failed; empty if it succeeded
+/// @param unread the newest reading if it failed; null otherwise
 /// @param evidence number of the node's newest own reading, or of a later event that changed the state; 0 for none
 /// @param at time of that event; null for none
 public record Cell(
@@ -23,21 +25,9 @@ public record Cell(
         @Nullable PluginBuild seen,
         @Nullable Probe probe,
         TestComparison tests,
-        String trouble,
+        @Nullable NotRead unread,
         long evidence,
         @Nullable Instant at) {
-    /// Trouble text of a mount that its node doesn't have, or no longer has.
-    static final String NO_MOUNT = "this node has no such mount";
-
-    /// Trouble text of a server that never reports what a mount runs.
-    static final String NOT_TOLD = "this server doesn’t report what a mount runs";
-
-    /// Trouble text of a standby that doesn't answer for itself.
-    static final String FORWARDED = "passes questions on to the active node";
-
-    /// Beginning of the trouble text of a node that refused to tell. See [dev.reseat.vault.VaultFailure#brief()].
-    private static final String DENIED = "the token lacks ";
-
     static final Cell WAITING =
             new Cell(
                     new CellState.Waiting(),
@@ -46,7 +36,7 @@ public record Cell(
                     null,
                     null,
                     TestComparison.NONE,
-                    "",
+                    null,
                     0,
                     null);
 
@@ -55,7 +45,7 @@ public record Cell(
     }
 
     Cell as(CellState next) {
-        return new Cell(next, before, probeBefore, seen, probe, tests, trouble, evidence, at);
+        return new Cell(next, before, probeBefore, seen, probe, tests, unread, evidence, at);
     }
 
     /// Returns this cell if the state is unchanged, because an event that changes nothing is no evidence.
@@ -65,27 +55,19 @@ public record Cell(
 
     Cell by(ReloadEvent event) {
         return new Cell(
-                state,
-                before,
-                probeBefore,
-                seen,
-                probe,
-                tests,
-                trouble,
-                event.number(),
-                event.at());
+                state, before, probeBefore, seen, probe, tests, unread, event.number(), event.at());
     }
 
     Cell withBefore(PluginBuild build) {
-        return new Cell(state, build, probeBefore, seen, probe, tests, "", evidence, at);
+        return new Cell(state, build, probeBefore, seen, probe, tests, null, evidence, at);
     }
 
     Cell withSeen(PluginBuild build) {
-        return new Cell(state, before, probeBefore, build, probe, tests, "", evidence, at);
+        return new Cell(state, before, probeBefore, build, probe, tests, null, evidence, at);
     }
 
     Cell withProbeBefore(Probe answer) {
-        return new Cell(state, before, answer, seen, probe, tests, trouble, evidence, at);
+        return new Cell(state, before, answer, seen, probe, tests, unread, evidence, at);
     }
 
     /// An inconclusive probe doesn't overwrite an earlier result.
@@ -93,28 +75,37 @@ public record Cell(
         if (answer instanceof Probe.CannotTell && probe != null) {
             return this;
         }
-        return new Cell(state, before, probeBefore, seen, answer, tests, trouble, evidence, at);
+        return new Cell(state, before, probeBefore, seen, answer, tests, unread, evidence, at);
     }
 
     /// Drops what was found before the answer, because it says nothing about the state afterwards.
     Cell answered() {
         return probe == null && seen == null
                 ? this
-                : new Cell(state, before, probeBefore, null, null, tests, trouble, evidence, at);
+                : new Cell(state, before, probeBefore, null, null, tests, unread, evidence, at);
     }
 
     /// Drops everything found since the step began.
     Cell forgotten() {
         TestComparison first = new TestComparison(tests.before(), null);
-        return new Cell(state, before, probeBefore, null, null, first, "", evidence, at);
+        return new Cell(state, before, probeBefore, null, null, first, null, evidence, at);
     }
 
     Cell withTests(TestComparison results) {
-        return new Cell(state, before, probeBefore, seen, probe, results, trouble, evidence, at);
+        return new Cell(state, before, probeBefore, seen, probe, results, unread, evidence, at);
     }
 
-    Cell withTrouble(String why) {
-        return new Cell(state, before, probeBefore, seen, probe, tests, why, evidence, at);
+    Cell withTrouble(NotRead reading) {
+        return new Cell(state, before, probeBefore, seen, probe, tests, reading, evidence, at);
+    }
+
+    /// Says why the newest reading failed. Empty if it succeeded.
+    public String trouble() {
+        return unread == null ? "" : unread.why();
+    }
+
+    private boolean has(Trouble code) {
+        return unread != null && unread.code() == code;
     }
 
     /// Returns true if the mount had no backend at all before the step. Only on some versions does a failed start alone
@@ -135,12 +126,12 @@ public record Cell(
 
     /// Returns true if the newest reading found no such mount.
     boolean unmounted() {
-        return trouble.equals(NO_MOUNT);
+        return has(Trouble.NO_MOUNT);
     }
 
     /// Returns true if the node answered, but the token may not read the mount there.
     boolean denied() {
-        return trouble.startsWith(DENIED);
+        return has(Trouble.DENIED);
     }
 
     /// Returns true if the mount has answered a probe since its step ended.
@@ -150,17 +141,14 @@ public record Cell(
 
     /// Returns true if the mount responds, and this token or server could never tell what it runs.
     boolean respondsUnread() {
-        return responds()
-                && before == null
-                && seen == null
-                && (denied() || trouble.equals(NOT_TOLD));
+        return responds() && before == null && seen == null && (denied() || has(Trouble.NOT_TOLD));
     }
 
     /// Returns true if the node passed every question on, before the step and since. Such a standby runs no plugins.
     boolean alwaysForwarded() {
         return before == null
                 && seen == null
-                && trouble.equals(FORWARDED)
+                && has(Trouble.FORWARDED)
                 && probeBefore instanceof Probe.CannotTell
                 && probe instanceof Probe.CannotTell;
     }

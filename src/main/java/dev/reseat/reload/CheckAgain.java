@@ -237,7 +237,7 @@ public final class CheckAgain {
         MountLocation here = run.plan().locate(mount);
         if (another || seen instanceof MountReading.NoMount) {
             forget(here, node.name());
-            return new Probe.CannotTell(Cell.NO_MOUNT);
+            return new Probe.CannotTell(NodeReader.NO_MOUNT);
         }
         Probe probe = probe(cluster, here, node.name(), node.asked());
         if (open) {

@@ -189,15 +189,17 @@ final class CureVerdict {
     }
 
     private Verdict takenOver(String now) {
-        String active = now + " is active now";
+        String active = EventWords.activeNow(now);
         Outside outside = run.outside();
         if (!outside.down().isEmpty()) {
             String sentence =
                     active + ", but " + Damage.of(run).sentence(plan.origin().namespace()) + ".";
             return new Verdict(
                     PARTIAL,
+                    Detail.NONE,
                     sentence,
-                    new VerdictSentences(run, List.of()).beside(PARTIAL, sentence));
+                    new VerdictSentences(run, List.of()).beside(PARTIAL, Detail.NONE),
+                    List.of());
         }
         return outside.now() != null && outside.now().untold().isEmpty()
                 ? new Verdict(VERIFIED, active + ", and all external plugins answer.", "")
@@ -259,24 +261,31 @@ final class CureVerdict {
     private Verdict withDamage(Verdict verdict) {
         Damage damage = Damage.of(run);
         Namespace here = plan.origin().namespace();
-        List<String> beside =
-                new ArrayList<>(List.of(verdict.beside(), Leftovers.of(run).sentences()));
+        List<Remark> beside =
+                new ArrayList<>(
+                        List.of(
+                                Remark.other(verdict.beside()),
+                                new Remark(Remark.Topic.LEFTOVERS, Leftovers.of(run).sentences())));
         run.takenOver()
                 .filter(t -> t.asked() != null)
                 .ifPresent(t ->
                         beside.add(
-                                t.node()
-                                        + " has become the active node, which starts every mount as it is set."));
+                                Remark.other(
+                                        t.node()
+                                                + " has become the active node, which starts every mount as it is set.")));
         if (damage.none()) {
             return new Verdict(
-                    verdict.word(), verdict.detail(), verdict.sentence(), joined(beside));
+                    verdict.word(), verdict.detail(), verdict.sentence(), beside, List.of());
         }
-        beside.addFirst(verdict.sentence());
-        beside.add(damage.mounts().size() > 1 ? damage.list(here) : "");
+        beside.addFirst(Remark.other(verdict.sentence()));
+        beside.add(
+                new Remark(Remark.Topic.DOWN, damage.mounts().size() > 1 ? damage.list(here) : ""));
         return new Verdict(
                 verdict.word() == UNKNOWN ? UNKNOWN : PARTIAL,
+                Detail.NONE,
                 damage.sentence(here) + ".",
-                joined(beside));
+                beside,
+                List.of());
     }
 
     private static String joined(List<String> sentences) {

@@ -48,12 +48,12 @@ final class DriftCheck {
         this.threads = threads;
     }
 
-    /// Returns why the step must not be sent now, as a sentence. Empty if it may be sent. A read that worked before and now
+    /// Returns why the step must not be sent now. Empty if it may be sent. A read that worked before and now
     /// fails is a reason, but a missing right is not.
     ///
     /// @param atEachNode creates one task per node
-    Optional<String> closed(Step step, Function<RunExecution.NodeTask, List<Runnable>> atEachNode) {
-        Optional<String> others = byName(step);
+    Optional<Stop> closed(Step step, Function<RunExecution.NodeTask, List<Runnable>> atEachNode) {
+        Optional<Stop> others = byName(step);
         if (others.isPresent()) {
             return others;
         }
@@ -71,17 +71,15 @@ final class DriftCheck {
                 }));
         pins(step);
         if (!differences.isEmpty()) {
-            return Optional.of(
-                    "The cluster changed after this plan was made: %s. Review the new plan and try again."
-                            .formatted(some(differences)));
+            return Optional.of(changed(some(differences)));
         }
         if (!unread.isEmpty()) {
-            return Optional.of(
+            return Stop.checkFailed(
                     "Not sent, because the final check failed: " + some(unread) + ". Try again.");
         }
         return looked.get()
                 ? Optional.empty()
-                : Optional.of(
+                : Stop.checkFailed(
                         "Not sent, because the final check failed inside Reseat. See the log for details.");
     }
 
@@ -128,7 +126,7 @@ final class DriftCheck {
 
     /// Lists the mounts again, because a name matches every mount that has the plugin when the request arrives, even
     /// unreviewed ones. No request is in flight yet, so reading whole lists doesn't block.
-    private Optional<String> byName(Step step) {
+    private Optional<Stop> byName(Step step) {
         ReloadPlan plan = recorder.run().plan();
         if (!step.byName() || !(plan.choice().target() instanceof ReloadTarget.OfPlugin plugin)) {
             return Optional.empty();
@@ -136,7 +134,7 @@ final class DriftCheck {
         AtomicReference<Optional<ClusterSnapshot>> last = new AtomicReference<>(Optional.empty());
         cluster.read(s -> last.set(Optional.of(s)));
         if (last.get().isEmpty()) {
-            return Optional.of("Not sent, because the final check couldn’t read the mounts.");
+            return Stop.checkFailed("Not sent, because the final check couldn’t read the mounts.");
         }
         ClusterSnapshot now = last.get().get();
         return unreadable(now.secrets())
@@ -145,16 +143,16 @@ final class DriftCheck {
     }
 
     /// Ignores a missing right to list mounts. There was nothing to review then, and the plan's checks have said so.
-    private static Optional<String> unreadable(Part<List<Mount>> part) {
+    private static Optional<Stop> unreadable(Part<List<Mount>> part) {
         return part instanceof Part.Unreadable<List<Mount>>(VaultFailure why)
                         && !(why instanceof VaultFailure.Denied)
-                ? Optional.of(
+                ? Stop.checkFailed(
                         "Not sent, because the final check couldn’t read the mounts: %s. Try again."
                                 .formatted(why.brief()))
                 : Optional.empty();
     }
 
-    private static Optional<String> compare(ReloadPlan plan, String plugin, ClusterSnapshot now) {
+    private static Optional<Stop> compare(ReloadPlan plan, String plugin, ClusterSnapshot now) {
         Set<MountPath> reviewed =
                 plan.mounts().stream().map(PlannedMount::path).collect(Collectors.toSet());
         Set<MountPath> hit =
@@ -173,8 +171,13 @@ final class DriftCheck {
                                 .sorted()
                                 .findFirst()
                                 .map(m -> m + " no longer has this plugin"))
-                .map(d ->
-                        "The cluster changed after this plan was made: %s. Review the new plan and try again."
-                                .formatted(d));
+                .map(DriftCheck::changed);
+    }
+
+    private static Stop changed(String difference) {
+        return new Stop(
+                Stop.Code.MOUNTS_CHANGED,
+                "The cluster changed after this plan was made: %s. Review the new plan and try again."
+                        .formatted(difference));
     }
 }

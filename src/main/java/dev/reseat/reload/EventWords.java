@@ -25,6 +25,11 @@ public final class EventWords {
         UNKNOWN
     }
 
+    /// Names the result of a step-down, without a period.
+    public static String activeNow(String node) {
+        return node + " is active now";
+    }
+
     /// Describes the event in one line without a period.
     ///
     /// @param run names the nodes as they were when the event happened

@@ -1,6 +1,7 @@
 package dev.reseat.reload;
 
 import dev.reseat.reload.ReloadEvent.CellRef;
+import dev.reseat.reload.ReloadEvent.Trouble;
 import dev.reseat.vault.Cluster;
 import dev.reseat.vault.MountReading;
 import dev.reseat.vault.Probe;
@@ -16,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 /// Reads and probes the mounts of a step at one node. Journals only new results. Several threads can use it, each
 /// for other mounts.
 final class NodeReader {
+    static final String NO_MOUNT = "this node has no such mount";
+    static final String FORWARDED = "passes questions on to the active node";
+
     private final Cluster cluster;
     private final Recorder recorder;
     private final RunClock clock;
@@ -97,7 +101,7 @@ final class NodeReader {
                         && recorder.run().steps().get(step.number()) instanceof StepState.Out;
         recorder.record(
                 waits
-                        ? notRead(place, "no answer while it reloads")
+                        ? notRead(place, Trouble.OTHER, "no answer while it reloads")
                         : event(place, planned(mount), seen, took));
         return seen;
     }
@@ -105,13 +109,22 @@ final class NodeReader {
     static Recorder.Event event(
             CellRef place, PlannedMount mount, MountReading seen, long tookMillis) {
         return switch (seen) {
-            case MountReading.Own own when mount.isNot(own) -> notRead(place, Watcher.ANOTHER);
+            case MountReading.Own own when mount.isNot(own) ->
+                    notRead(place, Trouble.ANOTHER_MOUNT, Watcher.ANOTHER);
             case MountReading.Own own ->
                     (n, at) -> new ReloadEvent.Read(n, at, place, own.running(), tookMillis);
-            case MountReading.Forwarded _ -> notRead(place, Cell.FORWARDED);
-            case MountReading.NoMount _ -> notRead(place, Cell.NO_MOUNT);
-            case MountReading.NotTold _ -> notRead(place, Cell.NOT_TOLD);
-            case MountReading.NotReadable(var why) -> notRead(place, why.brief());
+            case MountReading.Forwarded _ -> notRead(place, Trouble.FORWARDED, FORWARDED);
+            case MountReading.NoMount _ -> notRead(place, Trouble.NO_MOUNT, NO_MOUNT);
+            case MountReading.NotTold _ ->
+                    notRead(
+                            place,
+                            Trouble.NOT_TOLD,
+                            "this server doesn’t report what a mount runs");
+            case MountReading.NotReadable(var why) ->
+                    notRead(
+                            place,
+                            why instanceof VaultFailure.Denied ? Trouble.DENIED : Trouble.OTHER,
+                            why.brief());
         };
     }
 
@@ -122,8 +135,8 @@ final class NodeReader {
                 || why instanceof VaultFailure.TokenWithheld;
     }
 
-    private static Recorder.Event notRead(CellRef place, String why) {
-        return (n, at) -> new ReloadEvent.NotRead(n, at, place, why);
+    private static Recorder.Event notRead(CellRef place, Trouble code, String why) {
+        return (n, at) -> new ReloadEvent.NotRead(n, at, place, why, code);
     }
 
     /// Sends a mount's test read, if the user named one and the mount has just answered a probe. After the reload only if

@@ -12,11 +12,18 @@ import org.jspecify.annotations.Nullable;
 /// @param asked the address at which Reseat reads it
 /// @param role its role when the plan was made
 /// @param unseen why no reading can count as the node's own; null if it answers for itself
-public record PlannedNode(String name, NodeAddress asked, NodeRole role, @Nullable String unseen) {
-    private static final String RESTART = "it takes on a changed version only when it restarts";
-
-    /// Follows the number of nodes.
-    public static final String SHARE = " nodes share its address, so any of them may respond";
+/// @param needsRestart true if somebody has to restart it, because no request brings it the changed version
+/// @param sharing the number of nodes at its address, if that is why it is unseen; 0 otherwise
+public record PlannedNode(
+        String name,
+        NodeAddress asked,
+        NodeRole role,
+        @Nullable String unseen,
+        boolean needsRestart,
+        int sharing) {
+    public PlannedNode(String name, NodeAddress asked, NodeRole role, @Nullable String unseen) {
+        this(name, asked, role, unseen, false, 0);
+    }
 
     /// Returns a node that answers for itself.
     public static PlannedNode of(Node node) {
@@ -33,9 +40,7 @@ public record PlannedNode(String name, NodeAddress asked, NodeRole role, @Nullab
 
     /// Names who gets a request that is sent to this node.
     String receiver() {
-        return unseen != null && unseen.endsWith(SHARE)
-                ? "one of " + unseen.replace(SHARE, " nodes")
-                : name;
+        return sharing > 0 ? "one of " + sharing + " nodes" : name;
     }
 
     /// Returns the node that has become active. Empty if there was none in time.
@@ -51,11 +56,13 @@ public record PlannedNode(String name, NodeAddress asked, NodeRole role, @Nullab
 
     /// Returns a copy that gets no request, because only a restart helps.
     public PlannedNode restarted() {
-        return new PlannedNode(name, asked, role, RESTART);
+        return new PlannedNode(
+                name, asked, role, "it takes on a changed version only when it restarts", true, 0);
     }
 
-    /// Returns true if somebody has to restart this node, because no request brings it the changed version.
-    public boolean needsRestart() {
-        return RESTART.equals(unseen);
+    /// Returns a copy whose readings don't count, because this many nodes are at its address.
+    public PlannedNode sharedBy(int nodes) {
+        String why = nodes + " nodes share its address, so any of them may respond";
+        return new PlannedNode(name, asked, role, why, false, nodes);
     }
 }

@@ -16,9 +16,10 @@ import java.util.stream.Stream;
 
 /// Checks before each request that the planned node is still active, all planned nodes answer and the token is valid.
 record Preconditions(Cluster cluster, RateLimit limit, ReloadPlan plan) {
-    /// Returns why the step must not be sent now, as a sentence. Empty if it may be sent.
-    Optional<String> closed(Step step) {
-        return token().or(() -> nodes(step))
+    /// Returns why the step must not be sent now. Empty if it may be sent.
+    Optional<Stop> closed(Step step) {
+        return token().map(why -> new Stop(Stop.Code.TOKEN_REFUSED, why))
+                .or(() -> nodes(step))
                 .or(() -> CatalogGuard.closed(cluster, limit, plan, step));
     }
 
@@ -36,18 +37,26 @@ record Preconditions(Cluster cluster, RateLimit limit, ReloadPlan plan) {
         };
     }
 
-    private Optional<String> nodes(Step step) {
+    private Optional<Stop> nodes(Step step) {
         return switch (limit.part(cluster::readNodes)) {
             case Part.Known<List<Node>>(var nodes, _) ->
-                    asked(nodes, step).or(() -> left(nodes)).or(() -> joined(nodes));
-            case Part.Partial<List<Node>> p -> asked(p.value(), step);
+                    asked(nodes, step)
+                            .or(() -> left(nodes))
+                            .or(() -> joined(nodes))
+                            .map(Preconditions::changed);
+            case Part.Partial<List<Node>> p -> asked(p.value(), step).map(Preconditions::changed);
             // Without the right to list nodes nothing can be compared. The plan's checks have
             // said so.
             case Part.Unreadable<List<Node>>(VaultFailure.Denied _) -> Optional.empty();
             case Part.Unreadable<List<Node>> u ->
-                    Optional.of("The list of nodes can’t be read: " + u.why().brief() + ".");
-            case Part.Awaited<List<Node>> _ -> Optional.of("The list of nodes couldn’t be read.");
+                    Stop.checkFailed("The list of nodes can’t be read: " + u.why().brief() + ".");
+            case Part.Awaited<List<Node>> _ ->
+                    Stop.checkFailed("The list of nodes couldn’t be read.");
         };
+    }
+
+    private static Stop changed(String why) {
+        return new Stop(Stop.Code.NODES_CHANGED, why);
     }
 
     private Optional<String> asked(List<Node> nodes, Step step) {

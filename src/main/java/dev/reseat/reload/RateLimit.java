@@ -31,12 +31,20 @@ record RateLimit(RunClock clock) {
     }
 
     Probe probe(Supplier<Probe> probe) {
-        return patiently(probe, p -> Optional.of(SHORTEST).filter(_ -> p.equals(Probe.LIMITED)));
+        return patiently(
+                probe,
+                p ->
+                        Optional.of(SHORTEST)
+                                .filter(_ -> p instanceof Probe.CannotTell c && c.limited()));
     }
 
     TestResult test(Supplier<TestResult> test) {
-        TestResult limited = new TestResult.Unclear(VaultFailure.RATE_LIMITED);
-        return patiently(test, result -> Optional.of(SHORTEST).filter(_ -> result.equals(limited)));
+        return patiently(
+                test,
+                result ->
+                        Optional.of(SHORTEST)
+                                .filter(_ ->
+                                        result instanceof TestResult.Unclear u && u.limited()));
     }
 
     private <T> T patiently(Supplier<T> read, Function<T, Optional<Duration>> limited) {

@@ -1,5 +1,6 @@
 package dev.reseat.reload;
 
+import dev.reseat.vault.Answer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -7,8 +8,8 @@ import java.util.function.Consumer;
 /// Closes a run that a crash interrupted or whose end nobody saw, and records later checks of it. Never sends any of its
 /// requests again.
 public final class Recovery implements AutoCloseable {
-    /// Begins each sentence about a run that ended with the program.
-    static final String CLOSED = "Reseat closed before ";
+    /// Stands for the answer to a request that was in flight when the program ended. It is never stored.
+    static final Answer CUT_OFF = new Answer.Lost("Reseat closed before the server answered");
 
     private final Journal.RunLog log;
     private final Recorder recorder;
@@ -52,9 +53,10 @@ public final class Recovery implements AutoCloseable {
             return;
         }
         if (interrupted(run)) {
-            recorder.record((n, at) ->
-                    new ReloadEvent.Stopped(
-                            n, at, ReloadEvent.Cause.CRASH, CLOSED + "this reload finished."));
+            Stop stop =
+                    new Stop(
+                            Stop.Code.PROGRAM_CLOSED, "Reseat closed before this reload finished.");
+            recorder.record(stop::event);
         }
         recorder.close(recorder.run().newest().map(ReloadEvent::at).orElseGet(clock::now), true);
     }

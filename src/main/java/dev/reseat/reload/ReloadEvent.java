@@ -44,7 +44,31 @@ public sealed interface ReloadEvent {
     /// A reading that returned nothing about the node itself.
     ///
     /// @param why a clause for the user
-    record NotRead(long number, Instant at, CellRef place, String why) implements ReloadEvent {}
+    record NotRead(long number, Instant at, CellRef place, String why, Trouble code)
+            implements ReloadEvent {
+        /// Creates a reading whose trouble no rule tells apart.
+        public NotRead(long number, Instant at, CellRef place, String why) {
+            this(number, at, place, why, Trouble.OTHER);
+        }
+    }
+
+    /// Identifies why a reading returned nothing. Journals and exports contain these names: never change them.
+    enum Trouble {
+        /// The request failed in another way, or the code is one of a newer release.
+        OTHER,
+        /// The node doesn't have the mount, or no longer has it.
+        NO_MOUNT,
+        /// Another mount is at the path now.
+        ANOTHER_MOUNT,
+        /// The server never reports what a mount runs.
+        NOT_TOLD,
+        /// A standby doesn't answer for itself.
+        FORWARDED,
+        /// The token may not read the mount.
+        DENIED,
+        /// The user has stopped watching.
+        UNWATCHED
+    }
 
     /// Result of a help request to a mount at a node, before or after its step.
     record Probed(long number, Instant at, CellRef place, Probe probe, long tookMillis)
@@ -181,7 +205,13 @@ public sealed interface ReloadEvent {
     /// No further step will be sent.
     ///
     /// @param why a sentence for the user
-    record Stopped(long number, Instant at, Cause cause, String why) implements ReloadEvent {}
+    record Stopped(long number, Instant at, Cause cause, String why, Stop.Code code)
+            implements ReloadEvent {
+        /// Creates a stop as older journals have it.
+        public Stopped(long number, Instant at, Cause cause, String why) {
+            this(number, at, cause, why, Stop.Code.OTHER);
+        }
+    }
 
     /// The run ended with a verdict.
     ///

@@ -99,13 +99,26 @@ public record ReloadPlan(
 
     /// Returns true if it reloads no mounts, but changes the catalog or database connections.
     public boolean changesSettings() {
-        return choice.target() instanceof ReloadTarget.CatalogEntry
-                || choice.target() instanceof ReloadTarget.Connections;
+        return switch (choice.target()) {
+            case ReloadTarget.CatalogEntry _, ReloadTarget.Connections _ -> true;
+            case ReloadTarget.OfMounts _,
+                    ReloadTarget.OfPlugin _,
+                    ReloadTarget.ActiveNode _,
+                    ReloadTarget.Rehearsal _ ->
+                    false;
+        };
     }
 
     /// Returns true if its results are about the active node, whichever that is, because standbys run no plugins.
     public boolean followsActive() {
-        return !traits().othersRunPlugins() && !stepsDown() && !changesSettings();
+        return switch (choice.target()) {
+            case ReloadTarget.OfMounts _, ReloadTarget.OfPlugin _, ReloadTarget.Rehearsal _ ->
+                    !traits().othersRunPlugins();
+            case ReloadTarget.ActiveNode _,
+                    ReloadTarget.CatalogEntry _,
+                    ReloadTarget.Connections _ ->
+                    false;
+        };
     }
 
     /// Returns true if it reloads nothing, but tries a new version at a temporary mount. Such a plan has no steps.

@@ -122,7 +122,7 @@ public final class RunExecution {
             // unknown.
             LOG.log(System.Logger.Level.ERROR, "a run ended badly", e);
             stop(
-                    ReloadEvent.Cause.CRASH,
+                    Stop.Code.PROGRAM_FAILED,
                     "Reseat failed during this reload. See the log for details.");
         }
         recorder.close(clock.now(), seen);
@@ -134,12 +134,12 @@ public final class RunExecution {
         }
         if (step.number() > 0) {
             // Who stops the watching needn't be told that nothing was seen.
-            Optional<String> sign =
+            Optional<Stop> sign =
                     watching
                             ? StopConditions.after(recorder.run(), step.number() - 1)
                             : StopConditions.badSign(recorder.run(), step.number() - 1);
             if (sign.isPresent()) {
-                return stop(ReloadEvent.Cause.BAD_SIGN, sign.get());
+                return stop(sign.get());
             }
         }
         if (stopAsked) {
@@ -148,13 +148,13 @@ public final class RunExecution {
         if (followsVersion(step)) {
             clock.pause(Watcher.HEARD);
         }
-        Optional<String> gate =
+        Optional<Stop> gate =
                 new Preconditions(cluster, new RateLimit(clock), plan())
                         .closed(step)
                         .or(() -> new RunningReloads(cluster, clock).closed(step, () -> !stopAsked))
                         .or(() -> changed(step));
         if (gate.isPresent()) {
-            return stop(ReloadEvent.Cause.GATE, gate.get());
+            return stop(gate.get());
         }
         if (step.number() == 0) {
             survey.neighbours(plan().nodes());
@@ -163,7 +163,7 @@ public final class RunExecution {
         return !stopAsked || stopByPerson(step);
     }
 
-    private Optional<String> changed(Step step) {
+    private Optional<Stop> changed(Step step) {
         return new DriftCheck(cluster, recorder, clock, threads, patience)
                 .closed(step, look -> atEachNode(step, plan().askedNode(step), look));
     }
@@ -180,14 +180,18 @@ public final class RunExecution {
     private boolean stopByPerson(Step step) {
         String before = " before step " + (step.number() + 1);
         return !stopsUnseen
-                ? stop(ReloadEvent.Cause.PERSON, "Stopped by you" + before + ".")
+                ? stop(Stop.Code.BY_USER, "Stopped by you" + before + ".")
                 : stop(
-                        ReloadEvent.Cause.CRASH,
+                        Stop.Code.CONNECTION_CLOSED,
                         "Stopped" + before + ", because the connection was closing.");
     }
 
-    private boolean stop(ReloadEvent.Cause cause, String why) {
-        recorder.record((n, at) -> new ReloadEvent.Stopped(n, at, cause, why));
+    private boolean stop(Stop.Code code, String why) {
+        return stop(new Stop(code, why));
+    }
+
+    private boolean stop(Stop stop) {
+        recorder.record(stop::event);
         return false;
     }
 
@@ -200,7 +204,7 @@ public final class RunExecution {
             Answer notSent =
                     new Answer.Refused(0, recorder.progress().notRecorded(), "it was never sent");
             recorder.record((n, at) -> new ReloadEvent.Answered(n, at, number, notSent));
-            stop(ReloadEvent.Cause.DISK, NOT_WRITTEN);
+            stop(Stop.Code.NOT_RECORDED, NOT_WRITTEN);
             return;
         }
         recorder.record((n, at) -> new ReloadEvent.Sent(n, at, number));
@@ -235,7 +239,7 @@ public final class RunExecution {
             giveUpRest(step);
         }
         if (!recorder.recorded()) {
-            stop(ReloadEvent.Cause.DISK, NOT_WRITTEN);
+            stop(Stop.Code.NOT_RECORDED, NOT_WRITTEN);
         }
     }
 
@@ -299,8 +303,13 @@ public final class RunExecution {
             for (int node : step.nodes()) {
                 CellRef place = new CellRef(m, node);
                 if (recorder.run().cells().at(place).state() instanceof CellState.Reloading) {
-                    recorder.record(
-                            (n, at) -> new ReloadEvent.NotRead(n, at, place, Watcher.UNWATCHED));
+                    recorder.record((n, at) ->
+                            new ReloadEvent.NotRead(
+                                    n,
+                                    at,
+                                    place,
+                                    Watcher.UNWATCHED,
+                                    ReloadEvent.Trouble.UNWATCHED));
                     recorder.record(
                             (n, at) -> new ReloadEvent.GivenUp(n, at, place, Watcher.UNWATCHED));
                 }

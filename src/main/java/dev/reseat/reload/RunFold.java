@@ -1,7 +1,6 @@
 package dev.reseat.reload;
 
 import dev.reseat.reload.ReloadEvent.CellRef;
-import dev.reseat.vault.Answer;
 import dev.reseat.vault.PluginBuild;
 import dev.reseat.vault.Probe;
 import java.util.Arrays;
@@ -31,7 +30,7 @@ final class RunFold {
                         e);
             }
             case ReloadEvent.NotRead e ->
-                    cell(e.place(), run.cells().at(e.place()).withTrouble(e.why()), e);
+                    cell(e.place(), run.cells().at(e.place()).withTrouble(e), e);
             case ReloadEvent.Probed e ->
                     begun(e.place())
                             ? cell(e.place(), run.cells().at(e.place()).withProbe(e.probe()), e)
@@ -104,13 +103,15 @@ final class RunFold {
 
     /// After a crash, treats a request that was in flight as a lost answer.
     private ReloadRun withoutOut(ReloadEvent event) {
-        Answer lost = new Answer.Lost(Recovery.CLOSED + "the server answered");
         ReloadRun next = run;
         for (Step s : plan.steps()) {
             if (run.steps().get(s.number()) instanceof StepState.Out) {
                 next =
                         new RunFold(next)
-                                .step(s.number(), new StepState.Ended(event.at(), lost), event);
+                                .step(
+                                        s.number(),
+                                        new StepState.Ended(event.at(), Recovery.CUT_OFF),
+                                        event);
             }
         }
         return next;

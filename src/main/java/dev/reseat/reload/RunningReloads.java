@@ -15,9 +15,9 @@ record RunningReloads(Cluster cluster, RunClock clock) {
 
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
-    /// Returns why a step must not be sent now, as a sentence: two reloads of a plugin disturb each other (Vault 2.0), and the other
+    /// Returns why a step must not be sent now: two reloads of a plugin disturb each other (Vault 2.0), and the other
     /// one would start a version that is set meanwhile. Waits for it if the run has already begun.
-    Optional<String> closed(Step step, BooleanSupplier watching) {
+    Optional<Stop> closed(Step step, BooleanSupplier watching) {
         if (step instanceof Step.StepDown || step instanceof Step.ChangeCatalog) {
             return Optional.empty();
         }
@@ -26,8 +26,13 @@ record RunningReloads(Cluster cluster, RunClock clock) {
         return others.stream()
                 .findFirst()
                 .map(r ->
-                        "A reload is still running on this server%s. Try again when that has ended."
-                                .formatted(r.from().isEmpty() ? "" : " (from " + r.from() + ")"));
+                        new Stop(
+                                Stop.Code.RELOAD_RUNNING,
+                                "A reload is still running on this server%s. Try again when that has ended."
+                                        .formatted(
+                                                r.from().isEmpty()
+                                                        ? ""
+                                                        : " (from " + r.from() + ")")));
     }
 
     /// Waits until the server has finished a reload whose answer was lost, because before that no reading counts.

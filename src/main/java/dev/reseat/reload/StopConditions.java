@@ -1,6 +1,7 @@
 package dev.reseat.reload;
 
 import dev.reseat.reload.ReloadEvent.CellRef;
+import dev.reseat.reload.Stop.Code;
 import dev.reseat.vault.Answer;
 import dev.reseat.vault.Probe;
 import java.util.Optional;
@@ -8,37 +9,42 @@ import java.util.function.Function;
 
 /// Decides if the result of a step forbids the next one. Pure.
 final class StopConditions {
-    private static final String STOPPED = "Stopped early: ";
-
     private StopConditions() {}
 
-    /// Returns why no step may follow this one, as a sentence. Empty only if the nodes have shown that it worked.
-    static Optional<String> after(ReloadRun run, int number) {
+    /// Returns why no step may follow this one. Empty only if the nodes have shown that it worked.
+    static Optional<Stop> after(ReloadRun run, int number) {
         return badSign(run, number)
                 .or(() ->
-                        first(run, number, place -> unconfirmed(run, place))
-                                .or(() ->
-                                        run.outside().silent().stream()
-                                                .findFirst()
-                                                .map(node ->
-                                                        "other mounts no longer answer on "
-                                                                + node
-                                                                + "."))
-                                .map(STOPPED::concat));
+                        stop(
+                                Code.UNCONFIRMED,
+                                first(run, number, place -> unconfirmed(run, place))))
+                .or(() -> stop(Code.UNCONFIRMED, silent(run)));
     }
 
-    /// Returns the first bad sign of a step as a sentence. Empty if there is none.
-    static Optional<String> badSign(ReloadRun run, int number) {
-        return first(run, number, place -> inCell(run, place))
-                .or(() -> activeChanged(run))
+    /// Returns the first bad sign of a step. Empty if there is none.
+    static Optional<Stop> badSign(ReloadRun run, int number) {
+        return stop(Code.MOUNT_FAILED, first(run, number, place -> inCell(run, place)))
+                .or(() -> stop(Code.ACTIVE_CHANGED, activeChanged(run)))
+                .or(() -> stop(Code.BAD_ANSWER, reported(run)))
                 .or(() ->
-                        run.reportedErrors() > 0
-                                ? Optional.of("a participant reported an error.")
-                                : Optional.empty())
-                .or(() -> run.answer(number).flatMap(StopConditions::inAnswer))
-                .or(() -> outside(run))
-                .or(() -> earlier(run))
-                .map(STOPPED::concat);
+                        stop(Code.BAD_ANSWER, run.answer(number).flatMap(StopConditions::inAnswer)))
+                .or(() -> stop(Code.OTHER_MOUNT_DOWN, outside(run).or(() -> earlier(run))));
+    }
+
+    private static Optional<Stop> stop(Code code, Optional<String> sign) {
+        return sign.map(words -> new Stop(code, "Stopped early: " + words));
+    }
+
+    private static Optional<String> silent(ReloadRun run) {
+        return run.outside().silent().stream()
+                .findFirst()
+                .map(node -> "other mounts no longer answer on " + node + ".");
+    }
+
+    private static Optional<String> reported(ReloadRun run) {
+        return run.reportedErrors() > 0
+                ? Optional.of("a participant reported an error.")
+                : Optional.empty();
     }
 
     private static Optional<String> activeChanged(ReloadRun run) {

@@ -34,11 +34,13 @@ public record Touched(String kind, String address, String namespace, String name
             all.add(mount(address, plan.origin().namespace(), m.path()));
             all.add(plugin(address, m.path().type(), m.plugin()));
         }
-        if (plan.choice().target() instanceof ReloadTarget.OfPlugin p) {
-            all.add(plugin(address, p.type(), p.name()));
-        }
-        if (plan.choice().target() instanceof ReloadTarget.Rehearsal r) {
-            all.add(plugin(address, r.type(), r.name()));
+        switch (plan.choice().target()) {
+            case ReloadTarget.OfPlugin p -> all.add(plugin(address, p.type(), p.name()));
+            case ReloadTarget.Rehearsal r -> all.add(plugin(address, r.type(), r.name()));
+            case ReloadTarget.OfMounts _,
+                    ReloadTarget.ActiveNode _,
+                    ReloadTarget.CatalogEntry _,
+                    ReloadTarget.Connections _ -> {}
         }
         plan.nodes().forEach(n -> all.add(node(address, n.asked())));
         return all;

@@ -2,6 +2,7 @@ package dev.reseat.reload;
 
 import dev.reseat.reload.ReloadEvent.CellRef;
 import java.util.List;
+import java.util.function.Predicate;
 
 /// Result of a run: one of nine words with its evidence.
 ///
@@ -9,8 +10,14 @@ import java.util.List;
 /// @param beside additional facts, such as steps not sent; empty if there are none
 /// @param carriedBy the cells that decide it; at most the first hundred
 /// @param detail tells apart ends that have the same word
+/// @param remarks the parts of `beside`; empty if none of them has a topic
 public record Verdict(
-        Word word, String sentence, String beside, List<CellRef> carriedBy, Detail detail) {
+        Word word,
+        String sentence,
+        String beside,
+        List<CellRef> carriedBy,
+        Detail detail,
+        List<Remark> remarks) {
     /// The nine words, in the order in which they are checked.
     public enum Word {
         /// A request was sent and has no end.
@@ -88,6 +95,24 @@ public record Verdict(
 
     public Verdict {
         carriedBy = List.copyOf(carriedBy);
+        remarks = remarks.stream().filter(r -> !r.text().isEmpty()).toList();
+        if (remarks.stream().allMatch(r -> r.topic() == Remark.Topic.OTHER)) {
+            remarks = List.of();
+        }
+    }
+
+    public Verdict(
+            Word word, String sentence, String beside, List<CellRef> carriedBy, Detail detail) {
+        this(word, sentence, beside, carriedBy, detail, List.of());
+    }
+
+    Verdict(
+            Word word,
+            Detail detail,
+            String sentence,
+            List<Remark> remarks,
+            List<CellRef> carriedBy) {
+        this(word, sentence, Remark.joined(remarks), carriedBy, detail, remarks);
     }
 
     /// Creates a verdict that no cell decides.
@@ -97,5 +122,12 @@ public record Verdict(
 
     public Verdict(Word word, Detail detail, String sentence, String beside) {
         this(word, sentence, beside, List.of(), detail);
+    }
+
+    /// Returns the additional facts without those that are shown elsewhere.
+    public String besideWithout(Predicate<Remark> shown) {
+        return remarks.isEmpty()
+                ? beside
+                : Remark.joined(remarks.stream().filter(shown.negate()).toList());
     }
 }

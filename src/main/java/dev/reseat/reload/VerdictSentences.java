@@ -1,8 +1,8 @@
 package dev.reseat.reload;
 
 import dev.reseat.reload.ReloadEvent.CellRef;
+import dev.reseat.reload.Remark.Topic;
 import dev.reseat.vault.Answer;
-import dev.reseat.vault.Namespace;
 import dev.reseat.vault.PluginBuild;
 import dev.reseat.vault.Probe;
 import dev.reseat.vault.ReloadStatus;
@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /// Builds the sentences of a verdict: the result, and additional facts.
@@ -19,6 +20,7 @@ final class VerdictSentences {
     static final String HELD =
             "Only the sender can complete a held request, so send it with the CLI instead.";
 
+    private static final String NO_ACTIVE = "Reseat finds no active node.";
     private static final int NAMED = 3;
 
     private final ReloadRun run;
@@ -46,11 +48,7 @@ final class VerdictSentences {
     }
 
     String unknown() {
-        Step first =
-                plan.steps().stream()
-                        .filter(s -> run.steps().get(s.number()).unanswered())
-                        .findFirst()
-                        .orElseThrow();
+        Step first = firstUnanswered().orElseThrow();
         String why =
                 run.answer(first.number()).orElse(null) instanceof Answer.Lost(var words)
                         ? words
@@ -225,19 +223,25 @@ final class VerdictSentences {
     /// Says first what wasn't seen.
     String unconfirmed() {
         List<String> nodes = Unconfirmed.nodes(run);
-        String unlisted = plan.origin().unlisted();
         String first =
-                !nodes.isEmpty()
-                        ? Plurals.some(nodes) + " couldn’t be checked."
-                        : run.inspected().isEmpty()
-                                ? "The cluster wasn’t checked at the end."
-                                : unlisted.isEmpty()
-                                        ? "Reseat finds no active node."
+                onlyActiveMissing()
+                        ? NO_ACTIVE
+                        : !nodes.isEmpty()
+                                ? Plurals.some(nodes) + " couldn’t be checked."
+                                : run.inspected().isEmpty()
+                                        ? "The cluster wasn’t checked at the end."
                                         : "Other nodes may have been reloaded too, but can’t be checked: "
-                                                + unlisted
+                                                + plan.origin().unlisted()
                                                 + ".";
         String seen = seen();
         return first + " " + (seen.isEmpty() ? "The server reports success." : seen);
+    }
+
+    /// Returns true if nothing else than a missing active node can leave the run unconfirmed.
+    private boolean onlyActiveMissing() {
+        return Unconfirmed.nodes(run).isEmpty()
+                && run.inspected().isPresent()
+                && plan.origin().unlisted().isEmpty();
     }
 
     /// Says what the nodes have shown that answered for all their mounts. Empty if none has.
@@ -350,60 +354,75 @@ final class VerdictSentences {
                 + String.join(", ", builds);
     }
 
-    /// @param sentence what the verdict already says
-    String beside(Verdict.Word word, String sentence) {
-        List<String> lines = new ArrayList<>();
-        lines.addAll(NotReloaded.of(run));
-        lines.add(Leftovers.of(run).sentences());
+    /// Returns the facts that the sentence of such a verdict doesn't tell.
+    List<Remark> beside(Verdict.Word word, Verdict.Detail detail) {
+        List<Remark> lines = new ArrayList<>();
+        Consumer<String> other = text -> lines.add(Remark.other(text));
+        NotReloaded.of(run).forEach(text -> lines.add(new Remark(Topic.NOT_RELOADED, text)));
+        lines.add(new Remark(Topic.LEFTOVERS, Leftovers.of(run).sentences()));
         // If every step was refused, the verdict already says so.
         if (run.steps().stream().anyMatch(StepState::touched)) {
-            lines.addAll(refusals());
+            refusals().forEach(other);
         }
         if (run.steps().stream().anyMatch(StepState::held)) {
-            lines.add(HELD);
+            other.accept(HELD);
         }
-        lines.addAll(TestSentences.of(run));
-        downMounts(sentence).ifPresent(lines::add);
-        failedBeside().ifPresent(lines::add);
-        unmounted().ifPresent(lines::add);
+        TestSentences.of(run).forEach(other);
+        downMounts(word).ifPresent(text -> lines.add(new Remark(Topic.DOWN, text)));
+        failedBeside().ifPresent(other);
+        unmounted().ifPresent(other);
         Optional.ofNullable(run.outside().now())
                 .filter(s -> !s.untold().isEmpty() && !plan.stepsDown())
-                .ifPresent(s -> lines.add("Unclear: " + Plurals.some(s.untold()) + "."));
+                .ifPresent(s -> other.accept("Unclear: " + Plurals.some(s.untold()) + "."));
         if (word == Verdict.Word.PARTIAL || word == Verdict.Word.FAILED) {
-            away().ifPresent(lines::add);
+            away().ifPresent(other);
         }
-        run.stopped().filter(s -> !told(s, sentence)).ifPresent(s -> lines.add(s.why()));
-        newActive(sentence).ifPresent(lines::add);
+        run.stopped().filter(s -> !told(s)).ifPresent(s -> other.accept(s.why()));
+        boolean saidNoActive = detail == Verdict.Detail.UNCONFIRMED && onlyActiveMissing();
+        newActive()
+                .filter(t -> t.asked() != null || !saidNoActive)
+                .map(t ->
+                        t.asked() == null
+                                ? NO_ACTIVE
+                                : t.node()
+                                        + " has become the active node, and has restarted its plugins.")
+                .ifPresent(other);
         if (!touched.isEmpty()) {
-            run.lasting().forEach(check -> lines.add(check.text()));
+            run.lasting().forEach(check -> lines.add(new Remark(Topic.LASTING, check.text())));
         }
-        lines.removeIf(String::isEmpty);
-        return String.join(" ", lines);
+        return lines;
     }
 
     /// Where standbys run no plugins, other sentences name a new active node.
-    private Optional<String> newActive(String sentence) {
-        return run.takenOver()
-                .filter(t -> !plan.stepsDown() && !plan.followsActive())
-                .map(t ->
-                        t.asked() == null
-                                ? "Reseat finds no active node."
-                                : t.node()
-                                        + " has become the active node, and has restarted its plugins.")
-                .filter(line -> !sentence.startsWith(line));
+    private Optional<ReloadEvent.TakenOver> newActive() {
+        return run.takenOver().filter(_ -> !plan.stepsDown() && !plan.followsActive());
     }
 
-    /// Returns true if the sentence already says why the run stopped.
-    private boolean told(ReloadEvent.Stopped stop, String sentence) {
+    /// Returns true if other sentences already say why the run stopped.
+    private boolean told(ReloadEvent.Stopped stop) {
         return switch (stop.cause()) {
             case BAD_SIGN ->
                     run.steps().stream().noneMatch(StepState::unanswered)
                             && (!damage.none() || someBad() || !refusals().isEmpty());
-            case CRASH ->
-                    stop.why().startsWith(Recovery.CLOSED) && sentence.startsWith(Recovery.CLOSED);
-            case GATE -> newActive("").isPresent();
+            case CRASH -> stop.code() == Stop.Code.PROGRAM_CLOSED && cutOff();
+            case GATE -> newActive().isPresent();
             case PERSON, DISK -> false;
         };
+    }
+
+    /// Returns true if [#unknown()] is about a request that was in flight when the program ended.
+    private boolean cutOff() {
+        return !plan.stepsDown()
+                && firstUnanswered()
+                        .flatMap(s -> run.answer(s.number()))
+                        .filter(Recovery.CUT_OFF::equals)
+                        .isPresent();
+    }
+
+    private Optional<Step> firstUnanswered() {
+        return plan.steps().stream()
+                .filter(s -> run.steps().get(s.number()).unanswered())
+                .findFirst();
     }
 
     private boolean someBad() {
@@ -412,12 +431,17 @@ final class VerdictSentences {
     }
 
     /// Names the mounts that are down, unless the sentence names the only one.
-    private Optional<String> downMounts(String sentence) {
-        Namespace here = plan.origin().namespace();
+    private Optional<String> downMounts(Verdict.Word word) {
+        // A new active node whose reloaded mounts all work has a sentence without names.
+        boolean others =
+                run.activeChanged() && !touched.isEmpty() && touched.stream().noneMatch(this::bad);
         boolean named =
                 damage.places().size() == 1
-                        && sentence.contains(damage.mounts().getFirst().seenFrom(here));
-        return damage.none() || named ? Optional.empty() : Optional.of(damage.list(here));
+                        && (word == Verdict.Word.PARTIAL || word == Verdict.Word.FAILED)
+                        && !others;
+        return damage.none() || named
+                ? Optional.empty()
+                : Optional.of(damage.list(plan.origin().namespace()));
     }
 
     /// Names other failures where the sentence only says what is down.

@@ -22,7 +22,7 @@ import java.util.function.Predicate;
 /// Decides the verdict of a run. Pure. The rules are checked in the order of the words.
 public final class Verdicts {
     /// Version of these rules, stored with each verdict.
-    public static final int RULES = 7;
+    public static final int RULES = 8;
 
     private static final int CARRIERS = 100;
 
@@ -169,7 +169,7 @@ public final class Verdicts {
                         .filter(p -> carries(run.cells().at(p).state(), word))
                         .limit(CARRIERS)
                         .toList();
-        return new Verdict(word, sentence, sentences.beside(word, sentence), carriers, detail);
+        return new Verdict(word, detail, sentence, sentences.beside(word, detail), carriers);
     }
 
     /// Returns true for the cells that decide a verdict.

@@ -118,7 +118,8 @@ final class Watcher {
             case MountReading.NotReadable(var why) when !(why instanceof VaultFailure.Denied) ->
                     Optional.of(why.brief());
             case MountReading.Forwarded _ when earlier.proved() + earlier.done() > 0 ->
-                    Optional.of(recorder.run().nodes().get(node).name() + " " + Cell.FORWARDED);
+                    Optional.of(
+                            recorder.run().nodes().get(node).name() + " " + NodeReader.FORWARDED);
             default -> Optional.empty();
         };
     }
@@ -371,8 +372,9 @@ final class Watcher {
 
     /// Records that watching ended. This is neither a reading of the node nor a failure.
     private void watchNoMore(int mount) {
-        recorder.record(
-                (n, at) -> new ReloadEvent.NotRead(n, at, new CellRef(mount, node), UNWATCHED));
+        recorder.record((n, at) ->
+                new ReloadEvent.NotRead(
+                        n, at, new CellRef(mount, node), UNWATCHED, ReloadEvent.Trouble.UNWATCHED));
         giveUp(mount, UNWATCHED);
     }
 

@@ -1,17 +1,24 @@
 package dev.reseat.vault;
 
 import java.util.List;
+import java.util.Map;
 
 /// Mounts with external plugins in all namespaces that the token can see, as each node runs them.
 ///
 /// @param rows one for each mount and node
 /// @param gaps a clause for each thing that could not be read
-public record ExternalMounts(List<Row> rows, List<String> gaps) {
+/// @param nodeByGap the name of the node, for each gap that is about a whole node
+public record ExternalMounts(List<Row> rows, List<String> gaps, Map<String, String> nodeByGap) {
     public static final ExternalMounts NONE = new ExternalMounts(List.of(), List.of());
 
     public ExternalMounts {
         rows = List.copyOf(rows);
         gaps = List.copyOf(gaps);
+        nodeByGap = Map.copyOf(nodeByGap);
+    }
+
+    public ExternalMounts(List<Row> rows, List<String> gaps) {
+        this(rows, gaps, Map.of());
     }
 
     /// One mount at one node.

@@ -3,8 +3,8 @@ package dev.reseat.vault;
 /// Result of a harmless help request to a mount (`GET <mount>/?help=1`). Any valid token may send it, and the plugin itself
 /// answers.
 public sealed interface Probe {
-    /// A quota has kept the probe from the mount, so it can be sent again.
-    Probe LIMITED = new CannotTell(VaultFailure.RATE_LIMITED);
+    /// A quota has kept the probe from the mount.
+    Probe LIMITED = new CannotTell(VaultFailure.RATE_LIMITED, true);
 
     record Serves() implements Probe {}
 
@@ -30,5 +30,15 @@ public sealed interface Probe {
     }
 
     /// The result says nothing about the mount: forwarded, no answer, or a bad token.
-    record CannotTell(String why) implements Probe {}
+    ///
+    /// @param limited true if a quota has kept the probe from the mount, so that it can be sent again
+    record CannotTell(String why, boolean limited) implements Probe {
+        public CannotTell(String why) {
+            this(why, false);
+        }
+
+        public static CannotTell of(VaultFailure why) {
+            return new CannotTell(why.brief(), why instanceof VaultFailure.RateLimited);
+        }
+    }
 }

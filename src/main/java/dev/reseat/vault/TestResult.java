@@ -20,5 +20,15 @@ public sealed interface TestResult {
     record Fails(int status, String words) implements TestResult {}
 
     /// The result says nothing about the mount: forwarded, no answer, a bad token, or a path that is no test.
-    record Unclear(String why) implements TestResult {}
+    ///
+    /// @param limited true if a quota has kept the read from the mount, so that it can be sent again
+    record Unclear(String why, boolean limited) implements TestResult {
+        public Unclear(String why) {
+            this(why, false);
+        }
+
+        public static Unclear of(VaultFailure why) {
+            return new Unclear(why.brief(), why instanceof VaultFailure.RateLimited);
+        }
+    }
 }

@@ -13,15 +13,15 @@ import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.Remark;
+import dev.reseat.reload.Stop;
+import dev.reseat.reload.Verdict;
+import dev.reseat.reload.Verdicts;
 import dev.reseat.vault.NodeAddress;
+import dev.reseat.vault.Probe;
 import dev.reseat.vault.TestRead;
+import dev.reseat.vault.TestResult;
 import dev.reseat.vault.Token;
-
-import org.junit.jupiter.api.Test;
-
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.jsontype.NamedType;
-
 import java.io.InputStream;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
@@ -35,6 +35,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.jsontype.NamedType;
 
 /// The format on disk is complete, stable and without secrets.
 class StoredJsonTest {
@@ -108,7 +111,7 @@ class StoredJsonTest {
             classesIn(plan, sampled);
             assertEquals(plan, StoredJson.plan(StoredJson.of(plan)));
         }
-        for (ReloadEvent event : Samples.events()) {
+        for (ReloadEvent event : Stream.concat(Samples.events().stream(), coded()).toList()) {
             classesIn(event, sampled);
             assertEquals(event, StoredJson.event(StoredJson.of(event)));
         }
@@ -116,6 +119,32 @@ class StoredJsonTest {
                 stored().stream().filter(Class::isRecord).collect(Collectors.toSet());
         missing.removeAll(sampled);
         assertEquals(Set.of(), missing);
+    }
+
+    /// Events with what older journals don't have.
+    private static Stream<ReloadEvent> coded() {
+        Instant at = Samples.AT;
+        ReloadEvent.CellRef cell = new ReloadEvent.CellRef(0, 0);
+        List<Remark> down = List.of(new Remark(Remark.Topic.DOWN, "kv/"));
+        Verdict verdict =
+                new Verdict(
+                        Verdict.Word.FAILED, "No.", "kv/", List.of(), Verdict.Detail.NONE, down);
+        return Stream.of(
+                new ReloadEvent.NotRead(1, at, cell, "any words", ReloadEvent.Trouble.DENIED),
+                new ReloadEvent.Probed(2, at, cell, Probe.LIMITED, 1),
+                new ReloadEvent.Tested(3, at, cell, new TestResult.Unclear("later", true), 1),
+                new ReloadEvent.Stopped(
+                        4, at, ReloadEvent.Cause.GATE, "No.", Stop.Code.TOKEN_REFUSED),
+                new ReloadEvent.Closed(5, at, verdict, Verdicts.RULES));
+    }
+
+    @Test
+    void eventsWithCodesOfANewerReleaseStillOpen() {
+        for (ReloadEvent event : coded().toList()) {
+            String newer = StoredJson.of(event).replaceAll("DENIED|TOKEN_REFUSED|DOWN", "NEWER");
+
+            assertEquals(event.number(), StoredJson.event(newer).number());
+        }
     }
 
     /// A plan with what older plans don't have.
@@ -269,6 +298,15 @@ class StoredJsonTest {
                         VERSION_IN_USE VERSION_PINNED USES_UNREAD\
                         """,
                         "Detail NONE NOT_SENT HELD UNFINISHED PARTLY_VERIFIED UNCONFIRMED",
+                        """
+                        Code OTHER BY_USER MOUNT_FAILED OTHER_MOUNT_DOWN ACTIVE_CHANGED BAD_ANSWER UNCONFIRMED \
+                        TOKEN_REFUSED NODES_CHANGED MOUNTS_CHANGED CHECK_FAILED CATALOG_CHANGE_FORBIDDEN \
+                        RELOAD_RUNNING NOT_RECORDED CONNECTION_CLOSED PROGRAM_CLOSED PROGRAM_FAILED\
+                        """,
+                        """
+                        Trouble OTHER NO_MOUNT ANOTHER_MOUNT NOT_TOLD FORWARDED DENIED UNWATCHED\
+                        """,
+                        "Topic OTHER NOT_RELOADED LEFTOVERS DOWN LASTING",
                         "Level PASS NOTE WARNING STOP",
                         "NodeRole ACTIVE STANDBY PERFORMANCE_STANDBY UNKNOWN",
                         "Pace CAREFUL ONE_BY_ONE TOGETHER",

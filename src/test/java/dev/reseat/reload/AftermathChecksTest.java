@@ -22,6 +22,7 @@ import static dev.reseat.reload.CheckedPlans.tuned;
 
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.Plans;
+import dev.reseat.reload.Check.Code;
 import dev.reseat.vault.ClusterSnapshot;
 import dev.reseat.vault.ExternalMounts;
 import dev.reseat.vault.Mount;
@@ -36,14 +37,17 @@ import org.junit.jupiter.api.Test;
 class AftermathChecksTest {
     @Test
     void whatAFailureLeavesIsSaidWhereItKills() {
-        assertSays(local(tuned(BAO_2_7)), NOTE, "stays down until");
-        assertSilent(local(tuned(BAO_2_6)), "stays down until");
+        assertSays(local(tuned(BAO_2_7)), NOTE, Code.FAILURE_STAYS_DOWN);
+        assertSilent(local(tuned(BAO_2_6)), Code.FAILURE_STAYS_DOWN);
         assertSays(
                 Plans.changing(BAO_2_7, ReloadScope.LOCAL, Pace.CAREFUL, 3),
                 NOTE,
+                Code.FAILURE_STAYS_DOWN,
                 "connection drops");
         assertSilent(
-                Plans.changing(BAO_2_7, ReloadScope.LOCAL, Pace.ONE_BY_ONE, 3), "connection drops");
+                Plans.changing(BAO_2_7, ReloadScope.LOCAL, Pace.ONE_BY_ONE, 3),
+                Code.FAILURE_STAYS_DOWN,
+                "connection drops");
     }
 
     @Test
@@ -55,16 +59,20 @@ class AftermathChecksTest {
         assertSays(
                 local(Example.snapshot(BAO_2_7, mounts, rows)),
                 WARNING,
-                "rebuild their state: pki.");
-        assertSilent(local(Example.snapshot(BAO_2_7, mounts.subList(0, 1), rows)), "rebuild");
+                Code.BUILTINS_RESTART,
+                "pki");
         assertSilent(
-                local(Example.snapshot(BAO_2_7, mounts.subList(0, 1), rows)), "stays down until");
+                local(Example.snapshot(BAO_2_7, mounts.subList(0, 1), rows)),
+                Code.BUILTINS_RESTART);
+        assertSilent(
+                local(Example.snapshot(BAO_2_7, mounts.subList(0, 1), rows)),
+                Code.FAILURE_STAYS_DOWN);
     }
 
     @Test
     void wayBackIsTheRunningBuildInTheCatalogWithItsSha() {
-        assertSays(local(tuned(BAO_2_7)), PASS, "You can go back to docs v1.0.0.");
-        assertSilent(local(tuned(BAO_2_7)), "You can’t go back");
+        assertSays(local(tuned(BAO_2_7)), PASS, Code.WAY_BACK, "docs v1.0.0");
+        assertSilent(local(tuned(BAO_2_7)), Code.NO_WAY_BACK);
     }
 
     @Test
@@ -81,8 +89,8 @@ class AftermathChecksTest {
                         Example.snapshot(
                                 BAO_2_7, List.of(TUNED), List.of(row("docs/", "docs", Plans.NEW))));
 
-        assertSays(again, WARNING, "You can’t go back");
-        assertSays(gone, WARNING, "You can’t go back");
+        assertSays(again, WARNING, Code.NO_WAY_BACK);
+        assertSays(gone, WARNING, Code.NO_WAY_BACK);
     }
 
     @Test
@@ -97,6 +105,7 @@ class AftermathChecksTest {
                                         row("docs/", "docs", build("", "beef")),
                                         row("docs/", "docs", Plans.NEW)))),
                 WARNING,
+                Code.NO_WAY_BACK,
                 ": a mount can’t be set back to no version.");
     }
 
@@ -109,22 +118,22 @@ class AftermathChecksTest {
                                 List.of(mount("docs/", "docs", "v1.0.0", build("v1.0.0", ""))),
                                 ROWS));
 
-        assertSilent(heal, "You can’t go back");
-        assertSilent(heal, "go back");
+        assertSilent(heal, Code.NO_WAY_BACK);
+        assertSilent(heal, Code.WAY_BACK);
     }
 
     @Test
     void aStandbyThatRestartsAllItsPluginsIsSaidWhereItIsReached() {
-        assertSays(global(tuned(BAO_2_7)), WARNING, "If a standby can’t start");
+        assertSays(global(tuned(BAO_2_7)), WARNING, Code.STANDBY_MAY_RESTART);
         assertSays(
                 Plans.sameBinary(BAO_2_7, ReloadScope.GLOBAL, Pace.CAREFUL, 1),
                 NOTE,
-                "If a standby can’t start");
-        assertSays(local(tuned(BAO_2_7_1)), WARNING, "If a standby can’t start");
-        assertSilent(local(tuned(BAO_2_7)), "If a standby can’t start");
-        assertSilent(global(tuned(BAO_2_6)), "If a standby can’t start");
+                Code.STANDBY_MAY_RESTART);
+        assertSays(local(tuned(BAO_2_7_1)), WARNING, Code.STANDBY_MAY_RESTART);
+        assertSilent(local(tuned(BAO_2_7)), Code.STANDBY_MAY_RESTART);
+        assertSilent(global(tuned(BAO_2_6)), Code.STANDBY_MAY_RESTART);
         ClusterSnapshot alone = tuned(BAO_2_7).withNodes(known(Example.threeNodes().subList(0, 1)));
-        assertSilent(global(alone), "If a standby can’t start");
+        assertSilent(global(alone), Code.STANDBY_MAY_RESTART);
     }
 
     @Test
@@ -134,9 +143,10 @@ class AftermathChecksTest {
         assertSays(
                 local(Example.snapshot(BAO_2_6, failed, ROWS)),
                 WARNING,
-                "The last reload of docs/ failed. After this one, it may respond but not save anything.");
-        assertSilent(local(Example.snapshot(BAO_2_7, failed, ROWS)), "not save");
-        assertSilent(local(tuned(BAO_2_6)), "not save");
+                Code.MAY_NOT_SAVE,
+                "docs/");
+        assertSilent(local(Example.snapshot(BAO_2_7, failed, ROWS)), Code.MAY_NOT_SAVE);
+        assertSilent(local(tuned(BAO_2_6)), Code.MAY_NOT_SAVE);
     }
 
     /// Vault from 1.19 never shows the empty sha256.
@@ -150,10 +160,12 @@ class AftermathChecksTest {
             assertSays(
                     local(tuned(VAULT_1_20).withExternal(known(Example.external(stuck)))),
                     WARNING,
-                    "docs/ was down when this node became active. After a reload, it responds but can’t save");
+                    Code.CANNOT_SAVE,
+                    "docs/");
         }
         assertSilent(
-                local(tuned(VAULT_1_20).withExternal(known(Example.external(row)))), "can’t save");
+                local(tuned(VAULT_1_20).withExternal(known(Example.external(row)))),
+                Code.CANNOT_SAVE);
     }
 
     @Test
@@ -161,8 +173,8 @@ class AftermathChecksTest {
         Rights none = new Rights(Map.of(Rights.tune(TUNED.path()), Set.of("read")));
         ReloadPlan plan = local(tuned(BAO_2_7).withRights(known(none)));
 
-        assertSays(plan, NOTE, "needs update on sys/mounts/docs/tune");
-        assertSilent(plan, "You can go back");
+        assertSays(plan, NOTE, Code.WAY_BACK_NEEDS_RIGHT, "update on sys/mounts/docs/tune");
+        assertSilent(plan, Code.WAY_BACK);
     }
 
     @Test
@@ -170,10 +182,7 @@ class AftermathChecksTest {
         ReloadPlan plan =
                 local(tuned(BAO_2_7).withRights(Example.denied("update on sys/capabilities-self")));
 
-        assertSays(
-                plan,
-                NOTE,
-                "To go back to the present version, your token needs update on sys/mounts/docs/tune.");
-        assertSilent(plan, "You can go back");
+        assertSays(plan, NOTE, Code.WAY_BACK_NEEDS_RIGHT, "update on sys/mounts/docs/tune");
+        assertSilent(plan, Code.WAY_BACK);
     }
 }

@@ -17,6 +17,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.Plans;
+import dev.reseat.reload.Check.Code;
 import dev.reseat.vault.ClusterSnapshot;
 import dev.reseat.vault.Mount;
 import dev.reseat.vault.Part;
@@ -34,7 +35,7 @@ class ByNameChecksTest {
                         mount("docs/", "docs", "v3.0.0", build("v1.0.0", "")))) {
             ReloadPlan plan = byName(Example.snapshot(BAO_2_7, List.of(m), ROWS));
 
-            assertSays(plan, STOP, "docs v3.0.0");
+            assertSays(plan, STOP, Code.NOT_IN_CATALOG, "docs v3.0.0");
             assertFalse(plan.sendable());
         }
     }
@@ -48,7 +49,7 @@ class ByNameChecksTest {
                         snapshot.withSecrets(new Part.Awaited<>()))) {
             ReloadPlan plan = byName(partial);
 
-            assertSays(plan, STOP, "can’t tell what this would affect");
+            assertSays(plan, STOP, Code.MOUNTS_UNREAD);
             assertFalse(plan.sendable());
         }
         assertTrue(
@@ -61,13 +62,11 @@ class ByNameChecksTest {
         List<Mount> two = List.of(TUNED, mount("docs2/", "docs", "v2.0.0", Plans.OLD));
 
         assertSays(
-                byName(Example.snapshot(BAO_2_7, two, ROWS)),
-                WARNING,
-                "stops at the first mount that fails");
+                byName(Example.snapshot(BAO_2_7, two, ROWS)), WARNING, Code.STOPS_AT_FIRST_FAILURE);
         assertSays(
                 byName(Example.snapshot(VAULT_1_20, two, ROWS)),
                 WARNING,
-                "stops at the first mount that fails");
+                Code.STOPS_AT_FIRST_FAILURE);
     }
 
     @Test
@@ -76,8 +75,8 @@ class ByNameChecksTest {
         ClusterSnapshot part =
                 whole.withSecrets(Example.partial(List.of(TUNED), "read on sys/mounts"));
 
-        assertSays(byName(part), WARNING, "sees only some mounts");
-        assertSilent(byName(whole), "sees only");
+        assertSays(byName(part), WARNING, Code.MOUNTS_PARTLY_READ);
+        assertSilent(byName(whole), Code.MOUNTS_PARTLY_READ);
     }
 
     private static ReloadPlan byName(ClusterSnapshot snapshot) {

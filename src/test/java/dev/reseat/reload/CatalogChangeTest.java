@@ -153,12 +153,14 @@ class CatalogChangeTest {
     @Test
     void whatARegistrationWouldBreakIsSaidBefore() {
         Plugin same = Example.row("docs/", "docs", Example.build(NEW.version(), "beef"));
-        assertTrue(says(plan(entry(NEW), same), "already registered with another file"));
+        assertTrue(says(plan(entry(NEW), same), Check.Code.REPLACES_FILE));
         assertTrue(
                 says(
                         plan(entry(NEW), Example.row("docs/", "docs", NEW)),
-                        "already registered with this file"));
-        assertFalse(says(plan(entry(NEW), Example.row("docs/", "docs", OLD)), "already"));
+                        Check.Code.ALREADY_REGISTERED));
+        ReloadPlan another = plan(entry(NEW), Example.row("docs/", "docs", OLD));
+        assertFalse(says(another, Check.Code.REPLACES_FILE));
+        assertFalse(says(another, Check.Code.ALREADY_REGISTERED));
     }
 
     @Test
@@ -167,7 +169,7 @@ class CatalogChangeTest {
         Plugin unused = Example.row("docs/", "docs", NEW);
         ReloadPlan used = plan(CatalogEntry.removed(PluginType.SECRET, "docs", OLD), old, unused);
         assertFalse(used.sendable());
-        assertTrue(says(used, "in use by docs-0/"));
+        assertTrue(says(used, Check.Code.VERSION_IN_USE, "docs-0/"));
         ReloadPlan free = plan(CatalogEntry.removed(PluginType.SECRET, "docs", NEW), old, unused);
         assertTrue(free.sendable());
         assertEquals(
@@ -187,7 +189,7 @@ class CatalogChangeTest {
         ReloadPlan used = removal(root.withExternal(Example.known(certs)));
 
         assertFalse(used.sendable());
-        assertTrue(says(used, "in use by team/certs/"), used.checks()::toString);
+        assertTrue(says(used, Check.Code.VERSION_IN_USE, "team/certs/"), used.checks()::toString);
         assertTrue(removal(root).sendable());
     }
 
@@ -235,11 +237,9 @@ class CatalogChangeTest {
                                         both.with(
                                                 Map.of(old, "docs-2", next, "docs-2"), Set.of()))));
 
-        assertTrue(says(registration, "docs v1.0.0 uses the file docs-2 too"));
+        assertTrue(says(registration, Check.Code.SHARED_FILE, "docs v1.0.0", "docs-2"));
         assertTrue(
-                says(
-                        reload,
-                        "docs v1.0.0 and docs v2.0.0 use one file, docs-2, so only one of them can start."),
+                says(reload, Check.Code.SHARED_FILE, "docs v1.0.0", "docs v2.0.0"),
                 reload.checks()::toString);
     }
 
@@ -274,7 +274,8 @@ class CatalogChangeTest {
         assertEquals("/v1/db/config/b", cluster.sends().getLast().path());
     }
 
-    private static boolean says(ReloadPlan plan, String words) {
-        return plan.checks().stream().anyMatch(c -> c.text().contains(words));
+    private static boolean says(ReloadPlan plan, Check.Code code, String... values) {
+        return plan.checks().stream()
+                .anyMatch(c -> c.code() == code && Stream.of(values).allMatch(c.text()::contains));
     }
 }

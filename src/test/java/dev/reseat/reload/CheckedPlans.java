@@ -3,6 +3,7 @@ package dev.reseat.reload;
 import static dev.reseat.fakes.Example.builtin;
 import static dev.reseat.fakes.Example.mount;
 import static dev.reseat.fakes.Example.row;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.Example;
@@ -14,6 +15,7 @@ import dev.reseat.vault.ServerTraits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// Sample plans, and assertions for their checks.
 final class CheckedPlans {
@@ -58,16 +60,19 @@ final class CheckedPlans {
         return Plans.ofMounts(snapshot, ReloadScope.GLOBAL, Pace.CAREFUL, snapshot.mounts());
     }
 
-    static void assertSays(ReloadPlan plan, Check.Level level, String words) {
+    /// @param values names and numbers that its text must have
+    static void assertSays(ReloadPlan plan, Check.Level level, Check.Code code, String... values) {
         assertTrue(
-                plan.checks().stream()
-                        .anyMatch(c -> c.level() == level && c.text().contains(words)),
-                () -> level + " with \"" + words + "\" is not in " + plan.checks());
+                matching(plan, code, values).anyMatch(c -> c.level() == level),
+                () -> level + " " + code + " " + List.of(values) + " is not in " + plan.checks());
     }
 
-    static void assertSilent(ReloadPlan plan, String words) {
-        assertTrue(
-                plan.checks().stream().noneMatch(c -> c.text().contains(words)),
-                () -> plan.checks().toString());
+    static void assertSilent(ReloadPlan plan, Check.Code code, String... values) {
+        assertEquals(List.of(), matching(plan, code, values).toList());
+    }
+
+    private static Stream<Check> matching(ReloadPlan plan, Check.Code code, String... values) {
+        return plan.checks().stream()
+                .filter(c -> c.code() == code && Stream.of(values).allMatch(c.text()::contains));
     }
 }

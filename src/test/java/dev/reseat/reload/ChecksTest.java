@@ -25,6 +25,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.Plans;
+import dev.reseat.reload.Check.Code;
 import dev.reseat.vault.ClusterSnapshot;
 import dev.reseat.vault.Namespace;
 import dev.reseat.vault.Product;
@@ -63,7 +64,7 @@ class ChecksTest {
         ReloadPlan plan =
                 local(Example.snapshot(BAO_2_7, List.of(mount("sys/", "system", builtin())), ROWS));
 
-        assertSays(plan, STOP, "None of the selected mounts");
+        assertSays(plan, STOP, Code.NO_MOUNTS);
         assertFalse(plan.sendable());
     }
 
@@ -71,23 +72,24 @@ class ChecksTest {
     void rightsAreSaid() {
         ClusterSnapshot snapshot = tuned(BAO_2_7);
 
-        assertSays(local(snapshot), PASS, "Your token may reload plugins.");
+        assertSays(local(snapshot), PASS, Code.MAY_RELOAD);
         assertSays(
                 local(
                         snapshot.withRights(
                                 known(new Rights(Map.of(Rights.RELOAD, Set.of("create")))))),
                 WARNING,
-                "lacks update");
+                Code.LACKS_RIGHT,
+                "update");
         assertSays(
                 local(snapshot.withRights(Example.denied("update on sys/capabilities-self"))),
                 WARNING,
-                "Couldn’t check");
+                Code.RIGHTS_UNREAD);
         assertSays(
                 local(
                         snapshot.withRights(
                                 known(new Rights(Map.of(Rights.RELOAD, Set.of("root")))))),
                 PASS,
-                "may reload plugins");
+                Code.MAY_RELOAD);
     }
 
     @Test
@@ -100,11 +102,10 @@ class ChecksTest {
                 new TokenFacts("ann", List.of(), Example.START.plus(Duration.ofMinutes(5)), 0);
         TokenFacts few = new TokenFacts("ann", List.of(), null, 7);
 
-        String ends = "Your token has expired or will within 5 minutes.";
-        assertSays(local(snapshot.withToken(known(over))), WARNING, ends);
-        assertSays(local(snapshot.withToken(known(soon))), WARNING, ends);
-        assertSilent(local(snapshot.withToken(known(later))), ends);
-        assertSays(local(snapshot.withToken(known(few))), WARNING, "7 uses left");
+        assertSays(local(snapshot.withToken(known(over))), WARNING, Code.TOKEN_EXPIRES);
+        assertSays(local(snapshot.withToken(known(soon))), WARNING, Code.TOKEN_EXPIRES);
+        assertSilent(local(snapshot.withToken(known(later))), Code.TOKEN_EXPIRES);
+        assertSays(local(snapshot.withToken(known(few))), WARNING, Code.TOKEN_USES_LIMITED, "7");
     }
 
     @Test
@@ -112,8 +113,13 @@ class ChecksTest {
         assertSays(
                 local(tuned(Example.traits(Product.OPENBAO, "2.9.0"))),
                 NOTE,
+                Code.UNKNOWN_SERVER,
                 "doesn’t know this version");
-        assertSays(local(tuned(Example.traits(Product.OPENBAO, ""))), NOTE, "hides its version");
+        assertSays(
+                local(tuned(Example.traits(Product.OPENBAO, ""))),
+                NOTE,
+                Code.UNKNOWN_SERVER,
+                "hides its version");
     }
 
     @Test
@@ -122,7 +128,7 @@ class ChecksTest {
         ClusterSnapshot team = inTeam1(root, VAULT_1_15);
         ClusterSnapshot honoured = inTeam1(root, BAO_2_7);
 
-        assertSays(local(team), STOP, "would affect root");
+        assertSays(local(team), STOP, Code.NO_NAMESPACES);
         assertFalse(local(team).sendable());
         assertTrue(local(honoured).sendable());
     }
@@ -136,10 +142,10 @@ class ChecksTest {
 
         List<Check> checks = CheckedPlans.global(gone).checks();
 
-        assertTrue(checks.getFirst().text().startsWith("You can’t go back"), checks::toString);
+        assertEquals(Code.NO_WAY_BACK, checks.getFirst().code());
         assertEquals(
                 checks.stream().map(Check::level).sorted(Comparator.reverseOrder()).toList(),
                 checks.stream().map(Check::level).toList());
-        assertSays(local(gone), NOTE, "stays down until a reload succeeds");
+        assertSays(local(gone), NOTE, Code.FAILURE_STAYS_DOWN);
     }
 }

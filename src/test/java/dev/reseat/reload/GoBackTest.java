@@ -13,6 +13,7 @@ import dev.reseat.fakes.Example;
 import dev.reseat.fakes.Plans;
 import dev.reseat.fakes.RecordedCalls;
 import dev.reseat.fakes.ScriptedCluster;
+import dev.reseat.reload.Check.Code;
 import dev.reseat.vault.Answer;
 import dev.reseat.vault.Assessment;
 import dev.reseat.vault.ClusterSnapshot;
@@ -248,7 +249,7 @@ class GoBackTest {
     void standbysThatNeverLearnAVersionAreNamed() {
         assertTrue(
                 back(upgraded(BAO_2_6, NEW, BOTH)).checks().stream()
-                        .anyMatch(c -> c.text().contains("only when they restart")));
+                        .anyMatch(c -> c.code() == Code.STANDBYS_KEEP_VERSION));
         assertFalse(back(upgraded(BAO_2_7, NEW, BOTH)).checks().isEmpty());
     }
 

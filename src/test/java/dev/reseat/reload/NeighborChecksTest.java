@@ -17,6 +17,7 @@ import static dev.reseat.reload.CheckedPlans.tuned;
 
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.Plans;
+import dev.reseat.reload.Check.Code;
 import dev.reseat.vault.ExternalMounts;
 import dev.reseat.vault.Mount;
 import dev.reseat.vault.Plugin;
@@ -35,7 +36,7 @@ class NeighborChecksTest {
                         Pace.CAREFUL,
                         List.of(TUNED));
 
-        assertSays(plan, WARNING, "1 mount you didn’t select may restart too: same/.");
+        assertSays(plan, WARNING, Code.RESTARTS_NEIGHBORS, "1 mount", "same/");
     }
 
     @Test
@@ -43,9 +44,12 @@ class NeighborChecksTest {
         List<Plugin> again = List.of(row("docs/", "docs", build("v1.0.0", "beef")));
         List<Mount> two =
                 List.of(mount("docs/", "docs", Plans.OLD), mount("more/", "docs", Plans.OLD));
-        String words = "docs v1.0.0 was registered again with a different binary.";
 
-        assertSays(local(Example.snapshot(BAO_2_7, two, again)), WARNING, words);
+        assertSays(
+                local(Example.snapshot(BAO_2_7, two, again)),
+                WARNING,
+                Code.REGISTERED_AGAIN,
+                "docs v1.0.0");
         assertSays(
                 Plans.ofMounts(
                         Example.snapshot(BAO_2_7, two, again),
@@ -53,26 +57,32 @@ class NeighborChecksTest {
                         Pace.CAREFUL,
                         two.subList(0, 1)),
                 WARNING,
-                words);
+                Code.REGISTERED_AGAIN,
+                "docs v1.0.0");
         assertSilent(
-                local(Example.snapshot(BAO_2_7, two.subList(0, 1), again)), "registered again");
-        assertSilent(local(Example.snapshot(BAO_2_7, two, ROWS)), "registered again");
+                local(Example.snapshot(BAO_2_7, two.subList(0, 1), again)), Code.REGISTERED_AGAIN);
+        assertSilent(local(Example.snapshot(BAO_2_7, two, ROWS)), Code.REGISTERED_AGAIN);
     }
 
     @Test
     void whatCouldNotBeReadIsSaid() {
         ExternalMounts part = new ExternalMounts(List.of(), List.of("team1: locked"));
 
-        assertSays(local(tuned(BAO_2_7)), NOTE, "haven’t been read");
+        assertSays(local(tuned(BAO_2_7)), NOTE, Code.NAMESPACES_UNREAD);
         assertSays(
-                local(tuned(BAO_2_7).withExternal(known(part))), NOTE, "Not read: team1: locked.");
-        assertSilent(local(tuned(BAO_2_7).withExternal(known(ExternalMounts.NONE))), "read");
+                local(tuned(BAO_2_7).withExternal(known(part))),
+                NOTE,
+                Code.NEIGHBORS_UNREAD,
+                "team1: locked");
+        assertSilent(
+                local(tuned(BAO_2_7).withExternal(known(ExternalMounts.NONE))),
+                Code.NEIGHBORS_UNREAD);
         assertSilent(
                 local(
                         Example.snapshot(
                                 BAO_2_7,
                                 List.of(mount("kv/", "kv", builtin())),
                                 List.of(row("kv/", "kv", builtin())))),
-                "haven’t been read");
+                Code.NAMESPACES_UNREAD);
     }
 }

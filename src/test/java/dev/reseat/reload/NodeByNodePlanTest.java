@@ -36,8 +36,8 @@ class NodeByNodePlanTest {
                 .toList();
     }
 
-    private static boolean warns(ReloadPlan plan, String words) {
-        return plan.checks().stream().anyMatch(c -> c.text().contains(words));
+    private static boolean has(ReloadPlan plan, Check.Code code, String value) {
+        return plan.checks().stream().anyMatch(c -> c.code() == code && c.text().contains(value));
     }
 
     @Test
@@ -60,7 +60,7 @@ class NodeByNodePlanTest {
             ReloadPlan plan = sameVersion(traits, Example.threeNodes());
 
             assertEquals(List.of("bao-0 [0]", "bao-1 [0]", "bao-2 [0]"), steps(plan));
-            assertTrue(warns(plan, "makes the active node reload too"));
+            assertTrue(has(plan, Check.Code.STANDBY_RELOADS_ACTIVE, ""));
         }
     }
 
@@ -70,7 +70,7 @@ class NodeByNodePlanTest {
 
         assertEquals(List.of("bao-0 [0]"), steps(plan));
         assertEquals(3, plan.nodes().size());
-        assertTrue(warns(plan, "Restart bao-1, bao-2"));
+        assertTrue(has(plan, Check.Code.NEEDS_RESTART, "bao-1, bao-2"));
         assertTrue(plan.sendable());
     }
 
@@ -87,7 +87,7 @@ class NodeByNodePlanTest {
 
         assertEquals(List.of(), steps(plan));
         assertFalse(plan.sendable());
-        assertFalse(warns(plan, "share one address"));
+        assertFalse(has(plan, Check.Code.UNSEEN_NODES, ""));
     }
 
     @Test
@@ -97,6 +97,6 @@ class NodeByNodePlanTest {
                         BAO_2_7, List.of(Example.threeNodes().get(0), Example.threeNodes().get(2)));
 
         assertEquals(List.of("bao-2 [0]", "bao-0 [0]"), steps(plan));
-        assertTrue(warns(plan, "Not in this plan: bao-1."));
+        assertTrue(has(plan, Check.Code.OTHER_NODES_KEEP, "bao-1"));
     }
 }

@@ -16,6 +16,7 @@ import dev.reseat.fakes.Example;
 import dev.reseat.fakes.Plans;
 import dev.reseat.fakes.RecordedCalls;
 import dev.reseat.fakes.ScriptedCluster;
+import dev.reseat.reload.Check.Code;
 import dev.reseat.reload.ReloadChoice.Pinning;
 import dev.reseat.reload.Verdict.Word;
 import dev.reseat.vault.Answer;
@@ -57,7 +58,7 @@ class PinnedPlansTest {
         ReloadPlan plan = CheckedPlans.local(snapshot(VAULT_1_20, DOCS, PIN));
 
         assertEquals(new Expectation.Changes(NEW), plan.mounts().getFirst().expectation());
-        assertSays(plan, PASS, "You can go back to docs v1.0.0");
+        assertSays(plan, PASS, Code.WAY_BACK, "docs v1.0.0");
     }
 
     private static ReloadPlan plan(
@@ -171,8 +172,9 @@ class PinnedPlansTest {
         assertSays(
                 Plans.of(all, choice),
                 WARNING,
-                "The pin also changes what 2 other mounts start next time: other/ (v2.0.0),"
-                        + " team/far/ (v2.0.0).");
+                Code.STARTS_LATER,
+                "2 other mounts",
+                "other/ (v2.0.0), team/far/ (v2.0.0)");
     }
 
     @Test
@@ -183,10 +185,7 @@ class PinnedPlansTest {
                 Plans.of(
                         snapshot(Plans.ROWS, List.of(runsNew, lost), PIN),
                         Plans.moving(choice(runsNew.path(), lost.path()), null, Pinning.REMOVE));
-        assertSays(
-                plan,
-                STOP,
-                "other/ couldn’t start again, because docs v0.1.0 isn’t in the catalog.");
+        assertSays(plan, STOP, Code.BREAKS_OTHER_MOUNT, "other/", "docs v0.1.0");
     }
 
     @Test
@@ -213,11 +212,7 @@ class PinnedPlansTest {
                         Plans.of(
                                 pinned.withRights(known(new Rights(none))),
                                 Plans.moving(bare, null, Pinning.REMOVE)));
-        plans.forEach((right, plan) ->
-                assertSays(
-                        plan,
-                        WARNING,
-                        "Your token lacks " + right + ", so this plan will stop there."));
+        plans.forEach((right, plan) -> assertSays(plan, WARNING, Code.LACKS_RIGHT, right));
     }
 
     @Test

@@ -15,6 +15,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.Plans;
+import dev.reseat.reload.Check.Code;
 import dev.reseat.vault.ClusterSnapshot;
 import dev.reseat.vault.Mount;
 import dev.reseat.vault.Node;
@@ -87,8 +88,7 @@ class PlannedNodesTest {
                 snapshot(BAO_2_7, tuned("docs", 1), rows("docs")).withNodes(Example.known(nodes));
         ReloadPlan plan = plan(snapshot, Pace.CAREFUL);
         assertEquals(List.of("bao-0 unseen"), columns(plan));
-        assertTrue(
-                plan.checks().stream().anyMatch(c -> c.text().contains("Behind a load balancer")));
+        assertTrue(plan.checks().stream().anyMatch(c -> c.code() == Code.ASKED_ELSEWHERE));
         assertEquals(
                 List.of("bao-0"),
                 columns(plan(snapshot.withNodes(Example.known(nodes.subList(0, 1))), Pace.CAREFUL)),

@@ -18,6 +18,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.Plans;
+import dev.reseat.reload.Check.Code;
 import dev.reseat.reload.plan.Planner;
 import dev.reseat.vault.Assessment;
 import dev.reseat.vault.ClusterSnapshot;
@@ -216,6 +217,6 @@ class PlannerTest {
                                 readOnly);
         assertTrue(writes.sendable());
         assertFalse(reads.sendable());
-        assertEquals("This connection is read-only.", reads.checks().getFirst().text());
+        assertEquals(Code.READ_ONLY, reads.checks().getFirst().code());
     }
 }

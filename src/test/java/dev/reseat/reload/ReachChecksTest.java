@@ -22,6 +22,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.Plans;
+import dev.reseat.reload.Check.Code;
 import dev.reseat.vault.ClusterSnapshot;
 import dev.reseat.vault.Node;
 import dev.reseat.vault.NodeRole;
@@ -36,21 +37,21 @@ import org.junit.jupiter.api.Test;
 class ReachChecksTest {
     @Test
     void whatAGlobalScopeDoesOnThisServerIsSaid() {
-        assertSays(global(tuned(BAO_2_6)), WARNING, "ignores the global scope");
-        assertSays(global(tuned(VAULT_1_15)), WARNING, "reloads only the active node");
-        assertSays(global(tuned(BAO_2_7)), PASS, "reloads all nodes");
-        assertSays(global(tuned(ENTERPRISE)), NOTE, "“sent to cluster”");
+        assertSays(global(tuned(BAO_2_6)), WARNING, Code.GLOBAL_IGNORED);
+        assertSays(global(tuned(VAULT_1_15)), WARNING, Code.GLOBAL_NOT_DONE);
+        assertSays(global(tuned(BAO_2_7)), PASS, Code.RELOADS_ALL_NODES);
+        assertSays(global(tuned(ENTERPRISE)), NOTE, Code.REPORTS_UNNAMED);
     }
 
     @Test
     void whatALocalScopeLeavesIsSaid() {
-        assertSays(local(tuned(BAO_2_7)), WARNING, "aren’t reloaded");
-        assertSays(local(tuned(BAO_2_6)), NOTE, "aren’t reloaded");
-        assertSays(local(tuned(BAO_2_7_1)), WARNING, "the standbys reload too");
-        assertSilent(local(tuned(BAO_2_7_1)), "aren’t reloaded");
-        assertSays(local(tuned(VAULT_1_15)), NOTE, "bao-1, bao-2 need docs v2.0.0 too");
-        assertSays(local(tuned(BAO_2_4)), NOTE, "bao-1, bao-2 need docs v2.0.0 too");
-        assertSilent(local(tuned(VAULT_1_15)), "aren’t reloaded");
+        assertSays(local(tuned(BAO_2_7)), WARNING, Code.STARTS_LATER);
+        assertSays(local(tuned(BAO_2_6)), NOTE, Code.STARTS_LATER);
+        assertSays(local(tuned(BAO_2_7_1)), WARNING, Code.RELOAD_SPREADS);
+        assertSilent(local(tuned(BAO_2_7_1)), Code.STARTS_LATER);
+        assertSays(local(tuned(VAULT_1_15)), NOTE, Code.NEEDS_FILE, "bao-1, bao-2", "docs v2.0.0");
+        assertSays(local(tuned(BAO_2_4)), NOTE, Code.NEEDS_FILE, "bao-1, bao-2", "docs v2.0.0");
+        assertSilent(local(tuned(VAULT_1_15)), Code.STARTS_LATER);
     }
 
     @Test
@@ -58,22 +59,23 @@ class ReachChecksTest {
         assertSays(
                 Plans.changing(ENTERPRISE, ReloadScope.GLOBAL, Pace.ONE_BY_ONE, 21),
                 WARNING,
-                "21 cluster-wide requests");
+                Code.MANY_GLOBAL_REQUESTS,
+                "21");
         assertSilent(
                 Plans.changing(ENTERPRISE, ReloadScope.GLOBAL, Pace.ONE_BY_ONE, 20),
-                "cluster-wide requests");
+                Code.MANY_GLOBAL_REQUESTS);
         assertSilent(
                 Plans.changing(ENTERPRISE, ReloadScope.LOCAL, Pace.ONE_BY_ONE, 21),
-                "cluster-wide requests");
+                Code.MANY_GLOBAL_REQUESTS);
     }
 
     @Test
     void standbysThatNeverLearnATunedVersionAreSaidWhereItMatters() {
-        assertSays(local(tuned(BAO_2_6)), WARNING, "only when they restart");
-        assertSilent(local(tuned(BAO_2_7)), "only when they restart");
+        assertSays(local(tuned(BAO_2_6)), WARNING, Code.STANDBYS_KEEP_VERSION);
+        assertSilent(local(tuned(BAO_2_7)), Code.STANDBYS_KEEP_VERSION);
         assertSilent(
                 Plans.sameBinary(BAO_2_6, ReloadScope.LOCAL, Pace.CAREFUL, 1),
-                "only when they restart");
+                Code.STANDBYS_KEEP_VERSION);
     }
 
     @Test
@@ -83,9 +85,9 @@ class ReachChecksTest {
         ClusterSnapshot denied = tuned(BAO_2_7).withNodes(Example.denied("read on sys/ha-status"));
 
         assertFalse(local(leaderless).sendable());
-        assertSays(local(leaderless), STOP, "No active node");
+        assertSays(local(leaderless), STOP, Code.NO_ACTIVE_NODE);
         assertTrue(local(denied).sendable());
-        assertSays(local(denied), WARNING, "nodes can’t be read");
+        assertSays(local(denied), WARNING, Code.NODES_UNREAD);
     }
 
     @Test
@@ -96,7 +98,8 @@ class ReachChecksTest {
         assertSays(
                 local(tuned(BAO_2_7).withNodes(one)),
                 WARNING,
-                "There may be more nodes that this plan doesn’t cover: the token lacks read on sys/ha-status.");
+                Code.NODES_PARTLY_READ,
+                "read on sys/ha-status");
     }
 
     private static Node withClusterAddress(Node n) {
@@ -137,10 +140,14 @@ class ReachChecksTest {
         ClusterSnapshot leader =
                 tuned(BAO_2_7).withNodes(known(List.of(active.failed(why), standby)));
 
-        assertSays(global(other), WARNING, "can’t check bao-1 (you haven’t accepted");
-        assertSilent(global(other), "doesn’t respond");
+        assertSays(
+                global(other),
+                WARNING,
+                Code.UNSEEN_NODES,
+                "can’t check bao-1 (you haven’t accepted");
+        assertSilent(global(other), Code.NODE_SILENT);
         assertTrue(global(other).sendable());
-        assertSays(local(leader), STOP, "bao-0, which may not get your token");
+        assertSays(local(leader), STOP, Code.TOKEN_WITHHELD, "bao-0");
         assertFalse(local(leader).sendable());
     }
 
@@ -156,11 +163,11 @@ class ReachChecksTest {
 
         assertEquals(
                 List.of("bao-0", "bao-1", "bao-2"), global(snapshot).unseen().getFirst().nodes());
-        assertSays(plan, NOTE, "can’t check bao-1");
-        assertSays(plan, WARNING, "different versions: 2.7.2, 2.6.1");
-        assertSays(plan, WARNING, "share its address");
+        assertSays(plan, NOTE, Code.UNSEEN_OUTSIDE_PLAN, "bao-1");
+        assertSays(plan, WARNING, Code.MIXED_SERVER_VERSIONS, "2.7.2, 2.6.1");
+        assertSays(plan, WARNING, Code.UNSEEN_NODES);
         assertEquals("one of 2 nodes", plan.nodes().getFirst().receiver());
-        assertSilent(local(tuned(BAO_2_7)), "different versions");
-        assertSilent(local(tuned(BAO_2_7)), "share its address");
+        assertSilent(local(tuned(BAO_2_7)), Code.MIXED_SERVER_VERSIONS);
+        assertSilent(local(tuned(BAO_2_7)), Code.UNSEEN_NODES);
     }
 }

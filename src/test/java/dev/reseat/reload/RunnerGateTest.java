@@ -43,6 +43,7 @@ class RunnerGateTest {
         return Stream.of(
                 gate(
                         "active changed",
+                        Stop.Code.NODES_CHANGED,
                         "active node changed to bao-1",
                         c ->
                                 c.nodes(() ->
@@ -52,11 +53,17 @@ class RunnerGateTest {
                                                         Example.node("bao-1", NodeRole.ACTIVE))))),
                 gate(
                         "no active node",
+                        Stop.Code.NODES_CHANGED,
                         "no active node",
                         c -> c.nodes(() -> known(List.of(standby)))),
-                gate("cluster silent", "list of nodes can’t be read", c -> c.nodes(() -> silent)),
+                gate(
+                        "cluster silent",
+                        Stop.Code.CHECK_FAILED,
+                        "list of nodes can’t be read",
+                        c -> c.nodes(() -> silent)),
                 gate(
                         "token refused",
+                        Stop.Code.TOKEN_REFUSED,
                         "doesn’t accept this token",
                         c ->
                                 c.token(() ->
@@ -64,20 +71,24 @@ class RunnerGateTest {
                                                 new VaultFailure.TokenRefused(Example.tried())))),
                 gate(
                         "mount gone",
+                        Stop.Code.MOUNTS_CHANGED,
                         "docs-0/ is gone",
                         c -> c.reads((_, _, _) -> new MountReading.NoMount())),
                 gate(
                         "mount made anew by someone else",
+                        Stop.Code.MOUNTS_CHANGED,
                         "docs-0/ is another mount now",
                         c ->
                                 c.reads((_, _, _) ->
                                         new MountReading.Own(OLD, NEW.version(), "docs_2"))),
                 gate(
                         "mount tuned by someone else",
+                        Stop.Code.MOUNTS_CHANGED,
                         "docs-0/ is now set to v3.0.0",
                         c -> c.reads((_, _, _) -> new MountReading.Own(OLD, "v3.0.0", ""))),
                 gate(
                         "mount reloaded by someone else",
+                        Stop.Code.MOUNTS_CHANGED,
                         "docs-0/ now runs v2.0.0",
                         c -> c.reads((_, _, _) -> own(NEW))));
     }
@@ -87,13 +98,13 @@ class RunnerGateTest {
         ScriptedCluster of(ScriptedCluster cluster);
     }
 
-    private static Arguments gate(String name, String why, Closing closing) {
-        return Arguments.of(name, why, closing);
+    private static Arguments gate(String name, Stop.Code code, String why, Closing closing) {
+        return Arguments.of(name, code, why, closing);
     }
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("gates")
-    void closedGateSendsNothingAndSaysWhy(String name, String why, Closing closing)
+    void closedGateSendsNothingAndSaysWhy(String name, Stop.Code code, String why, Closing closing)
             throws Exception {
         ReloadPlan plan = local(1);
         ScriptedCluster cluster = closing.of(stage.cluster(plan));
@@ -101,6 +112,7 @@ class RunnerGateTest {
 
         assertEquals(List.of(), cluster.sends(), name);
         assertEquals(ReloadEvent.Cause.GATE, run.stopped().orElseThrow().cause());
+        assertEquals(code, run.stopped().get().code());
         assertTrue(run.stopped().get().why().contains(why), run.stopped().get().why());
         assertEquals(Word.REFUSED, word(run));
     }

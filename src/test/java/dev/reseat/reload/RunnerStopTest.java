@@ -41,17 +41,17 @@ class RunnerStopTest {
         ScriptedCluster.Probes dead = (_, _, since) -> since == null ? SERVES : DOWN;
         ScriptedCluster.Probes fine = (_, _, _) -> SERVES;
         return Stream.of(
-                Arguments.of("failed", failed("docs-0/"), fine, "failed on bao-0"),
-                Arguments.of("failure that names nothing", failed(), fine, "reported a failure"),
-                Arguments.of("lost", LOST, fine, "lost"),
-                Arguments.of("refused", REFUSED, fine, "refused"),
-                Arguments.of("down", RecordedCalls.DONE, dead, "is down on bao-0"));
+                Arguments.of("failed", failed("docs-0/"), fine, Stop.Code.MOUNT_FAILED),
+                Arguments.of("failure that names nothing", failed(), fine, Stop.Code.BAD_ANSWER),
+                Arguments.of("lost", LOST, fine, Stop.Code.BAD_ANSWER),
+                Arguments.of("refused", REFUSED, fine, Stop.Code.BAD_ANSWER),
+                Arguments.of("down", RecordedCalls.DONE, dead, Stop.Code.MOUNT_FAILED));
     }
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("badSigns")
     void badSignStopsBeforeTheNextRequest(
-            String name, Answer answer, ScriptedCluster.Probes probes, String why)
+            String name, Answer answer, ScriptedCluster.Probes probes, Stop.Code code)
             throws Exception {
         ReloadPlan plan = local(3);
         ScriptedCluster cluster = stage.cluster(plan).answers(answer).probes(probes);
@@ -59,7 +59,7 @@ class RunnerStopTest {
 
         assertEquals(1, cluster.sends().size(), name);
         assertEquals(ReloadEvent.Cause.BAD_SIGN, run.stopped().orElseThrow().cause());
-        assertTrue(run.stopped().get().why().contains(why), run.stopped().get().why());
+        assertEquals(code, run.stopped().get().code());
     }
 
     @Test

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.Plans;
+import dev.reseat.reload.Check.Code;
 import dev.reseat.vault.Catalog;
 import dev.reseat.vault.ClusterSnapshot;
 import dev.reseat.vault.Plugin;
@@ -68,6 +69,7 @@ class StandbyFilesTest {
         CheckedPlans.assertSays(
                 CheckedPlans.local(one),
                 Check.Level.NOTE,
+                Code.NEEDS_FILE,
                 "Every other node needs docs v2.0.0 too");
     }
 

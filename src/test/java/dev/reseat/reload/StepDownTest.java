@@ -15,6 +15,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.Plans;
 import dev.reseat.fakes.ScriptedCluster;
+import dev.reseat.reload.Check.Code;
 import dev.reseat.reload.ReloadEvent.TakenOver;
 import dev.reseat.vault.Answer;
 import dev.reseat.vault.Assessment;
@@ -209,15 +210,15 @@ class StepDownTest {
 
     @Test
     void aVoteThatCannotBeReadIsNoPromise() {
-        CheckedPlans.assertSilent(stepDown(snapshot()), "can take over");
-        CheckedPlans.assertSays(stepDown(snapshot()), NOTE, "can’t check whether it may lead");
+        CheckedPlans.assertSilent(stepDown(snapshot()), Code.HAS_SUCCESSOR);
+        CheckedPlans.assertSays(stepDown(snapshot()), NOTE, Code.SUCCESSOR_UNCHECKED);
         CheckedPlans.assertSays(
                 stepDown(
                         snapshot()
                                 .withRaft(
                                         Example.known(new Raft(List.of(), new Part.Awaited<>())))),
                 PASS,
-                "Another node can take over.");
+                Code.HAS_SUCCESSOR);
     }
 
     /// Where standbys run no plugins, the cure of one mount could take down all others.
@@ -241,18 +242,21 @@ class StepDownTest {
         ClusterSnapshot gone =
                 Example.snapshot(Example.VAULT_1_20, List.of(CheckedPlans.TUNED), List.of());
 
-        CheckedPlans.assertSays(stepDown(gone), WARNING, "The next active node can’t start docs/");
+        CheckedPlans.assertSays(stepDown(gone), WARNING, Code.SUCCESSOR_CANNOT_START, "docs/");
     }
 
     @Test
     void aTokenThatMayNotStepDownIsWarned() {
         Rights update = new Rights(Map.of(Rights.STEP_DOWN, Set.of("update")));
         Rights both = new Rights(Map.of(Rights.STEP_DOWN, Set.of("update", "sudo")));
-        String words = "lacks update and sudo on sys/step-down";
 
         CheckedPlans.assertSays(
-                stepDown(snapshot().withRights(Example.known(update))), WARNING, words);
-        CheckedPlans.assertSilent(stepDown(snapshot().withRights(Example.known(both))), words);
+                stepDown(snapshot().withRights(Example.known(update))),
+                WARNING,
+                Code.LACKS_RIGHT,
+                "update and sudo on sys/step-down");
+        CheckedPlans.assertSilent(
+                stepDown(snapshot().withRights(Example.known(both))), Code.LACKS_RIGHT);
     }
 
     @Test

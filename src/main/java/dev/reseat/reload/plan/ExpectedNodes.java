@@ -44,11 +44,10 @@ final class ExpectedNodes {
                     || absent(snapshot, n)) {
                 continue;
             }
-            String shared = sharing(nodes, n.asked());
-            String own =
-                    shared == null ? n.troubled().map(VaultFailure::brief).orElse(null) : shared;
-            columns.add(
-                    new PlannedNode(n.name(), n.asked(), n.role(), unseen == null ? own : unseen));
+            String why =
+                    unseen == null ? n.troubled().map(VaultFailure::brief).orElse(null) : unseen;
+            PlannedNode column = new PlannedNode(n.name(), n.asked(), n.role(), why);
+            columns.add(unseen == null ? shared(nodes, column) : column);
         }
         return columns;
     }
@@ -95,11 +94,13 @@ final class ExpectedNodes {
 
     private static PlannedNode asked(
             List<Node> nodes, Optional<Node> node, NodeAddress asked, ServerTraits traits) {
-        return new PlannedNode(
-                node.map(Node::name).orElse(asked.value()),
-                asked,
-                node.map(Node::role).orElse(NodeRole.UNKNOWN),
-                traits.othersRunPlugins() ? doubtful(nodes, node, asked) : null);
+        PlannedNode column =
+                new PlannedNode(
+                        node.map(Node::name).orElse(asked.value()),
+                        asked,
+                        node.map(Node::role).orElse(NodeRole.UNKNOWN),
+                        traits.othersRunPlugins() ? doubtful(nodes, node) : null);
+        return traits.othersRunPlugins() ? shared(nodes, column) : column;
     }
 
     /// Returns why a cluster-wide reload may reach nodes that have no column, as a clause. Empty if all nodes are known.
@@ -136,20 +137,15 @@ final class ExpectedNodes {
     }
 
     /// Returns why another node may answer for the asked one.
-    private static @Nullable String doubtful(
-            List<Node> nodes, Optional<Node> node, NodeAddress asked) {
-        String shared = sharing(nodes, asked);
-        if (shared != null) {
-            return shared;
-        }
+    private static @Nullable String doubtful(List<Node> nodes, Optional<Node> node) {
         return nodes.size() > 1 && node.filter(Node::stoodIn).isPresent()
                 ? "it is reached through another address, where a different node may answer"
                 : null;
     }
 
-    /// Returns a reason if several nodes share the address, because any of them may then answer.
-    private static @Nullable String sharing(List<Node> nodes, NodeAddress address) {
-        long sharing = nodes.stream().filter(n -> n.asked().equals(address)).count();
-        return sharing > 1 ? sharing + PlannedNode.SHARE : null;
+    /// Marks a node whose address others share, because any of them may then answer.
+    private static PlannedNode shared(List<Node> nodes, PlannedNode node) {
+        int sharing = (int) nodes.stream().filter(n -> n.asked().equals(node.asked())).count();
+        return sharing > 1 ? node.sharedBy(sharing) : node;
     }
 }

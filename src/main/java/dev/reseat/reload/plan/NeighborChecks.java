@@ -10,7 +10,6 @@ import dev.reseat.vault.ClusterSnapshot;
 import dev.reseat.vault.ExternalMounts;
 import dev.reseat.vault.Part;
 import dev.reseat.vault.PluginBuild;
-
 import java.util.List;
 import java.util.TreeSet;
 
@@ -80,7 +79,8 @@ record NeighborChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found
 
     /// Another check names the nodes that can't be reached.
     private boolean ofSilentNode(String gap) {
+        String node = snapshot.external().nodeByGap().get(gap);
         return snapshot.nodes().known().orElse(List.of()).stream()
-                .anyMatch(n -> n.troubled().isPresent() && gap.startsWith(n.name() + ": "));
+                .anyMatch(n -> n.troubled().isPresent() && n.name().equals(node));
     }
 }

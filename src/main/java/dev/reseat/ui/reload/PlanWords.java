@@ -21,15 +21,17 @@ public final class PlanWords {
 
     /// Says what the plan does, for its buttons: `Reload 3 mounts on 5 nodes`.
     static String action(ReloadPlan plan) {
-        if (plan.stepsDown()) {
-            return Messages.text("reload.action.stepDown", what(plan));
-        }
-        if (plan.choice().target() instanceof ReloadTarget.CatalogEntry e) {
-            return Messages.text("reload.action.remove", e.label());
-        }
-        if (plan.choice().target() instanceof ReloadTarget.Connections c) {
-            return Messages.text("reload.action.connections", what(plan), c.version());
-        }
+        return switch (plan.choice().target()) {
+            case ReloadTarget.ActiveNode _ -> Messages.text("reload.action.stepDown", what(plan));
+            case ReloadTarget.CatalogEntry e -> Messages.text("reload.action.remove", e.label());
+            case ReloadTarget.Connections c ->
+                    Messages.text("reload.action.connections", what(plan), c.version());
+            case ReloadTarget.OfMounts _, ReloadTarget.OfPlugin _, ReloadTarget.Rehearsal _ ->
+                    reloadAction(plan);
+        };
+    }
+
+    private static String reloadAction(ReloadPlan plan) {
         String version = plan.choice().version();
         if (version == null) {
             return Messages.text("reload.action", size(plan));

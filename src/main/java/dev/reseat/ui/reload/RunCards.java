@@ -2,9 +2,9 @@ package dev.reseat.ui.reload;
 
 import dev.reseat.reload.Cells;
 import dev.reseat.reload.Damage;
+import dev.reseat.reload.EventWords;
 import dev.reseat.reload.Journal;
 import dev.reseat.reload.Leftovers;
-import dev.reseat.reload.NotReloaded;
 import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadEvent;
@@ -21,7 +21,6 @@ import dev.reseat.vault.MountLocation;
 import dev.reseat.vault.Namespace;
 import dev.reseat.vault.NodeRole;
 import java.time.ZoneId;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -116,8 +115,6 @@ final class RunCards {
     private String remarks(Verdict verdict) {
         // nothing but a check is offered then
         boolean checks = Recommendation.of(now, List.of()) instanceof Recommendation.Check;
-        List<String> shown =
-                new ArrayList<>(now.open() && !checks ? NotReloaded.of(run) : List.of());
         // the title has the first sentence, unless it says what else is down
         boolean untold = plan.mounts().isEmpty() && !damage.none();
         // where earlier releases gave advice of that day
@@ -127,15 +124,27 @@ final class RunCards {
                         && !plan.mounts().isEmpty()
                         && verdict.word() == Verdict.Word.PARTIAL;
         String rest = old ? "" : VerdictBadge.sentences(verdict)[1];
-        String remarks = (untold ? verdict.sentence() : rest) + " " + verdict.beside();
-        shown.add(leftovers);
-        run.lasting().forEach(c -> shown.add(c.text()));
-        shown.add(damage.list(home));
-        shown.add(", but " + damage.sentence(home));
-        for (String s : shown) {
-            remarks = remarks.replace(s, "");
-        }
-        return remarks.replaceAll(" +", " ").strip();
+        String beside =
+                verdict.besideWithout(r ->
+                        switch (r.topic()) {
+                            case NOT_RELOADED -> now.open() && !checks;
+                            // a later check can have found others
+                            case LEFTOVERS ->
+                                    run.checkedAgain().isEmpty()
+                                            ? !leftovers.isEmpty()
+                                            : r.text().equals(leftovers);
+                            case DOWN, LASTING -> true;
+                            case OTHER -> false;
+                        });
+        return ((untold ? withoutDamage(verdict) : rest) + " " + beside).strip();
+    }
+
+    /// The sentence of a step-down names what is down, which the title does already.
+    private String withoutDamage(Verdict verdict) {
+        return run.takenOver()
+                .filter(_ -> plan.stepsDown() && verdict.word() == Verdict.Word.PARTIAL)
+                .map(t -> EventWords.activeNow(t.node()) + ".")
+                .orElse(verdict.sentence());
     }
 
     private String cause() {

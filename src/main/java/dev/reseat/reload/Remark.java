@@ -1,0 +1,33 @@
+package dev.reseat.reload;
+
+import java.util.List;
+import java.util.stream.Collectors;
+
+/// One of the additional facts of a verdict.
+///
+/// @param text sentences for the user
+public record Remark(Topic topic, String text) {
+    /// Identifies the facts that a screen can show in a place of their own. Journals contain these names: never change them.
+    public enum Topic {
+        OTHER,
+        /// See [NotReloaded].
+        NOT_RELOADED,
+        /// See [Leftovers].
+        LEFTOVERS,
+        /// Lists the mounts that are down.
+        DOWN,
+        /// Repeats a check of the plan. See [Check#lasts()].
+        LASTING
+    }
+
+    public static Remark other(String text) {
+        return new Remark(Topic.OTHER, text);
+    }
+
+    static String joined(List<Remark> remarks) {
+        return remarks.stream()
+                .map(Remark::text)
+                .filter(text -> !text.isEmpty())
+                .collect(Collectors.joining(" "));
+    }
+}
