@@ -7,6 +7,7 @@ import dev.reseat.vault.ExternalMounts;
 import dev.reseat.vault.Namespace;
 import dev.reseat.vault.Product;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import mockwebserver3.MockResponse;
@@ -126,6 +127,7 @@ class ExternalMountsTest {
                         "team2: the token lacks read on sys/mounts",
                         "two: no server answers at " + standby.address()),
                 found.gaps());
+        assertEquals(Map.of(found.gaps().getLast(), "two"), found.nodeByGap());
     }
 
     @Test

@@ -18,10 +18,14 @@ import static dev.reseat.reload.CheckedPlans.tuned;
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.Plans;
 import dev.reseat.reload.Check.Code;
+import dev.reseat.vault.ClusterSnapshot;
 import dev.reseat.vault.ExternalMounts;
 import dev.reseat.vault.Mount;
+import dev.reseat.vault.Node;
+import dev.reseat.vault.NodeRole;
 import dev.reseat.vault.Plugin;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /// Checks for mounts that may share a process with those of a plan.
@@ -62,6 +66,20 @@ class NeighborChecksTest {
         assertSilent(
                 local(Example.snapshot(BAO_2_7, two.subList(0, 1), again)), Code.REGISTERED_AGAIN);
         assertSilent(local(Example.snapshot(BAO_2_7, two, ROWS)), Code.REGISTERED_AGAIN);
+    }
+
+    @Test
+    void aNodeThatAnotherCheckNamesIsNotNamedAgain() {
+        List<Node> nodes =
+                List.of(
+                        Example.node("bao-0", NodeRole.ACTIVE),
+                        Example.node("bao-1", NodeRole.STANDBY).failed(Example.refused()));
+        ExternalMounts part =
+                new ExternalMounts(List.of(), List.of("away"), Map.of("away", "bao-1"));
+        ClusterSnapshot snapshot = tuned(BAO_2_7).withExternal(known(part));
+
+        assertSays(local(snapshot), NOTE, Code.NEIGHBORS_UNREAD);
+        assertSilent(local(snapshot.withNodes(known(nodes))), Code.NEIGHBORS_UNREAD);
     }
 
     @Test

@@ -130,6 +130,15 @@ class VerdictSentencesTest {
     }
 
     @Test
+    void aMountThatIsDownIsListedIfTheSentenceOnlyNamesIt() {
+        Verdict verdict =
+                Verdicts.of(local(1).step(0, RecordedCalls.LOST).probed(RecordedCalls.DOWN).run());
+
+        assertEquals(Verdict.Word.UNKNOWN, verdict.word());
+        assertTrue(verdict.remarks().stream().anyMatch(r -> r.topic() == Remark.Topic.DOWN));
+    }
+
+    @Test
     void unknownSaysWhetherTheStateWasReadAgain() {
         RecordedCalls lost = local(1).read(OLD).step(0, LOST);
 
