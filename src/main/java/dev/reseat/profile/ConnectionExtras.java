@@ -2,6 +2,7 @@ package dev.reseat.profile;
 
 import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.ServerAddress;
+
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -26,7 +27,7 @@ public record ConnectionExtras(
         headers = headers.strip().replaceAll("\\s+", " ");
     }
 
-    private static Stream<String> split(String addresses) {
+    static Stream<String> split(String addresses) {
         return Stream.of(addresses.split("[\\s,;]+")).filter(a -> !a.isEmpty());
     }
 

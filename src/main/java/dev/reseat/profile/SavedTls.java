@@ -1,6 +1,7 @@
 package dev.reseat.profile;
 
 import dev.reseat.vault.TextFile;
+
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 
@@ -17,6 +18,11 @@ public record SavedTls(
         ca = absolute(ca);
         certificate = absolute(certificate);
         key = absolute(key);
+    }
+
+    /// Returns true for a client certificate in a PKCS#12 file, which has a passphrase.
+    public static boolean needsPassphrase(String certificate) {
+        return TextFile.bare(certificate).matches("(?i).*[.](p12|pfx)");
     }
 
     /// Completes a path, because the next start can be in another folder. Leaves those of other systems as they are.

@@ -1,17 +1,13 @@
 package dev.reseat.ui.connect;
 
+import dev.reseat.profile.KeychainSecrets;
 import dev.reseat.profile.SavedConnection;
 import dev.reseat.ui.state.OpenWindows;
 import dev.reseat.ui.state.Preferences;
 import dev.reseat.ui.state.SavedConnections;
 import dev.reseat.ui.state.UiServices;
 import dev.reseat.vault.NodeAddress;
-import java.util.Comparator;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.Optional;
-import java.util.function.Consumer;
-import java.util.function.Predicate;
+
 import javafx.beans.binding.Bindings;
 import javafx.beans.binding.BooleanBinding;
 import javafx.beans.property.ReadOnlyObjectProperty;
@@ -20,6 +16,13 @@ import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
 import javafx.collections.ListChangeListener;
 import javafx.collections.WeakListChangeListener;
+
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /// Shows saved connections in the form, and saves what the user types there. FX thread only.
 final class ConnectionEditor {
@@ -138,11 +141,11 @@ final class ConnectionEditor {
 
     /// Marks what is typed, and the saved connection if its secret is the same.
     private void markKept(boolean kept) {
-        String entry = KeptSecrets.entry(form.typed());
+        String entry = KeychainSecrets.entry(form.typed());
         form.keepSecret().set(kept);
         // Another window may have changed or deleted the connection.
         selected.get()
-                .filter(s -> KeptSecrets.entry(s).equals(entry))
+                .filter(s -> KeychainSecrets.entry(s).equals(entry))
                 .filter(saved.all()::contains)
                 .ifPresent(s -> saved.replace(s, s.keepingSecret(kept)));
     }
@@ -173,7 +176,7 @@ final class ConnectionEditor {
             if (!merged.equals(typed)) {
                 form.update(merged);
             }
-            if (!KeptSecrets.entry(merged).equals(KeptSecrets.entry(typed))) {
+            if (!KeychainSecrets.entry(merged).equals(KeychainSecrets.entry(typed))) {
                 form.secret().set("");
             }
         }

@@ -1,11 +1,14 @@
 package dev.reseat.ui.connect;
 
+import dev.reseat.profile.ConnectionAccess;
+import dev.reseat.profile.ConnectionMistake;
+import dev.reseat.profile.EnteredSecrets;
+import dev.reseat.profile.EnvironmentSecrets;
 import dev.reseat.profile.SavedConnection;
 import dev.reseat.ui.state.SavedConnection;
 import dev.reseat.ui.state.SavedConnections;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.vault.ExtraHeaders;
-import dev.reseat.vault.Namespace;
 import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.ServerAddress;
 import dev.reseat.vault.Token;
@@ -14,6 +17,17 @@ import dev.reseat.vault.signin.Environment;
 import dev.reseat.vault.signin.EnvironmentDefaults;
 import dev.reseat.vault.signin.EnvironmentDefaults.Sourced;
 import dev.reseat.vault.signin.Login;
+
+import javafx.beans.Observable;
+import javafx.beans.property.BooleanProperty;
+import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.SimpleBooleanProperty;
+import javafx.beans.property.SimpleObjectProperty;
+import javafx.beans.property.SimpleStringProperty;
+import javafx.beans.property.StringProperty;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -22,14 +36,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import javafx.beans.Observable;
-import javafx.beans.property.BooleanProperty;
-import javafx.beans.property.ObjectProperty;
-import javafx.beans.property.SimpleBooleanProperty;
-import javafx.beans.property.SimpleObjectProperty;
-import javafx.beans.property.SimpleStringProperty;
-import javafx.beans.property.StringProperty;
-import org.jspecify.annotations.Nullable;
 
 /// The values typed to connect, initially from the user's environment.
 public final class Form {
@@ -67,9 +73,7 @@ public final class Form {
     private final Map<AuthMethod, Account> others = new EnumMap<>(AuthMethod.class);
     private Environment guessed = Environment.PRODUCTION;
     private Runnable filled = () -> {};
-
-    /// Another address of the environment's server, which the user has accepted.
-    private @Nullable NodeAddress moved;
+    private EnvironmentSecrets offered;
 
     /// What was typed for one method.
     private record Account(String mount, String user) {}
@@ -77,6 +81,7 @@ public final class Form {
     Form(EnvironmentDefaults offer, SavedConnections saved) {
         this.saved = saved;
         this.offer = new SimpleObjectProperty<>(offer);
+        this.offered = new EnvironmentSecrets(offer);
         address.addListener((_, before, typed) ->
                 guessAnew(NodeAddress.typed(before), NodeAddress.typed(typed)));
         address.addListener((_, _, typed) -> protect(NodeAddress.typed(typed)));
@@ -167,14 +172,9 @@ public final class Form {
         extras.headers().show(saved.extras().headers());
     }
 
-    /// Replaces the address by another one of the same server. Secrets from the environment may go there too if it is on the same
-    /// host, unless they would lose their encryption.
+    /// Replaces the address by another one of the same server, which the user has accepted.
     void moveTo(NodeAddress other) {
-        NodeAddress now = NodeAddress.typed(address.get());
-        boolean same =
-                now.shorter().contains(other)
-                        || (other.host().equals(now.host()) && !other.unencrypted());
-        moved = same && isOffered(now) ? other : null;
+        offered = offered().moved(NodeAddress.typed(address.get()), other);
         // The old text may have named the namespace.
         String within = namespace.get();
         address.set(other.value());
@@ -196,6 +196,10 @@ public final class Form {
 
     /// Returns what is typed, without the secret.
     SavedConnection typed() {
+        return SavedConnection.typed(typedTexts());
+    }
+
+    private Map<String, String> typedTexts() {
         Map<String, String> typed = new HashMap<>();
         texts.forEach((field, text) -> typed.put(field, text.get().strip()));
         typed.put("environment", environment.get().label());
@@ -203,7 +207,7 @@ public final class Form {
         typed.put("readOnly", String.valueOf(readOnly.get()));
         typed.put("keepSecret", String.valueOf(keepSecret.get() && canKeep()));
         typed.put("headers", extras.headers().namesProperty().get());
-        return SavedConnection.typed(typed);
+        return typed;
     }
 
     /// Returns true if the same secrets can be used again.
@@ -248,17 +252,24 @@ public final class Form {
 
     /// Returns an error message for an invalid address, path or proxy. Doesn't access the disk.
     Optional<String> mistake() {
-        return ServerAddress.problemWith(address.get())
-                .or(() -> namespaceMistake(namespace.get()))
-                .or(() -> namespaceMistake(extras.signInNamespace().get()))
-                .or(() -> TlsForm.mistake(typed().tls()))
-                .or(() -> extras.mistake(typed()));
+        // Only the typed texts still have a password in an address. Only the connection is used.
+        return ConnectionMistake.in(typedTexts(), entered())
+                .or(() -> access().mistake())
+                .map(Form::sentence);
     }
 
-    private static Optional<String> namespaceMistake(String typed) {
-        return Optional.of(typed.strip())
-                .filter(path -> path.matches(".*(\\s|://).*"))
-                .map(path -> Messages.text("connect.namespace.mistake", path));
+    private static String sentence(ConnectionMistake mistake) {
+        String value = mistake.value();
+        return switch (mistake.kind()) {
+            case ADDRESS, PROXY -> mistake.why();
+            case NAMESPACE -> Messages.text("connect.namespace.mistake", value);
+            case PATH -> Messages.text("connect.fileMissing", value);
+            case SERVER_NAME -> Messages.text("connect.serverName.invalid", value);
+            case OTHER_ADDRESS -> Messages.text("connect.others.mistake", value, mistake.why());
+            case OTHER_ADDRESS_UNENCRYPTED -> Messages.text("connect.others.unencrypted", value);
+            case HEADER -> Messages.text("connect.headers.mistake", mistake.why());
+            case HEADERS_UNENCRYPTED -> Messages.text("connect.headers.unencrypted");
+        };
     }
 
     /// Names the first field without which no server accepts the sign-in.
@@ -293,53 +304,28 @@ public final class Form {
 
     /// Returns the typed server. Call it only without [#mistake()].
     ServerAddress server() {
-        SavedConnection typed = typed();
-        return new ServerAddress(
-                new NodeAddress(typed.address()),
-                new Namespace(typed.namespace()),
-                tls.settings(typed.tls()),
-                typed.readOnly(),
-                extras.route(
-                        typed.extras(),
-                        offeredHere(offer().headers())
-                                .map(Sourced::value)
-                                .orElse(ExtraHeaders.NONE)));
+        return access().server();
+    }
+
+    Login login() {
+        return access().login();
     }
 
     /// Returns the environment's token with its source, if it may be used for the typed address.
     public Optional<Sourced<Token>> offeredToken() {
-        return offeredHere(offer().token());
+        return offered().token(NodeAddress.typed(address.get()));
     }
 
-    /// Returns a secret from the environment only for the environment's address.
-    private <T> Optional<Sourced<T>> offeredHere(@Nullable Sourced<T> secret) {
-        return isOffered(NodeAddress.typed(address.get()))
-                ? Optional.ofNullable(secret)
-                : Optional.empty();
+    private ConnectionAccess access() {
+        return new ConnectionAccess(typed(), entered(), offered());
     }
 
-    private boolean isOffered(NodeAddress typed) {
-        Sourced<String> offered = offer().address();
-        return offered != null
-                && (typed.equals(NodeAddress.typed(offered.value())) || typed.equals(moved));
+    private EnteredSecrets entered() {
+        return new EnteredSecrets(secret.get(), tls.passphrase().get(), extras.headers().values());
     }
 
-    /// Returns the typed values. An empty token stands for the one from the environment, unless the keychain is asked for one.
-    Login login() {
-        AuthMethod how = method.get();
-        String typed = secret.get();
-        String elsewhere = typed().extras().signInNamespace();
-        String used =
-                how == AuthMethod.TOKEN && typed.isBlank() && !keepSecret.get()
-                        ? offeredToken().map(t -> t.value().reveal()).orElse("")
-                        : typed;
-        return new Login(
-                how,
-                mount.get().isBlank() ? how.id() : mount.get().strip(),
-                user.get().strip(),
-                used,
-                offeredHere(offer().factor()).map(Sourced::value).orElse(""),
-                elsewhere.isEmpty() ? null : new Namespace(elsewhere));
+    private EnvironmentSecrets offered() {
+        return offered.with(offer());
     }
 
     public ObjectProperty<AuthMethod> method() {

@@ -1,18 +1,16 @@
 package dev.reseat.ui.connect;
 
-import dev.reseat.ui.text.Messages;
-import dev.reseat.vault.ExtraHeaders;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyStringProperty;
 import javafx.beans.property.ReadOnlyStringWrapper;
 import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
 import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Headers that a proxy before the server wants. Their names are saved with the connection. Their values are secrets, which stay
 /// in memory or in the system's keychain.
@@ -66,7 +64,7 @@ final class HeadersForm {
     }
 
     /// Returns the value of each name; empty for those that the environment or the keychain has.
-    private Map<String, String> values() {
+    Map<String, String> values() {
         Map<String, String> values = new HashMap<>();
         rows.stream()
                 .filter(row -> !row.typedName().isEmpty())
@@ -74,24 +72,6 @@ final class HeadersForm {
                         values.merge(
                                 row.typedName(), row.value().get(), (a, b) -> b.isBlank() ? a : b));
         return values;
-    }
-
-    /// Returns an error message for a header that can't be sent.
-    Optional<String> mistake() {
-        try {
-            var _ = new ExtraHeaders(values());
-            return Optional.empty();
-        } catch (IllegalArgumentException e) {
-            return Optional.of(
-                    Messages.text("connect.headers.mistake", String.valueOf(e.getMessage())));
-        }
-    }
-
-    /// Returns the typed values, and those of the environment for all other headers. Call it only without [#mistake()].
-    ExtraHeaders with(ExtraHeaders offered) {
-        Map<String, String> typed = values();
-        typed.values().removeIf(String::isBlank);
-        return offered.with(typed);
     }
 
     ObservableList<Row> rows() {

@@ -1,86 +1,58 @@
 package dev.reseat.ui.connect;
 
 import dev.reseat.profile.Keychain;
+import dev.reseat.profile.KeychainSecrets;
 import dev.reseat.profile.SavedConnection;
 import dev.reseat.ui.state.UiServices;
 import dev.reseat.ui.text.Messages;
-import dev.reseat.vault.ExtraHeaders;
-import dev.reseat.vault.Namespace;
 import dev.reseat.vault.ServerAddress;
 import dev.reseat.vault.signin.Login;
+
 import java.io.IOException;
-import java.util.HashMap;
-import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
-/// Secrets that the user keeps in the system's keychain. Each belongs to one address, auth method and user, so that it reaches
-/// no other server.
+/// Uses the system's keychain for the Connect screen, and tells the user what fails.
 final class KeptSecrets {
     private final UiServices host;
     private final Keychain keychain;
+    private final KeychainSecrets kept;
     private final Consumer<String> trouble;
 
     /// @param trouble receives a sentence on the FX thread if a secret can't be kept or deleted
     KeptSecrets(UiServices host, Consumer<String> trouble) {
         this.host = host;
         this.keychain = host.keychain();
+        this.kept = new KeychainSecrets(keychain);
         this.trouble = trouble;
-    }
-
-    /// Names the secret as people find it in their keychain.
-    static String entry(SavedConnection of) {
-        String signIn = of.extras().signInNamespace();
-        String at = signIn.isEmpty() ? of.namespace() : new Namespace(signIn).path();
-        String namespace = at.isEmpty() ? "" : at + "/";
-        String mount = of.mount().isEmpty() ? of.method().id() : of.mount();
-        return "Reseat: %s/v1/%sauth/%s %s"
-                .formatted(of.address(), namespace, mount, of.user())
-                .strip();
-    }
-
-    /// Names the value of a header. All connections to the same address share it.
-    private static String entry(SavedConnection of, String header) {
-        return "Reseat: %s %s".formatted(of.address(), header.toLowerCase(Locale.ROOT));
-    }
-
-    private static Stream<String> entries(SavedConnection of) {
-        Stream<String> headers = of.extras().headerNames().stream().map(name -> entry(of, name));
-        return Stream.concat(of.keepsLogin() ? Stream.of(entry(of)) : Stream.empty(), headers);
     }
 
     /// Adds the kept secret if the user entered none. Blocks.
     ///
     /// @throws IOException if there is none; the message is a sentence for the user
     Login complete(Login typed, SavedConnection used) throws IOException {
-        return used.keepsLogin() && typed.secret().isBlank()
-                ? typed.with(read(entry(used)))
-                : typed;
+        try {
+            return kept.complete(typed, used);
+        } catch (IOException e) {
+            throw worded(e);
+        }
     }
 
     /// Adds the kept values of headers that the user left empty. Blocks.
     ServerAddress complete(ServerAddress typed, SavedConnection used) throws IOException {
-        ExtraHeaders headers = typed.route().headers();
-        for (String name : used.extras().headerNames()) {
-            if (!headers.has(name)) {
-                headers = headers.with(Map.of(name, read(entry(used, name))));
-            }
+        try {
+            return kept.complete(typed, used);
+        } catch (IOException e) {
+            throw worded(e);
         }
-        return typed.with(headers);
     }
 
-    private String read(String entry) throws IOException {
-        String kept;
-        try {
-            kept = keychain.read(entry);
-        } catch (IOException e) {
-            throw new IOException(text("connect.keep.unread", e), e);
-        }
-        if (kept.isEmpty()) {
-            throw new IOException(Messages.text("connect.keep.none"));
-        }
-        return kept;
+    private static IOException worded(IOException e) {
+        return new IOException(
+                e instanceof KeychainSecrets.Missing
+                        ? Messages.text("connect.keep.none")
+                        : text("connect.keep.unread", e),
+                e);
     }
 
     /// Finds out whether this computer can keep secrets.
@@ -100,14 +72,7 @@ final class KeptSecrets {
         if (!used.keepSecret()) {
             return;
         }
-        Map<String, String> secrets = new HashMap<>();
-        if (used.keepsLogin() && !secret.isBlank()) {
-            secrets.put(entry(used), secret);
-        }
-        Map<String, String> headers = server.route().headers().values();
-        used.extras()
-                .headerNames()
-                .forEach(name -> secrets.put(entry(used, name), headers.getOrDefault(name, "")));
+        Map<String, String> secrets = KeychainSecrets.toStore(used, secret, server);
         if (!secrets.keySet().stream().allMatch(this::isKept)) {
             host.notifications().say(Messages.text("connect.keep.unsaved"));
             return;
@@ -125,7 +90,7 @@ final class KeptSecrets {
     /// Deletes the secret of a connection that no longer keeps it, unless another one does.
     void forget(SavedConnection gone) {
         if (gone.keepSecret()) {
-            entries(gone)
+            KeychainSecrets.entries(gone)
                     .filter(entry -> !isKept(entry))
                     .forEach(entry ->
                             ask(
@@ -138,7 +103,7 @@ final class KeptSecrets {
     private boolean isKept(String entry) {
         return host.connections().all().stream()
                 .filter(SavedConnection::keepSecret)
-                .flatMap(KeptSecrets::entries)
+                .flatMap(KeychainSecrets::entries)
                 .anyMatch(entry::equals);
     }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.profile.KeychainSecrets;
 import dev.reseat.profile.SavedConnection;
 import dev.reseat.vault.FailedRequest;
 import dev.reseat.vault.Namespace;
@@ -81,7 +82,7 @@ class LoginTest {
         assertEquals("/", kept.extras().signInNamespace());
         assertEquals(
                 "Reseat: https://bao.example.com:8200/v1/auth/userpass alex",
-                KeptSecrets.entry(kept));
+                KeychainSecrets.entry(kept));
 
         Remedy back = remedy(refused).orElseThrow();
         assertEquals("Sign in in team-a", back.label());

@@ -1,0 +1,64 @@
+package dev.reseat.profile;
+
+import dev.reseat.vault.ExtraHeaders;
+import dev.reseat.vault.NodeAddress;
+import dev.reseat.vault.Token;
+import dev.reseat.vault.signin.EnvironmentDefaults;
+import dev.reseat.vault.signin.EnvironmentDefaults.Sourced;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.Optional;
+
+/// The token, second factor and headers of the user's environment. They go only to the environment's address.
+public final class EnvironmentSecrets {
+    private final EnvironmentDefaults offer;
+
+    /// Another address of the environment's server, which the user has accepted.
+    private final @Nullable NodeAddress moved;
+
+    public EnvironmentSecrets(EnvironmentDefaults offer) {
+        this(offer, null);
+    }
+
+    private EnvironmentSecrets(EnvironmentDefaults offer, @Nullable NodeAddress moved) {
+        this.offer = offer;
+        this.moved = moved;
+    }
+
+    /// Returns the secrets of a newer reading of the environment. An accepted address stays accepted.
+    public EnvironmentSecrets with(EnvironmentDefaults now) {
+        return new EnvironmentSecrets(now, moved);
+    }
+
+    /// Lets the secrets follow to another address of their server, which the user has accepted. They follow only on the same
+    /// host, and not if they would lose their encryption.
+    public EnvironmentSecrets moved(NodeAddress from, NodeAddress to) {
+        boolean same =
+                from.shorter().contains(to) || (to.host().equals(from.host()) && !to.unencrypted());
+        return new EnvironmentSecrets(offer, same && belongTo(from) ? to : null);
+    }
+
+    /// Returns the token with its source, if it may go to this address.
+    public Optional<Sourced<Token>> token(NodeAddress address) {
+        return only(address, offer.token());
+    }
+
+    String factor(NodeAddress address) {
+        return only(address, offer.factor()).map(Sourced::value).orElse("");
+    }
+
+    ExtraHeaders headers(NodeAddress address) {
+        return only(address, offer.headers()).map(Sourced::value).orElse(ExtraHeaders.NONE);
+    }
+
+    private <T> Optional<Sourced<T>> only(NodeAddress address, @Nullable Sourced<T> secret) {
+        return belongTo(address) ? Optional.ofNullable(secret) : Optional.empty();
+    }
+
+    private boolean belongTo(NodeAddress address) {
+        Sourced<String> own = offer.address();
+        return own != null
+                && (address.equals(NodeAddress.typed(own.value())) || address.equals(moved));
+    }
+}

@@ -1,0 +1,136 @@
+package dev.reseat.profile;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.reseat.client.HttpSignIn;
+import dev.reseat.fakes.FakeKeychain;
+import dev.reseat.practice.BadDay;
+import dev.reseat.practice.Flavour;
+import dev.reseat.practice.PracticeCluster;
+import dev.reseat.vault.Cluster;
+import dev.reseat.vault.ExtraHeaders;
+import dev.reseat.vault.NodeAddress;
+import dev.reseat.vault.signin.SignIn;
+
+import org.junit.jupiter.api.Assertions;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+class ConnectionAccessTest {
+    private static final String OWN = "https://eu.invalid:8200";
+
+    @TempDir Path home;
+
+    private final FakeKeychain keychain = new FakeKeychain();
+    private final KeychainSecrets kept = new KeychainSecrets(keychain);
+
+    private EnvironmentSecrets environment() {
+        Map<String, String> variables =
+                Map.of(
+                        "VAULT_ADDR", OWN,
+                        "VAULT_TOKEN", "s.own",
+                        "VAULT_MFA", "totp:123456",
+                        "VAULT_HEADERS", "X-Gate: open");
+        Defaults none = new Defaults(Map.of(), List.of());
+        return new EnvironmentSecrets(new EnvironmentOffer(variables, home, none, home).read());
+    }
+
+    private ConnectionAccess access(Map<String, String> texts) {
+        return new ConnectionAccess(SavedConnection.of(texts), EnteredSecrets.NONE, environment());
+    }
+
+    @Test
+    void aSavedConnectionSignsInWithoutAWindow() throws IOException {
+        Path file = new Directories(home, home, home).connectionsFile();
+        try (PracticeCluster practice =
+                PracticeCluster.start(Flavour.OPENBAO_2_7_2, BadDay.ALL_WELL)) {
+            String address = practice.activeAddress().toString();
+            SavedConnection made =
+                    SavedConnection.of(Map.of("address", address, "readOnly", "true"))
+                            .keepingSecret(true);
+            assertEquals("", ConnectionsFile.read(file, Assertions::fail).write(List.of(made)));
+            keychain.store(KeychainSecrets.entry(made), practice.token());
+
+            SavedConnection saved =
+                    ConnectionsFile.read(file, Assertions::fail).connections().getFirst();
+            ConnectionAccess access =
+                    new ConnectionAccess(saved, EnteredSecrets.NONE, environment());
+            SignIn.Outcome outcome =
+                    new HttpSignIn(Clock.systemUTC())
+                            .signIn(
+                                    kept.complete(access.server(), saved),
+                                    kept.complete(access.login(), saved),
+                                    _ ->
+                                            CompletableFuture.failedFuture(
+                                                    new AssertionError("asked")));
+
+            try (Cluster cluster =
+                    assertInstanceOf(SignIn.Outcome.SignedIn.class, outcome).cluster()) {
+                assertTrue(cluster.readToken().known().isPresent());
+                assertTrue(cluster.readOnly());
+            }
+        }
+    }
+
+    @Test
+    void theSecretsOfTheEnvironmentGoOnlyToItsAddress() {
+        ConnectionAccess own = access(Map.of("address", OWN));
+        assertEquals("s.own", own.login().secret());
+        assertEquals("totp:123456", own.login().factor());
+        assertTrue(own.server().route().headers().has("X-Gate"));
+
+        ConnectionAccess other = access(Map.of("address", "https://eu.invalid:8201"));
+        assertEquals("", other.login().secret());
+        assertEquals("", other.login().factor());
+        assertEquals(ExtraHeaders.NONE, other.server().route().headers());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "https://eu.invalid:8200, https://eu.invalid:8443, true",
+        "https://eu.invalid:8200, http://eu.invalid:8200, false",
+        "https://eu.invalid:8200, https://us.invalid:8200, false",
+        "https://eu.invalid:8201, https://eu.invalid:8443, false"
+    })
+    void theTokenFollowsOnlyFromItsAddressToTheSameHostWithEncryption(
+            String from, String to, boolean follows) {
+        NodeAddress accepted = new NodeAddress(to);
+        EnvironmentSecrets moved = environment().moved(new NodeAddress(from), accepted);
+        assertEquals(follows, moved.token(accepted).isPresent());
+    }
+
+    @Test
+    void aSecretThatTheKeychainLacksIsNotTakenFromTheEnvironment() {
+        ConnectionAccess access = access(Map.of("address", OWN, "keepSecret", "true"));
+        assertThrows(
+                KeychainSecrets.Missing.class,
+                () -> kept.complete(access.login(), access.connection()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "https://eu.invalid, otherAddresses, http://eu-2.invalid, OTHER_ADDRESS_UNENCRYPTED",
+        "http://eu.invalid, headers, X-Gate, HEADERS_UNENCRYPTED",
+        "https://eu.invalid, namespace, team a, NAMESPACE",
+        "https://eu.invalid, serverName, https://eu, SERVER_NAME",
+        "ftp://eu.invalid, note, imported, ADDRESS"
+    })
+    void aConnectionWithAMistakeGivesNoAddress(
+            String address, String field, String value, ConnectionMistake.Kind kind) {
+        ConnectionAccess access = access(Map.of("address", address, field, value));
+        assertEquals(kind, access.mistake().orElseThrow().kind());
+        assertThrows(IllegalStateException.class, access::server);
+    }
+}
