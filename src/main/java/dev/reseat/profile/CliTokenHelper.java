@@ -4,7 +4,6 @@ import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.TextFile;
 import dev.reseat.vault.Token;
 import dev.reseat.vault.TokenHelper;
-
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;

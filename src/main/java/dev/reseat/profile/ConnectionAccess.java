@@ -9,13 +9,11 @@ import dev.reseat.vault.TlsSettings;
 import dev.reseat.vault.signin.AuthMethod;
 import dev.reseat.vault.signin.Login;
 import dev.reseat.vault.signin.ProxyAddress;
-
-import org.jspecify.annotations.Nullable;
-
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// Makes the address and the login from a connection and its secrets. Doesn't block: [KeychainSecrets] adds what the keychain
 /// has.

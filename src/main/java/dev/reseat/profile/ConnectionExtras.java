@@ -2,7 +2,6 @@ package dev.reseat.profile;
 
 import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.ServerAddress;
-
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

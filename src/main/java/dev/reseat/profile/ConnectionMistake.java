@@ -4,7 +4,6 @@ import dev.reseat.vault.ExtraHeaders;
 import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.ServerAddress;
 import dev.reseat.vault.signin.ProxyAddress;
-
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Map;

@@ -2,7 +2,6 @@ package dev.reseat.profile;
 
 import dev.reseat.profile.json.JsonFields;
 import dev.reseat.profile.json.JsonFile;
-
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;

@@ -8,9 +8,6 @@ import dev.reseat.vault.Token;
 import dev.reseat.vault.TokenHelper;
 import dev.reseat.vault.signin.EnvironmentDefaults;
 import dev.reseat.vault.signin.EnvironmentDefaults.Sourced;
-
-import org.jspecify.annotations.Nullable;
-
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
@@ -24,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Reads the variables that the servers' CLIs use. As in these, `BAO_X` overrides `VAULT_X` even if it is empty, and both
 /// share the token file. The administrator's [Defaults] fill the gaps.

@@ -5,10 +5,8 @@ import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.Token;
 import dev.reseat.vault.signin.EnvironmentDefaults;
 import dev.reseat.vault.signin.EnvironmentDefaults.Sourced;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// The token, second factor and headers of the user's environment. They go only to the environment's address.
 public final class EnvironmentSecrets {

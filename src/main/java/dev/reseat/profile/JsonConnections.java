@@ -5,7 +5,6 @@ import dev.reseat.profile.json.JsonFile;
 import dev.reseat.profile.json.JsonReader;
 import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.TextFile;
-
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;

@@ -4,7 +4,6 @@ import dev.reseat.vault.ExtraHeaders;
 import dev.reseat.vault.Namespace;
 import dev.reseat.vault.ServerAddress;
 import dev.reseat.vault.signin.Login;
-
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Locale;

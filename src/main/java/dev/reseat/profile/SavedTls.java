@@ -1,7 +1,6 @@
 package dev.reseat.profile;
 
 import dev.reseat.vault.TextFile;
-
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 

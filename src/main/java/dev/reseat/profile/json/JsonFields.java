@@ -1,7 +1,5 @@
 package dev.reseat.profile.json;
 
-import tools.jackson.databind.util.RawValue;
-
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -11,6 +9,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
+import tools.jackson.databind.util.RawValue;
 
 /// The fields of a JSON object.
 ///

@@ -7,7 +7,6 @@ import dev.reseat.ui.board.model.BoardColumn;
 import dev.reseat.ui.board.model.BoardPlan;
 import dev.reseat.ui.board.model.BoardState;
 import dev.reseat.ui.board.model.ScrollPosition;
-
 import java.util.Optional;
 import java.util.function.Consumer;
 

@@ -1,10 +1,8 @@
 package dev.reseat.ui.board;
 
 import dev.reseat.ui.board.model.BoardState;
-
-import javafx.scene.input.KeyEvent;
-
 import java.util.function.Consumer;
+import javafx.scene.input.KeyEvent;
 
 /// Keyboard shortcuts of the board. Letters and digits start typing in the filter.
 final class BoardKeys {

@@ -7,15 +7,13 @@ import dev.reseat.ui.kit.PanelWidgets;
 import dev.reseat.ui.kit.TextClipboard;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.MountFilter;
-
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import javafx.scene.control.ContextMenu;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.SeparatorMenuItem;
 import javafx.scene.input.ContextMenuEvent;
-
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
 
 /// The context menu of the element under the mouse, or of the focused one if opened by keyboard.
 final class BoardMenu {

@@ -2,7 +2,6 @@ package dev.reseat.ui.board;
 
 import dev.reseat.ui.board.content.Element;
 import dev.reseat.ui.board.model.BoardState;
-
 import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.input.ScrollEvent;

@@ -18,7 +18,7 @@ import dev.reseat.ui.board.paint.BoardPainter;
 import dev.reseat.ui.board.paint.ElementTooltip;
 import dev.reseat.ui.board.paint.Minimap;
 import dev.reseat.ui.text.Messages;
-
+import java.util.Optional;
 import javafx.geometry.Orientation;
 import javafx.scene.AccessibleAttribute;
 import javafx.scene.AccessibleRole;
@@ -28,8 +28,6 @@ import javafx.scene.control.ScrollBar;
 import javafx.scene.control.Tooltip;
 import javafx.scene.image.WritableImage;
 import javafx.scene.layout.Region;
-
-import java.util.Optional;
 
 /// Draws the board and its scroll bar. Draws at most once per frame, and only the visible part.
 final class BoardSurface extends Region {

@@ -9,7 +9,9 @@ import dev.reseat.ui.kit.Segmented;
 import dev.reseat.ui.kit.Visibility;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.MountFilter;
-
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.ContentDisplay;
@@ -19,10 +21,6 @@ import javafx.scene.control.SeparatorMenuItem;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
-
-import java.util.ArrayList;
-import java.util.List;
-import java.util.stream.Stream;
 
 /// The controls above the board: filter, grouping, facets, next problem, selection and view.
 ///

@@ -10,7 +10,6 @@ import dev.reseat.ui.kit.Page;
 import dev.reseat.ui.kit.PanelWidgets;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.MountFilter;
-
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;

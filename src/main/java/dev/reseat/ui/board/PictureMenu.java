@@ -4,16 +4,14 @@ import dev.reseat.ui.kit.FileQuestion;
 import dev.reseat.ui.kit.Png;
 import dev.reseat.ui.state.UiServices;
 import dev.reseat.ui.text.Messages;
-
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
 import javafx.scene.control.MenuItem;
 import javafx.scene.image.WritableImage;
 import javafx.scene.input.Clipboard;
 import javafx.scene.input.ClipboardContent;
 import javafx.scene.input.KeyCombination;
-
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
-import java.util.List;
 
 /// Saves or copies a screenshot of the visible part of the board, and reports the result.
 final class PictureMenu {

@@ -12,7 +12,6 @@ import dev.reseat.ui.text.RunCount;
 import dev.reseat.ui.text.Tone;
 import dev.reseat.ui.text.VerdictBadge;
 import dev.reseat.vault.MountPath;
-
 import java.util.ArrayList;
 import java.util.List;
 

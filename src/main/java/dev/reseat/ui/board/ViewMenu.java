@@ -5,7 +5,9 @@ import dev.reseat.ui.board.model.BoardModel;
 import dev.reseat.ui.kit.Icon;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.MountFilter;
-
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
 import javafx.beans.property.IntegerProperty;
 import javafx.scene.control.Button;
 import javafx.scene.control.CheckMenuItem;
@@ -15,10 +17,6 @@ import javafx.scene.control.MenuItem;
 import javafx.scene.control.RadioMenuItem;
 import javafx.scene.control.SeparatorMenuItem;
 import javafx.scene.control.ToggleGroup;
-
-import java.util.ArrayList;
-import java.util.List;
-import java.util.stream.Stream;
 
 /// The view menu: how the board is drawn, and the controls above it, which don't always fit there.
 final class ViewMenu {

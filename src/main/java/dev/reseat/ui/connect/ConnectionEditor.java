@@ -7,7 +7,12 @@ import dev.reseat.ui.state.Preferences;
 import dev.reseat.ui.state.SavedConnections;
 import dev.reseat.ui.state.UiServices;
 import dev.reseat.vault.NodeAddress;
-
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import javafx.beans.binding.Bindings;
 import javafx.beans.binding.BooleanBinding;
 import javafx.beans.property.ReadOnlyObjectProperty;
@@ -16,13 +21,6 @@ import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
 import javafx.collections.ListChangeListener;
 import javafx.collections.WeakListChangeListener;
-
-import java.util.Comparator;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.Optional;
-import java.util.function.Consumer;
-import java.util.function.Predicate;
 
 /// Shows saved connections in the form, and saves what the user types there. FX thread only.
 final class ConnectionEditor {

@@ -7,7 +7,6 @@ import dev.reseat.ui.state.UiServices;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.vault.ServerAddress;
 import dev.reseat.vault.signin.Login;
-
 import java.io.IOException;
 import java.util.Map;
 import java.util.function.Consumer;

@@ -2,11 +2,9 @@ package dev.reseat.ui.connect;
 
 import dev.reseat.profile.SavedTls;
 import dev.reseat.ui.text.Messages;
-
+import java.util.Optional;
 import javafx.beans.property.StringProperty;
 import javafx.beans.value.ObservableValue;
-
-import java.util.Optional;
 
 /// The texts typed for TLS, as [SavedTls] explains them.
 ///

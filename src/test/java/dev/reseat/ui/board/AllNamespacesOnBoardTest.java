@@ -14,15 +14,13 @@ import dev.reseat.ui.board.paint.ElementTooltip;
 import dev.reseat.ui.state.OtherNamespace;
 import dev.reseat.ui.text.MountFilter;
 import dev.reseat.vault.MountPath;
-
-import org.junit.jupiter.api.Test;
-
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Test;
 
 /// The board with the mounts of all namespaces. All are visible, and those of the current namespace are selectable.
 class AllNamespacesOnBoardTest {

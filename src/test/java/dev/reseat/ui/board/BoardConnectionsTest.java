@@ -31,13 +31,11 @@ import dev.reseat.vault.MountPath;
 import dev.reseat.vault.Part;
 import dev.reseat.vault.PluginType;
 import dev.reseat.vault.VaultFailure;
-
-import org.junit.jupiter.api.Test;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Test;
 
 /// Database connections on the board: below their engine, with cables to their plugins.
 class BoardConnectionsTest {

@@ -13,16 +13,13 @@ import dev.reseat.ui.board.content.Element;
 import dev.reseat.ui.board.model.Columns;
 import dev.reseat.ui.window.Toolkit;
 import dev.reseat.vault.MountPath;
-
+import java.util.List;
+import java.util.Set;
 import javafx.geometry.Point2D;
 import javafx.scene.image.Image;
 import javafx.scene.input.KeyCode;
-
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-
-import java.util.List;
-import java.util.Set;
 
 @OnScreen
 class BoardMouseTest {

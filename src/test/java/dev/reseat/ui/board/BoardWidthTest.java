@@ -13,17 +13,14 @@ import dev.reseat.ui.window.Pictures;
 import dev.reseat.ui.window.Screen;
 import dev.reseat.ui.window.Toolkit;
 import dev.reseat.ui.window.WindowModel;
-
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
 import javafx.scene.layout.Region;
-
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-
-import java.util.List;
-import java.util.Locale;
-import java.util.stream.Stream;
 
 /// All three columns of the board are visible at every window size and text size.
 @Tag("pictures")

@@ -16,7 +16,6 @@ import dev.reseat.ui.state.Threads;
 import dev.reseat.vault.AllNamespaces;
 import dev.reseat.vault.ClusterSnapshot;
 import dev.reseat.vault.Part;
-
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;

@@ -15,20 +15,17 @@ import dev.reseat.ui.state.UiServices;
 import dev.reseat.ui.window.Headless;
 import dev.reseat.ui.window.Pictures;
 import dev.reseat.ui.window.Toolkit;
-
-import javafx.scene.control.MenuButton;
-import javafx.scene.image.Image;
-import javafx.scene.input.Clipboard;
-import javafx.scene.layout.Region;
-
-import org.junit.jupiter.api.Test;
-
 import java.io.ByteArrayInputStream;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import javafx.scene.control.MenuButton;
+import javafx.scene.image.Image;
+import javafx.scene.input.Clipboard;
+import javafx.scene.layout.Region;
+import org.junit.jupiter.api.Test;
 
 @Headless
 class PictureMenuTest {

@@ -10,13 +10,11 @@ import dev.reseat.ui.board.model.Columns;
 import dev.reseat.ui.window.Toolkit;
 import dev.reseat.vault.ClusterSnapshot;
 import dev.reseat.vault.MountPath;
-
+import java.util.Set;
+import java.util.function.Predicate;
 import javafx.geometry.Point2D;
 import javafx.scene.image.Image;
 import javafx.scene.robot.Robot;
-
-import java.util.Set;
-import java.util.function.Predicate;
 
 /// A window on the screen with a cluster's board.
 final class ShownBoard implements AutoCloseable {

@@ -10,10 +10,8 @@ import dev.reseat.fakes.SampleCluster;
 import dev.reseat.reload.Progress;
 import dev.reseat.ui.state.RunView;
 import dev.reseat.vault.Answer;
-
-import org.junit.jupiter.api.Test;
-
 import java.util.List;
+import org.junit.jupiter.api.Test;
 
 /// The line above the board during and after a reload.
 class StageCardTest {

@@ -26,9 +26,6 @@ import dev.reseat.vault.signin.EnvironmentDefaults;
 import dev.reseat.vault.signin.EnvironmentDefaults.Sourced;
 import dev.reseat.vault.signin.Login;
 import dev.reseat.vault.signin.SignInQuestion;
-
-import org.junit.jupiter.api.Test;
-
 import java.time.Clock;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -36,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import org.junit.jupiter.api.Test;
 
 class ConnectModelTest {
     private static final EnvironmentDefaults OFFER =

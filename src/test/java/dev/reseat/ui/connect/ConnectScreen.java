@@ -10,7 +10,6 @@ import dev.reseat.session.Connection;
 import dev.reseat.ui.state.UiServices;
 import dev.reseat.vault.signin.EnvironmentDefaults;
 import dev.reseat.vault.signin.SignIn;
-
 import java.util.ArrayList;
 import java.util.List;
 

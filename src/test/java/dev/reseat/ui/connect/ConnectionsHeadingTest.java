@@ -11,15 +11,12 @@ import dev.reseat.ui.state.Threads;
 import dev.reseat.ui.state.UiServices;
 import dev.reseat.ui.window.Headless;
 import dev.reseat.ui.window.Toolkit;
-
+import java.time.Clock;
+import java.util.List;
 import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
 import javafx.scene.control.Label;
-
 import org.junit.jupiter.api.Test;
-
-import java.time.Clock;
-import java.util.List;
 
 @Headless
 class ConnectionsHeadingTest {

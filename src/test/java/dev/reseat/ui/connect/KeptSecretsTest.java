@@ -10,11 +10,9 @@ import dev.reseat.fakes.FakeSignIn;
 import dev.reseat.profile.SavedConnection;
 import dev.reseat.ui.state.UiServices;
 import dev.reseat.vault.VaultFailure;
-
-import org.junit.jupiter.api.Test;
-
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 
 /// Secrets in the system's keychain.
 class KeptSecretsTest {

@@ -4,10 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.reseat.vault.signin.AuthMethod;
 import dev.reseat.vault.signin.AuthMount;
-
-import org.junit.jupiter.api.Test;
-
 import java.util.List;
+import org.junit.jupiter.api.Test;
 
 class MethodChoiceTest {
     private static final AuthMount CORP = new AuthMount(AuthMethod.OIDC, "corp", "");

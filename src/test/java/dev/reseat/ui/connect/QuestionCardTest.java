@@ -7,13 +7,10 @@ import dev.reseat.ui.window.Headless;
 import dev.reseat.ui.window.Toolkit;
 import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.signin.SignInQuestion;
-
-import javafx.scene.control.Label;
-
-import org.junit.jupiter.api.Test;
-
 import java.util.ArrayList;
 import java.util.List;
+import javafx.scene.control.Label;
+import org.junit.jupiter.api.Test;
 
 @Headless
 class QuestionCardTest {

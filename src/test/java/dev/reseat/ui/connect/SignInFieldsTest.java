@@ -8,15 +8,12 @@ import dev.reseat.ui.window.Headless;
 import dev.reseat.ui.window.Toolkit;
 import dev.reseat.vault.signin.AuthMethod;
 import dev.reseat.vault.signin.AuthMount;
-
+import java.time.Duration;
+import java.util.stream.IntStream;
 import javafx.scene.Scene;
 import javafx.scene.control.ChoiceBox;
 import javafx.stage.Stage;
-
 import org.junit.jupiter.api.Test;
-
-import java.time.Duration;
-import java.util.stream.IntStream;
 
 @Headless
 class SignInFieldsTest {

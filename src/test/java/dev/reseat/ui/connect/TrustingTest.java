@@ -15,14 +15,11 @@ import dev.reseat.vault.signin.ConnectionStep;
 import dev.reseat.vault.signin.Login;
 import dev.reseat.vault.signin.SignIn;
 import dev.reseat.vault.signin.SignInQuestion;
-
-import javafx.scene.control.Button;
-
-import org.junit.jupiter.api.Test;
-
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Consumer;
+import javafx.scene.control.Button;
+import org.junit.jupiter.api.Test;
 
 /// The decision to trust a certificate, made by the user.
 @Headless

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.reseat.ui.window.Headless;
 import dev.reseat.ui.window.QuickRobot;
 import dev.reseat.ui.window.Toolkit;
-
+import java.util.List;
 import javafx.beans.property.SimpleStringProperty;
 import javafx.scene.Node;
 import javafx.scene.Scene;
@@ -18,10 +18,7 @@ import javafx.scene.input.KeyCode;
 import javafx.scene.layout.VBox;
 import javafx.scene.shape.Path;
 import javafx.stage.Stage;
-
 import org.junit.jupiter.api.Test;
-
-import java.util.List;
 
 /// The caret is visible while the user types, and doesn't blink.
 @Headless

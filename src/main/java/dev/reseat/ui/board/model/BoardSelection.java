@@ -7,7 +7,6 @@ import dev.reseat.ui.board.content.PluginName;
 import dev.reseat.ui.board.content.Range;
 import dev.reseat.ui.state.Selection;
 import dev.reseat.vault.MountPath;
-
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

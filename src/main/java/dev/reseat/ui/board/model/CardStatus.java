@@ -4,10 +4,8 @@ import dev.reseat.ui.board.content.Element;
 import dev.reseat.ui.board.draw.BoardCanvas;
 import dev.reseat.ui.board.draw.BoardColor;
 import dev.reseat.ui.text.BadgeText;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// The state of an element, for its card and its tooltip. A mount that is down says so, whatever a reload has shown before. No
 /// other class decides that.

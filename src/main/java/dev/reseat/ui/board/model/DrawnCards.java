@@ -2,13 +2,11 @@ package dev.reseat.ui.board.model;
 
 import dev.reseat.ui.board.content.BoardPicture;
 import dev.reseat.ui.board.content.Element;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// Caches the texts of cards without a reload, because breaking them into lines takes longer than drawing them.
 final class DrawnCards {

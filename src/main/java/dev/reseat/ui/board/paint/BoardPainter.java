@@ -5,7 +5,6 @@ import dev.reseat.ui.board.model.BoardColumn;
 import dev.reseat.ui.board.model.BoardPlan;
 import dev.reseat.ui.board.model.BoardState;
 import dev.reseat.ui.board.model.Columns;
-
 import java.util.Optional;
 
 /// Draws the visible part of the board, cables below cards. The time depends on what is visible, not on the number of mounts.

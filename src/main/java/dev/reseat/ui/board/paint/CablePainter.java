@@ -10,11 +10,9 @@ import dev.reseat.ui.text.BadgeText;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.MountTrouble;
 import dev.reseat.ui.text.Tone;
-
+import java.util.Optional;
 import javafx.scene.canvas.GraphicsContext;
 import javafx.scene.shape.StrokeLineCap;
-
-import java.util.Optional;
 
 /// Draws the cables, and the counts of mounts outside the view.
 record CablePainter(

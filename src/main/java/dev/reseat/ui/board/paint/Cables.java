@@ -15,14 +15,12 @@ import dev.reseat.ui.board.model.RunBadge;
 import dev.reseat.ui.text.BadgeText;
 import dev.reseat.ui.text.CellStatus;
 import dev.reseat.vault.MountState;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /// Chooses the cables to draw. Mounts outside the view are bundled, so the number depends on what is visible.
 ///

@@ -7,7 +7,6 @@ import dev.reseat.ui.board.model.BoardState;
 import dev.reseat.ui.board.model.CardStatus;
 import dev.reseat.ui.board.model.Columns;
 import dev.reseat.ui.board.model.RunBadge;
-
 import org.jspecify.annotations.Nullable;
 
 /// The common parts of all cards: box, focus ring and sockets.

@@ -13,10 +13,8 @@ import dev.reseat.ui.board.model.CardStatus;
 import dev.reseat.ui.board.model.Columns;
 import dev.reseat.ui.board.model.DrawnCard;
 import dev.reseat.ui.text.Tone;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// Draws the elements of all columns.
 record CardPainter(CardFrame frame) {

@@ -7,7 +7,6 @@ import dev.reseat.ui.board.model.BoardState;
 import dev.reseat.ui.board.model.CardStatus;
 import dev.reseat.ui.board.model.RunBadge;
 import dev.reseat.ui.text.Messages;
-
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 

@@ -6,7 +6,6 @@ import dev.reseat.ui.board.content.MountIndex;
 import dev.reseat.ui.board.content.PluginName;
 import dev.reseat.ui.board.model.BoardState;
 import dev.reseat.ui.board.model.ChosenParts;
-
 import java.util.Optional;
 
 /// Decides what is highlighted and what is dimmed. Highlights the hovered element and its connections, otherwise the selection.

@@ -11,7 +11,6 @@ import dev.reseat.ui.board.model.ScrollPosition;
 import dev.reseat.ui.board.model.Sizes;
 import dev.reseat.ui.text.BadgeText;
 import dev.reseat.ui.text.Tone;
-
 import java.util.BitSet;
 import java.util.Optional;
 

@@ -14,12 +14,10 @@ import dev.reseat.ui.state.OtherNamespace;
 import dev.reseat.vault.AllNamespaces;
 import dev.reseat.vault.NamespaceTree;
 import dev.reseat.vault.Part;
-
-import org.junit.jupiter.api.Test;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
 
 /// Unreadable namespaces on the board.
 class UnreadableGroupsTest {

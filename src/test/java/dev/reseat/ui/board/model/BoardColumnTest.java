@@ -5,11 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.ui.board.Boards;
 import dev.reseat.ui.board.content.Element;
-
-import org.junit.jupiter.api.Test;
-
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 
 class BoardColumnTest {
     private static final double TALL = 30;

@@ -15,11 +15,9 @@ import dev.reseat.ui.board.content.Range;
 import dev.reseat.ui.text.MountFilter;
 import dev.reseat.vault.MountPath;
 import dev.reseat.vault.PluginType;
-
-import org.junit.jupiter.api.Test;
-
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
 
 class BoardSelectionTest {
     private static final PluginName SSO = new PluginName(PluginType.AUTH, "corp-sso");

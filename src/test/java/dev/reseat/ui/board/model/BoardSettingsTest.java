@@ -9,9 +9,7 @@ import dev.reseat.fakes.LargeCluster;
 import dev.reseat.ui.board.Boards;
 import dev.reseat.ui.board.content.Grouping;
 import dev.reseat.ui.state.Preferences;
-
 import javafx.beans.property.SimpleBooleanProperty;
-
 import org.junit.jupiter.api.Test;
 
 class BoardSettingsTest {

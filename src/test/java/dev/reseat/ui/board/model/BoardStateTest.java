@@ -19,14 +19,12 @@ import dev.reseat.ui.state.DetailsHistory;
 import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.vault.MountPath;
 import dev.reseat.vault.PluginType;
-
-import org.junit.jupiter.api.Test;
-
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
 
 class BoardStateTest {
     private final BoardState large = Boards.of(LargeCluster.of(14_000));

@@ -32,14 +32,12 @@ import dev.reseat.vault.Mount;
 import dev.reseat.vault.MountLocation;
 import dev.reseat.vault.MountPath;
 import dev.reseat.vault.Part;
-
-import org.junit.jupiter.api.Test;
-
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 
 /// A reload on the board: the state of mounts, groups, plugins and nodes.
 class RunOverlayTest {

@@ -20,11 +20,9 @@ import dev.reseat.ui.board.model.BoardState;
 import dev.reseat.ui.board.model.Columns;
 import dev.reseat.vault.MountPath;
 import dev.reseat.vault.PluginType;
-
-import org.junit.jupiter.api.Test;
-
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
 
 class CablesTest {
     private static final Columns COLUMNS = Columns.of(900, 1);

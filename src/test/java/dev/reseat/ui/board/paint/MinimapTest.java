@@ -12,7 +12,6 @@ import dev.reseat.ui.board.model.BoardColumn;
 import dev.reseat.ui.board.model.BoardState;
 import dev.reseat.ui.board.model.Columns;
 import dev.reseat.vault.AllNamespaces;
-
 import org.junit.jupiter.api.Test;
 
 /// The minimap of a board on which most namespaces are unreadable.
