@@ -35,6 +35,8 @@ module dev.reseat {
             tools.jackson.databind;
     opens dev.reseat.reload to
             tools.jackson.databind;
+    opens dev.reseat.tour to
+            tools.jackson.databind;
     opens dev.reseat.vault to
             tools.jackson.databind;
 

@@ -1,8 +1,12 @@
 package dev.reseat;
 
 import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.target;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.TOP_LEVEL_CLASSES;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.name;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
@@ -20,6 +24,12 @@ import com.tngtech.archunit.lang.ArchRule;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import dev.reseat.session.Session;
+import dev.reseat.reload.rehearsal.Rehearsal;
+import dev.reseat.session.Runs;
+import dev.reseat.reload.Runner;
+import dev.reseat.reload.plan.Planner;
+import dev.reseat.vault.Cluster;
 
 /// Which room may know which, and what none may do. Rules about rooms that are still empty hold already.
 class ArchitectureTest {
@@ -119,12 +129,37 @@ class ArchitectureTest {
     }
 
     @Test
-    void windowKnowsVaultAndReload() {
-        mayKnow(
-                "ui",
-                List.of("vault", "reload"),
-                "views show snapshots and runs, wherever these come from");
-    }
+void profileKnowsNoWindow() { mayKnow("profile", List.of("vault", "client"), "a program without a window finds the same folders and connections");
+}
+
+@Test
+void sessionKnowsNoWindow() {
+mayKnow("session", List.of("vault", "reload", "history", "profile"), "the rules of safety hold for whoever asks");
+}
+
+@Test
+void windowKnowsNeitherWireNorJournal() {
+mayKnow("ui", List.of("vault", "reload", "profile", "session"), "views show snapshots and runs, wherever these come from");
+}
+
+@Test
+void tourDrivesTheWindow() {
+mayKnow("tour", List.of("vault", "reload", "profile", "session", "ui"), "it does what a user can do, and no more");
+}
+
+@Test
+void onlyTheSessionPlansRunsOrRehearses() {
+holds(noClasses().that().resideOutsideOfPackages("dev.reseat.session..", "dev.reseat.reload..")
+.should().callConstructorWhere(target(owner(belongToAnyOf(Planner.class, Runner.class, Rehearsal.class).and(TOP_LEVEL_CLASSES))))
+.because("each of these can change a server without asking the rules"));
+holds(noClasses().that().doNotHaveFullyQualifiedName(Session.class.getName())
+.should().accessTargetWhere(target(owner(assignableTo(Runs.class))).and(target(nameMatching("start|rehearse"))))
+.because("a change needs an approval"));
+holds(noClasses().that().resideOutsideOfPackages("dev.reseat.reload..", "dev.reseat.client..", "dev.reseat.session..")
+.should().accessTargetWhere(target(owner(assignableTo(Cluster.class))).and(target(name("send"))))
+.because("only a run or a rehearsal sends a change"));
+}
+
 
     @Test
     void nobodyKnowsTheApp() {
@@ -181,7 +216,7 @@ class ArchitectureTest {
 
     @Test
     void librariesStayInTheirRooms() {
-        List<String> window = List.of("ui", "app");
+        List<String> window = List.of("ui", "tour", "app");
         for (String library :
                 List.of("javafx..", "org.controlsfx..", "atlantafx..", "org.kordamp..")) {
             onlyIn(library, window, "everything else runs without a window");
@@ -189,10 +224,11 @@ class ArchitectureTest {
         onlyIn("okhttp3..", List.of("client"), "one room talks to servers");
         onlyIn(
                 "tools.jackson..",
-                List.of("client", "practice", "history", "app"),
+                List.of("client", "practice", "history", "profile.json", "app"),
                 "records and nouns do not know how they are written down");
         onlyIn("java.sql..", List.of("history", "app"), "one room knows the disk's language");
-        onlyIn("picocli..", List.of("app"), "one room knows the command line");
+        onlyIn("com.microsoft.credentialstorage..", List.of("profile"), "one room knows the keychain");
+onlyIn("picocli..", List.of("app"), "one room knows the command line");
         onlyIn("ch.qos.logback..", List.of("app"), "others log by System.Logger");
     }
 

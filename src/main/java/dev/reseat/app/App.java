@@ -12,6 +12,8 @@ import dev.reseat.profile.SavedConnection;
 import dev.reseat.profile.SystemKeychain;
 import dev.reseat.profile.json.JsonFile;
 import dev.reseat.reload.ReloadRun;
+import dev.reseat.session.JournaledRuns;
+import dev.reseat.session.LeftRun;
 import dev.reseat.ui.kit.Theme;
 import dev.reseat.ui.reload.ReloadModel;
 import dev.reseat.ui.state.BackgroundRuns;
@@ -29,10 +31,6 @@ import dev.reseat.vault.ServerAddress;
 import dev.reseat.vault.signin.EnvironmentDefaults;
 import dev.reseat.vault.signin.EnvironmentDefaults.Sourced;
 import dev.reseat.vault.signin.SignIn;
-
-import javafx.scene.image.Image;
-import javafx.stage.WindowEvent;
-
 import java.time.Clock;
 import java.time.ZoneId;
 import java.util.ArrayDeque;
@@ -45,6 +43,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
+import javafx.scene.image.Image;
+import javafx.stage.WindowEvent;
+import dev.reseat.tour.Tour;
 
 /// Creates all parts of the program by constructor and closes them in reverse order. Shows the first window before it uses
 /// the network, the journal or a practice server.
@@ -189,7 +190,7 @@ final class App implements AutoCloseable {
     }
 
     /// Shows in all windows what becomes of a run that its own window has left. If none is visible at the end, the next start does.
-    private void follow(BackgroundRuns.Going left) {
+    private void follow(LeftRun left) {
         threads.fx()
                 .execute(() -> {
                     if (!left.over()) {
@@ -221,7 +222,7 @@ final class App implements AutoCloseable {
     }
 
     private void tellEnd(ReloadRun run) {
-        shared.background().show(new BackgroundRuns.Going(run, true, () -> {}));
+        shared.background().show(new LeftRun(run, true, () -> {}));
     }
 
     private void offerAll() {
@@ -418,9 +419,7 @@ final class App implements AutoCloseable {
         return runs;
     }
 
-    EnvironmentDefaults offer() {
-        return offer;
-    }
+    
 
     @Override
     public void close() {
@@ -432,4 +431,7 @@ final class App implements AutoCloseable {
             }
         }
     }
+
+/// Returns what a tour needs of the first window.
+Tour.Program toured() { return new Tour.Program(model(), reload(), runs, offer); }
 }

@@ -2,6 +2,8 @@ package dev.reseat.app;
 
 import dev.reseat.profile.SavedConnection;
 import dev.reseat.session.Connection;
+import dev.reseat.session.JournaledRuns;
+import dev.reseat.session.Runs;
 import dev.reseat.ui.refresh.LiveState;
 import dev.reseat.ui.reload.ReloadModel;
 import dev.reseat.ui.state.OpenConnection;
@@ -14,11 +16,9 @@ import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.VaultFailure;
 import dev.reseat.vault.signin.EnvironmentDefaults;
 import dev.reseat.vault.signin.SignIn;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// One of the program's windows, with its own connection and its own practice cluster.
 final class AppWindow implements AutoCloseable {
@@ -30,11 +30,11 @@ final class AppWindow implements AutoCloseable {
     private @Nullable Window shown;
 
     AppWindow(
-            UiServices services, SignIn signIn, EnvironmentDefaults offer, JournaledRuns journal) {
+            UiServices services, SignIn signIn, EnvironmentDefaults offer, Runs runs) {
         this.services = services;
-        ConnectedRuns runs = new ConnectedRuns(journal, services.threads().background());
+        
         model = new WindowModel(services, signIn, offer, practice);
-        model.connectionProperty().subscribe(runs::connected);
+        
         asked = new ExternalRequest(model);
         reloadFeature = new ReloadFeature(model, runs);
         model.snapshots().mounts().shownProperty().subscribe(_ -> tellOthers());

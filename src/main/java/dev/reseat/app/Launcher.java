@@ -19,6 +19,10 @@ import java.util.concurrent.Executors;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
+import dev.reseat.tour.Tour;
+import dev.reseat.tour.TourStage;
+import dev.reseat.tour.ModelThread;
+import dev.reseat.tour.ExitCode;
 
 /// Decides between opening a window, running a tour, and handing over to a running Reseat. Creates the program while JavaFX
 /// starts.
@@ -94,7 +98,7 @@ final class Launcher {
             App app = models.call(() -> new App(folders, defaults, thread));
             ShutdownGuard last = guard(app);
             try {
-                return new Tour(options, app, models, folder, Terminal::out).walk();
+                return new Tour(options.tourInto(folder), app.toured(), models, Terminal::out).walk();
             } finally {
                 app.close();
                 last.release();
@@ -165,8 +169,8 @@ final class Launcher {
                 .start(() -> {
                     int code = ExitCode.STUCK;
                     try {
-                        TourStage stage = new TourStage(window, app.model(), folder);
-                        code = new Tour(options, app, stage, folder, Terminal::out).walk();
+                        TourStage stage = new TourStage(window.stage(), Platform::runLater, app.model(), folder);
+                        code = new Tour(options.tourInto(folder), app.toured(), stage, Terminal::out).walk();
                     } finally {
                         app.close();
                         int result = code;

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import dev.reseat.tour.TourRequest;
 
 /// Options of the command line, parsed by picocli. Don't change them afterwards.
 @Command(
@@ -136,4 +137,7 @@ final class Options {
     List<MountPath> tourPaths() {
         return tourMounts.stream().map(p -> new MountPath(p.endsWith("/") ? p : p + "/")).toList();
     }
+
+/// Describes the tour that these options ask for.
+TourRequest tourInto(Path folder) { return new TourRequest(tourServer, tourPaths(), practice, badDay, folder); }
 }

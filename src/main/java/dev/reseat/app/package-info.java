@@ -1,4 +1,3 @@
-/// Assembles the program. {@link dev.reseat.app.Main} reads the command line. {@link dev.reseat.app.App} creates every part
-/// by constructor and closes it in reverse order. {@link dev.reseat.app.Tour} drives the real window without a user.
-/// Depends on all other packages; none depends on it.
+/// Starts and assembles the program. {@link dev.reseat.app.Main} reads the command line. {@link dev.reseat.app.App} creates
+/// every part by constructor and closes it in reverse order. Depends on all other packages; none depends on it.
 package dev.reseat.app;

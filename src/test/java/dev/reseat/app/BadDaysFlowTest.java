@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.fakes.MemoryThrowAwayMounts;
 import dev.reseat.fakes.Plans;
 import dev.reseat.practice.BadDay;
 import dev.reseat.practice.Flavour;
@@ -35,14 +36,6 @@ import dev.reseat.vault.MountPath;
 import dev.reseat.vault.Node;
 import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.TestRead;
-
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
-
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -53,6 +46,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// Problems of the practice cluster, played from sign-in to verdict, and back to health by what the verdict offers.
 @Tag("slow") // waits for what a real server would take
@@ -63,7 +62,7 @@ class BadDaysFlowTest {
     /// What a test has started, the last first.
     private final Deque<AutoCloseable> open = new ArrayDeque<>();
 
-    @TempDir private Path folder;
+    
 
     @AfterEach
     void stop() throws Exception {
@@ -116,10 +115,7 @@ class BadDaysFlowTest {
         ReloadPlan plan = plan(operator, ReloadScope.GLOBAL);
 
         RehearsalResult result =
-                operator.rehearsal(
-                                new ThrowAwayFile(
-                                        new JsonFile(folder.resolve("kept.json")), _ -> {}))
-                        .run(plan, _ -> {});
+                operator.rehearse(plan, new MemoryThrowAwayMounts());
 
         assertEquals(
                 List.of("bao-3"),
@@ -145,13 +141,7 @@ class BadDaysFlowTest {
     void aTestReadFindsTheNodeWhereTheNewVersionRunsButDoesNotWork() {
         Operator operator = operator(start(Flavour.OPENBAO_2_7_2, BadDay.ONE_NODE_UNABLE));
         ReloadPlan plan =
-                new Planner(
-                                InstantSource.system(),
-                                _ -> Optional.of(new TestRead("auth/corp/config")))
-                        .plan(
-                                Assessment.of(operator.read()),
-                                choice(ReloadScope.GLOBAL, List.of()),
-                                Plans.CONNECTION);
+                operator.plan(choice(ReloadScope.GLOBAL, List.of()), (_, _) -> Optional.of(new TestRead("auth/corp/config")));
         assertTrue(
                 plan.checks().stream()
                         .anyMatch(c -> c.text().startsWith("Tests auth/corp/config on each")));

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import dev.reseat.session.JournaledRuns;
 
 /// Runs the complete program as its own process and kills it while its request is in flight.
 @Tag("slow")

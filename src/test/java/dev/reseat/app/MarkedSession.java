@@ -20,6 +20,9 @@ import javafx.scene.control.MenuItem;
 import javafx.scene.control.TextInputControl;
 import javafx.scene.input.Clipboard;
 import org.jspecify.annotations.Nullable;
+import dev.reseat.tour.TourStage;
+import dev.reseat.tour.ModelThread;
+import javafx.application.Platform;
 
 /// What a person does in a whole session, with marked secrets.
 final class MarkedSession {
@@ -47,7 +50,7 @@ final class MarkedSession {
             App app, Window window, RepeatingServer server, Path folder, Map<String, String> left) {
         this.app = app;
         this.window = window;
-        this.stage = new TourStage(window, app.model(), folder);
+        this.stage = new TourStage(window.stage(), Platform::runLater, app.model(), folder);
         this.server = server;
         this.folder = folder;
         this.left = left;

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.parallel.ResourceAccessMode;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import dev.reseat.tour.TourStage;
 
 /// Follows *Move to a new version* of the guide on the practice cluster, by its buttons.
 @Tag("slow") // waits for what a real server would take
@@ -50,7 +51,7 @@ class MoveInPracticeTest {
                                 });
                 app.model().connect().startPractice(flavour.id(), day.id());
             });
-            TourStage stage = new TourStage(window, app.model(), folder);
+            TourStage stage = new TourStage(window.stage(), Platform::runLater, app.model(), folder);
             stage.await("the cluster is read", () -> OpenProgram.hasRead(app.model()));
             stage.run(() ->
                     app.model()

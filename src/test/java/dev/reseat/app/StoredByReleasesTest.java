@@ -1,13 +1,12 @@
 package dev.reseat.app;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import static java.util.Map.entry;
 import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toSet;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.FakeServices;
 import dev.reseat.fakes.MemoryThrowAwayMounts;
@@ -23,6 +22,7 @@ import dev.reseat.reload.ReportFormat;
 import dev.reseat.reload.StepState;
 import dev.reseat.reload.Verdict;
 import dev.reseat.reload.rehearsal.ThrowAwayMount;
+import dev.reseat.session.JournaledRuns;
 import dev.reseat.ui.mounts.MountsModel;
 import dev.reseat.ui.state.CurrentSnapshot;
 import dev.reseat.ui.state.Preferences;
@@ -37,16 +37,6 @@ import dev.reseat.vault.MountPath;
 import dev.reseat.vault.Namespace;
 import dev.reseat.vault.signin.AuthMethod;
 import dev.reseat.vault.signin.Environment;
-
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Assertions;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-
-import tools.jackson.databind.json.JsonMapper;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -60,6 +50,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Assertions;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.json.JsonMapper;
 
 /// Opens files that earlier versions have written, each in a folder named after its commit. Every later version must do so.
 /// The last runs in the journals were in flight when their process was killed.

@@ -36,6 +36,9 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import dev.reseat.tour.Tour;
+import dev.reseat.tour.TourStage;
+import dev.reseat.tour.CellsFile;
 
 /// Runs the complete program without a user: window, client, practice cluster, runner, journal.
 @Tag("slow")
@@ -63,7 +66,7 @@ class TourTest {
 
     private static Tour tour(App app, Window window, Path folder, Consumer<String> out) {
         return new Tour(
-                new Options(), app, new TourStage(window, app.model(), folder), folder, out);
+                new Options().tourInto(folder), app.toured(), new TourStage(window.stage(), Platform::runLater, app.model(), folder), out);
     }
 
     private static List<String> states(JsonNode cells, String node) {

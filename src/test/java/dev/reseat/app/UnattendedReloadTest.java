@@ -18,6 +18,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceAccessMode;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import tools.jackson.databind.json.JsonMapper;
+import dev.reseat.tour.Tour;
+import dev.reseat.tour.ModelThread;
+import dev.reseat.tour.ExitCode;
 
 /// Runs a reload to its exit code with the models alone, as on a machine where nothing can be drawn.
 @Tag("slow")
@@ -32,7 +35,7 @@ class UnattendedReloadTest {
         try (ExecutorService thread = Executors.newSingleThreadExecutor()) {
             ModelThread models = new ModelThread(thread);
             try (App app = models.call(() -> OpenProgram.app(folder, Map.of(), thread))) {
-                return new Tour(options, app, models, folder, lines::add).walk();
+                return new Tour(options.tourInto(folder), app.toured(), models, lines::add).walk();
             }
         }
     }

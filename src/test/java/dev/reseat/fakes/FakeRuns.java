@@ -11,7 +11,6 @@ import dev.reseat.reload.Verdict;
 import dev.reseat.reload.Verdicts;
 import dev.reseat.reload.rehearsal.PluginChange;
 import dev.reseat.reload.rehearsal.RehearsalResult;
-import dev.reseat.ui.reload.RunService;
 import dev.reseat.vault.Answer;
 import dev.reseat.vault.PluginBuild;
 import dev.reseat.vault.Probe;
@@ -23,9 +22,14 @@ import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import dev.reseat.session.Runs;
+import dev.reseat.session.Connection;
+import dev.reseat.reload.RunId;
+import dev.reseat.session.Started;
+import dev.reseat.session.Refusal;
 
 /// Runs whose events a test adds one by one. Nothing is sent.
-public final class FakeRuns implements RunService {
+public final class FakeRuns implements Runs {
     private final String refusal;
     private final List<ReloadPlan> started = new ArrayList<>();
     private final List<String> asked = new ArrayList<>();
@@ -57,22 +61,31 @@ public final class FakeRuns implements RunService {
         recording = true;
     }
 
-    public Started start(ReloadPlan plan, Consumer<Progress> taker) {
-        return start(plan, SecretValues.NONE, taker);
-    }
-
     @Override
-    public Started start(ReloadPlan plan, SecretValues secrets, Consumer<Progress> taker) {
+public void connected(Connection on) {}
+
+@Override
+public void leave(RunId run) {}
+
+@Override
+public Started start(Connection on, ReloadPlan plan, SecretValues secrets, Consumer<Progress> taker) { return start(plan, taker); }
+
+    public Started start(ReloadPlan plan, Consumer<Progress> taker) {
         if (!refusal.isEmpty()) {
-            return new Started.Not(refusal);
+            return new Refusal(Refusal.Code.NOT_RECORDED, refusal);
         }
         started.add(plan);
         publish = taker;
         if (!recording) {
             show(new Progress(ReloadRun.of(plan), ""));
         }
-        return new Started.Begun(
-                new Handle() {
+        return new Started.Begun() {
+@Override
+public Progress progress() { return Objects.requireNonNull(progress); }
+
+@Override
+public boolean ended() { return run().verdict().isPresent(); }
+
                     @Override
                     public void stopAfterThisStep() {
                         asked.add("stop");
@@ -85,20 +98,18 @@ public final class FakeRuns implements RunService {
 
                     @Override
                     public void finishInBackground() {
-                        asked.add("finish");
-                    }
-                });
+                        asked.add("finish"); } };
     }
 
     /// Finds that everything answers.
     @Override
-    public List<ReloadEvent> checkAgain(ReloadRun run) {
+    public List<ReloadEvent> checkAgain(Connection on, ReloadRun run) {
         asked.add("check");
         return List.of(new ReloadEvent.CheckedAgain(run.last() + 1, now, 1, List.of(), List.of()));
     }
 
     @Override
-    public RehearsalResult askNodes(ReloadPlan plan, List<PluginChange> builds) {
+    public RehearsalResult askNodes(Connection on, ReloadPlan plan, List<PluginChange> builds) {
         nodesAsked++;
         return rows;
     }
@@ -115,7 +126,7 @@ public final class FakeRuns implements RunService {
     }
 
     @Override
-    public RehearsalResult rehearse(ReloadPlan plan, Consumer<RehearsalResult> taker) {
+    public RehearsalResult rehearse(Connection on, ReloadPlan plan, Consumer<RehearsalResult> taker) {
         taker.accept(rehearsal);
         return rehearsal;
     }

@@ -1,23 +1,21 @@
 package dev.reseat.fakes;
 
 import dev.reseat.profile.ConnectionFiles;
+import dev.reseat.session.RunHistory;
 import dev.reseat.ui.state.LastSeen;
 import dev.reseat.ui.state.Notifications;
 import dev.reseat.ui.state.Preferences;
-import dev.reseat.ui.state.RunHistory;
 import dev.reseat.ui.state.SavedConnections;
 import dev.reseat.ui.state.SavedFiles;
 import dev.reseat.ui.state.Threads;
 import dev.reseat.ui.state.UiServices;
 import dev.reseat.vault.ClusterSnapshot;
-
-import javafx.beans.property.SimpleStringProperty;
-
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import javafx.beans.property.SimpleStringProperty;
 
 /// Services of a window without a disk.
 public final class FakeServices {

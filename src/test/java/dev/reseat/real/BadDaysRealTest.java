@@ -10,7 +10,7 @@ import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
-import dev.reseat.reload.RunExecution;
+import dev.reseat.session.Started;
 import dev.reseat.reload.StepState;
 import dev.reseat.reload.Verdict;
 import dev.reseat.servers.Await;
@@ -143,7 +143,7 @@ class BadDaysRealTest {
         try (Operator operator = Operator.at(cluster)) {
             ReloadPlan plan =
                     operator.plan(Operator.mounts("cut/a/", "cut/b/"), ReloadScope.GLOBAL);
-            RunExecution running = operator.start(plan, new MemoryJournal(), _ -> {});
+            Started.Begun running = operator.start(plan, new MemoryJournal(), _ -> {});
             Await.until("the request arrived", () -> requests(cluster) == before + 1);
 
             cluster.kill(active);

@@ -14,7 +14,7 @@ import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.ReloadScope;
-import dev.reseat.reload.RunExecution;
+import dev.reseat.session.Started;
 import dev.reseat.reload.Verdict;
 import dev.reseat.servers.Await;
 import dev.reseat.servers.LabPlugins;
@@ -186,7 +186,7 @@ class FollowTheActiveNodeRealTest {
                             Operator.mounts("first/", "second/"),
                             ReloadScope.LOCAL,
                             Pace.ONE_BY_ONE);
-            RunExecution running = operator.start(plan, journal, _ -> {});
+            Started.Begun running = operator.start(plan, journal, _ -> {});
             Await.until(
                     kind.getSimpleName() + " is recorded",
                     () -> running.ended() || journal.events(kind).size() >= count);

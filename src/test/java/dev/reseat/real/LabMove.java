@@ -11,7 +11,7 @@ import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
-import dev.reseat.reload.RunExecution;
+import dev.reseat.session.Started;
 import dev.reseat.servers.Await;
 import dev.reseat.servers.LabPlugins;
 import dev.reseat.servers.PluginFile;
@@ -75,7 +75,7 @@ final class LabMove implements AutoCloseable {
                         }));
     }
 
-    static Findings verdict(RunExecution running) {
+    static Findings verdict(Started.Begun running) {
         Await.until(
                 "the run has a verdict",
                 VERDICT,

@@ -1,5 +1,7 @@
 package dev.reseat.real;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import dev.reseat.client.HttpSignIn;
 import dev.reseat.fakes.MemoryJournal;
 import dev.reseat.fakes.Plans;
@@ -12,7 +14,7 @@ import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
-import dev.reseat.reload.RunExecution;
+import dev.reseat.session.Started;
 import dev.reseat.reload.Runner;
 import dev.reseat.reload.SecretValues;
 import dev.reseat.reload.plan.Planner;
@@ -42,17 +44,37 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.Map;
+import dev.reseat.reload.RunId;
+import dev.reseat.session.Session;
+import dev.reseat.session.Connection;
+import dev.reseat.fakes.MemoryThrowAwayMounts;
+import dev.reseat.session.JournaledRuns;
+import java.util.Objects;
+import java.util.Optional;
+import dev.reseat.vault.signin.Environment;
+import dev.reseat.reload.Check;
+import java.util.EnumSet;
+import dev.reseat.session.Refusal;
+import dev.reseat.session.Approval;
+import dev.reseat.reload.rehearsal.RehearsalResult;
 
-/// Signs in to a real server with Reseat's own code, then reads, plans and runs like a user.
+/// Signs in to a real server with Reseat's own code, then reads, plans and runs through a [Session], like a user who
+/// accepts every risk.
 public final class Operator implements AutoCloseable {
     private static final Duration RUN_ENDS = Duration.ofSeconds(90);
 
     private final NodeAddress address;
     private final Cluster cluster;
     private final Part<TokenFacts> token;
-    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    private final Map<RunId, Basis> bases = new ConcurrentHashMap<>();
+private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
-    private Operator(NodeAddress address, Outcome.SignedIn in) {
+    /// The snapshot and the test reads with which a plan was made.
+private record Basis(Assessment shown, Session.TestReads reads) {}
+
+private Operator(NodeAddress address, Outcome.SignedIn in) {
         this.address = address;
         this.cluster = in.cluster();
         this.token = in.cluster().readToken();
@@ -120,22 +142,33 @@ public final class Operator implements AutoCloseable {
         return plan(new ReloadChoice(target, scope, pace));
     }
 
-    public ReloadPlan plan(ReloadChoice choice) {
-        return Plans.planner(InstantSource.system())
-                .plan(Assessment.of(read()), choice, new Planner.Destination("test", address));
-    }
+    public ReloadPlan plan(ReloadChoice choice) { return plan(choice, (_, _) -> Optional.empty()); }
 
-    /// Creates a careful plan that tests each mount by a read of `info`.
-    ReloadPlan planWithTests(ReloadTarget target, ReloadScope scope) {
-        return new Planner(
-                        InstantSource.system(), mount -> TestRead.of(mount, mount.value() + "info"))
-                .plan(
-                        Assessment.of(read()),
-                        new ReloadChoice(target, scope, Pace.CAREFUL),
-                        new Planner.Destination("test", address));
-    }
+public ReloadPlan plan(ReloadChoice choice, Session.TestReads reads) {
+Basis basis = new Basis(Assessment.of(read()), reads);
+ReloadPlan plan = session(basis, new MemoryJournal(), new MemoryThrowAwayMounts()).plan(choice);
+bases.put(plan.id(), basis);
+return plan;
+}
 
-    /// Creates a careful plan, which is the window's default.
+/// Creates a careful plan that tests each mount by a read of `info`.
+ReloadPlan planWithTests(ReloadTarget target, ReloadScope scope) {
+return plan(new ReloadChoice(target, scope, Pace.CAREFUL), (_, mount) -> TestRead.of(mount, mount.value() + "info"));
+}
+
+/// Each run gets a session of its own, because tests look into its journal.
+private Session session(Basis basis, Journal journal, ThrowAwayMounts kept) {
+JournaledRuns runs = new JournaledRuns(() -> journal, new WallClock(), threads, kept);
+Session session = Session.open(connection(), runs, InstantSource.system(), basis.reads());
+session.see(basis.shown());
+return session;
+}
+
+private Connection connection() { return new Connection(cluster, "test", Environment.LOCAL, address); }
+
+private Basis basis(ReloadPlan plan) { return Objects.requireNonNull(bases.get(plan.id()), "somebody else has made this plan"); }
+
+/// Creates a careful plan, which is the window's default.
     ReloadPlan plan(ReloadTarget target, ReloadScope scope) {
         return plan(target, scope, Pace.CAREFUL);
     }
@@ -150,23 +183,27 @@ public final class Operator implements AutoCloseable {
         return ended(start(plan, journal, _ -> {}));
     }
 
-    /// Begins a run.
-    public RunExecution start(ReloadPlan plan, Journal journal, Consumer<Progress> publish) {
-        try {
-            return new Runner(cluster, journal, new WallClock(), threads)
-                    .start(plan, SecretValues.NONE, publish);
-        } catch (JournalException e) {
-            throw new AssertionError(e);
-        }
-    }
+    /// Begins a run. If the nodes have answered something new since the plan was made, goes on all the same.
+public Started.Begun start(ReloadPlan plan, Journal journal, Consumer<Progress> publish) {
+Session session = session(basis(plan), journal, new MemoryThrowAwayMounts());
+Approval approval = Approval.of(plan).accepting(EnumSet.allOf(Check.Code.class));
+Started started = session.apply(approval, SecretValues.NONE, publish);
+if (started instanceof Refusal r && r.code() == Refusal.Code.CHANGED) { started = session.apply(approval.unreviewed(), SecretValues.NONE, publish); }
+return assertInstanceOf(Started.Begun.class, started, started.toString());
+}
 
-    /// A rehearsal that remembers its temporary mounts here.
-    public Rehearsal rehearsal(ThrowAwayMounts kept) {
-        return new Rehearsal(cluster, address, new WallClock(), kept, new MemoryJournal()::begin);
-    }
+/// Rehearses a plan, and remembers its temporary mounts here.
+public RehearsalResult rehearse(ReloadPlan plan, ThrowAwayMounts kept) {
+AtomicReference<RehearsalResult> last = new AtomicReference<>(RehearsalResult.NONE);
+assertEquals(Optional.empty(), session(basis(plan), new MemoryJournal(), kept).rehearse(Approval.of(plan), now -> last.set(now.result())));
+return last.get();
+}
+
+/// Does what a new connection does first: removes what rehearsals have left.
+void reconnect(ThrowAwayMounts kept) { new JournaledRuns(MemoryJournal::new, new WallClock(), Runnable::run, kept).connected(connection()); }
 
     /// Waits for the end of a run.
-    static ReloadRun ended(RunExecution running) {
+    static ReloadRun ended(Started.Begun running) {
         Await.until("the run ends", RUN_ENDS, running::ended);
         return running.progress().run();
     }

@@ -75,7 +75,7 @@ class RehearsalRealTest {
             ReloadPlan plan = operator.plan(Operator.mounts(mount), ReloadScope.GLOBAL);
             Rights rights = Operator.known(operator.read().rights());
             assertTrue(PluginChange.of(plan).stream().allMatch(c -> rights.mayRehearse(c.type())));
-            RehearsalResult result = operator.rehearsal(kept).run(plan, _ -> {});
+            RehearsalResult result = operator.rehearse(plan, kept);
             result.trials().forEach(t -> outcomes.put(t.node().asked().value(), t.outcome()));
             assertEquals("", result.left());
             assertEquals(List.of(), live.failures());
@@ -177,7 +177,7 @@ class RehearsalRealTest {
                                             .status()
                                     == 400);
 
-            operator.rehearsal(kept).removeLeftovers();
+            operator.reconnect(kept);
         } finally {
             NEW.installInto(missing.pluginDirectory());
         }

@@ -18,7 +18,7 @@ import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadEvent.CellRef;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
-import dev.reseat.reload.RunExecution;
+import dev.reseat.session.Started;
 import dev.reseat.reload.Verdict;
 import dev.reseat.servers.Await;
 import dev.reseat.servers.RaftCluster;
@@ -75,7 +75,7 @@ class SilenceOnVaultRealTest {
         try (Operator operator = Operator.at(cluster)) {
             ReloadPlan plan = move.plan(operator, ReloadScope.LOCAL, Pace.ONE_BY_ONE);
             int reloadsSecond = 3;
-            RunExecution running = operator.start(plan, new MemoryJournal(), _ -> {});
+            Started.Begun running = operator.start(plan, new MemoryJournal(), _ -> {});
             Await.until("the second reload arrived", () -> move.reloads() == 2);
 
             active.pause();

@@ -48,7 +48,7 @@ class VaultRehearsalRealTest {
         long process = cluster.setUp().info("rehearsed").pid();
         try (Operator operator = Operator.at(cluster)) {
             ReloadPlan plan = operator.plan(Operator.mounts("rehearsed/"), ReloadScope.LOCAL);
-            RehearsalResult result = operator.rehearsal(kept).run(plan, _ -> {});
+            RehearsalResult result = operator.rehearse(plan, kept);
             assertEquals("", result.left());
             assertEquals(1, result.trials().size());
             assertInstanceOf(expected, result.trials().getFirst().outcome());

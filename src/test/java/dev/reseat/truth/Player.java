@@ -12,7 +12,7 @@ import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
-import dev.reseat.reload.RunExecution;
+import dev.reseat.session.Started;
 import dev.reseat.reload.Step;
 import dev.reseat.servers.Await;
 import dev.reseat.servers.Product;
@@ -105,7 +105,7 @@ final class Player {
             boolean ran = false;
             ReloadRun run = ReloadRun.of(plan);
             if (plan.sendable()) {
-                RunExecution running = sent(operator, plan, journal, trouble);
+                Started.Begun running = sent(operator, plan, journal, trouble);
                 ran = trouble.strike(before, () -> decided(running));
                 run = ended(running);
             }
@@ -137,19 +137,19 @@ final class Player {
         }
     }
 
-    private static boolean decided(RunExecution running) {
+    private static boolean decided(Started.Begun running) {
         return running.progress().run().verdict().isPresent();
     }
 
-    private static ReloadRun ended(RunExecution running) {
+    private static ReloadRun ended(Started.Begun running) {
         Await.until("the run ends", RUN_ENDS, () -> decided(running));
         return running.progress().run();
     }
 
-    private static RunExecution sent(
+    private static Started.Begun sent(
             Operator operator, ReloadPlan plan, MemoryJournal journal, Trouble trouble) {
-        CompletableFuture<RunExecution> started = new CompletableFuture<>();
-        RunExecution running =
+        CompletableFuture<Started.Begun> started = new CompletableFuture<>();
+        Started.Begun running =
                 operator.start(
                         plan,
                         journal,

@@ -28,9 +28,8 @@ public final class ConfirmView extends Overlay {
     private final Label title = PanelWidgets.words("", "overlay-title");
     private final EnvironmentBadge environment = new EnvironmentBadge();
     private final CardStack body = new CardStack("reload-part", () -> {});
-    private final TextFlow ask = new TextFlow();
-    private final TextField typed = SteadyCaret.in(new TextField());
-    private final VBox guard = new VBox(ask, typed);
+    private final NameField guard = new NameField("reload-confirm-name");
+private final TextField typed = guard.input();
     private final CheckBox unseen = new CheckBox();
     private final Button cancel;
     private final Button send;
@@ -55,9 +54,7 @@ public final class ConfirmView extends Overlay {
                         model.threads()
                                 .fx()
                                 .execute(() -> scroll.setPrefViewportHeight(h.doubleValue())));
-        guard.getStyleClass().add("field");
-        typed.setId("reload-confirm-name");
-        typed.getStyleClass().add("code");
+        
         typed.textProperty().addListener((_, _, _) -> allow());
         typed.setOnAction(_ -> {
             // Enter must not send what is known to fail.
@@ -83,7 +80,7 @@ public final class ConfirmView extends Overlay {
     }
 
     private void allow() {
-        // The nodes may need seconds to tell if they have the new version.
+        
         send.setText(model.heldProperty().get() ? Messages.text("reload.confirm.held") : action);
         send.setDisable(!model.confirmedBy(typed.getText()));
     }
@@ -107,31 +104,14 @@ public final class ConfirmView extends Overlay {
         body.show(PlanCards.confirmation(plan, outdated));
         unseen.setText(PlanWords.unseen(plan));
         Visibility.show(unseen, !plan.unseen().isEmpty());
-        boolean guarded = connection.filter(SelectionRules::guarded).isPresent();
-        Visibility.show(guard, guarded);
-        connection.ifPresent(this::askFor);
+        guard.askFor(connection.filter(_ -> model.needsName(plan)));
         harmless = !plan.fails();
         action = harmless ? PlanWords.action(plan) : PlanWords.anyway(plan);
         PanelWidgets.emphasize(send, harmless ? "primary" : "danger-button");
         allow();
     }
 
-    private void askFor(Connection c) {
-        String sentence = Messages.text("reload.confirm.type", c.name());
-        int at = sentence.lastIndexOf(c.name());
-        ask.getChildren()
-                .setAll(
-                        text(sentence.substring(0, at), "flow-muted"),
-                        text(c.name(), "flow-strong"),
-                        text(sentence.substring(at + c.name().length()), "flow-muted"));
-        typed.setAccessibleText(sentence);
-    }
-
-    private static Text text(String words, String... styleClasses) {
-        Text text = new Text(words);
-        text.getStyleClass().addAll(styleClasses);
-        return text;
-    }
+    
 
     @Override
     public Node first() {

@@ -9,17 +9,19 @@ import dev.reseat.ui.state.Threads;
 import java.util.function.Consumer;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
+import dev.reseat.session.Runs;
+import java.util.Optional;
+import dev.reseat.session.Session;
 
 /// Checks an ended run again in the background, one at a time. FX thread only.
 final class LaterCheck {
     private static final System.Logger LOG = System.getLogger(LaterCheck.class.getName());
 
-    private final RunService runs;
+    private final WindowSession session;
     private final Threads threads;
     private final ReadOnlyBooleanWrapper busy = new ReadOnlyBooleanWrapper();
 
-    LaterCheck(RunService runs, Threads threads) {
-        this.runs = runs;
+    LaterCheck(WindowSession session, Threads threads) { this.session = session;
         this.threads = threads;
     }
 
@@ -27,23 +29,24 @@ final class LaterCheck {
     ///
     /// @param then receives the run with the result, on the FX thread
     void of(RunView run, Consumer<RunView> then) {
-        if (busy.get()) {
+        Optional<Session> on = session.get();
+if (busy.get() || on.isEmpty()) {
             return;
         }
         busy.set(true);
         threads.ask(
-                () -> checked(run),
+                () -> checked(on.get(), run),
                 later -> {
                     busy.set(false);
                     then.accept(later);
                 });
     }
 
-    private RunView checked(RunView view) {
+    private static RunView checked(Session on, RunView view) {
         try {
             ReloadRun run = view.run();
             EventLog events = view.events();
-            for (ReloadEvent e : runs.checkAgain(run)) {
+            for (ReloadEvent e : on.checkAgain(run)) {
                 run = run.after(e);
                 events = events.plus(e);
             }

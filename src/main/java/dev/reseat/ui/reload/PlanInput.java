@@ -18,17 +18,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import dev.reseat.session.Session;
 
 /// All input for a plan. Planning sorts and searches thousands of mounts, so it runs in the background.
 ///
 /// @param number increases with each request
-/// @param findings what is known about the plan's new versions
+
 record PlanInput(
         long number,
         Assessment assessment,
         Wanted wanted,
-        Connection connection,
-        Function<ReloadPlan, Findings> findings) {
+        Session session) {
     /// The user's selection and options.
     ///
     /// @param byPlugin true to reload the whole plugin if exactly its mounts are selected
@@ -54,10 +54,7 @@ record PlanInput(
             Optional<VersionOptions> versions,
             ReloadPlan plan) {}
 
-    Planned answer(InstantSource clock, TestReads reads) {
-        Planner.Destination to =
-                new Planner.Destination(
-                        connection.name(), connection.address(), connection.cluster().readOnly());
+    Planned answer() {
         Optional<ReloadTarget.OfPlugin> whole =
                 SelectionRules.wholePlugin(assessment, wanted.mounts());
         ReloadTarget mounts = new ReloadTarget.OfMounts(wanted.mounts().stream().sorted().toList());
@@ -68,9 +65,9 @@ record PlanInput(
                 wanted.byPlugin() && !moves
                         ? whole.map(p -> (ReloadTarget) p).orElse(mounts)
                         : mounts;
-        Planner planner = new Planner(clock, mount -> reads.of(connection, mount), findings);
+        
         return new Planned(
-                number, whole, versions, planner.plan(assessment, choice(target, version), to));
+                number, whole, versions, session.draft(assessment, choice(target, version)));
     }
 
     private ReloadChoice choice(ReloadTarget target, VersionOptions.Wanted version) {

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import dev.reseat.session.Rehearsed;
 
 /// Tells where a plan's new plugin versions don't start, and the progress and result of a rehearsal. Pure.
 final class RehearsalCards {
@@ -52,10 +53,7 @@ final class RehearsalCards {
         }
         List<PluginChange> changes =
                 known.offered() ? PluginChange.of(plan) : PluginChange.startedBy(plan);
-        String what =
-                changes.size() == 1
-                        ? changes.getFirst().label()
-                        : Messages.text("reload.rehearse.versions", changes.size());
+        String what = versions(changes);
         String text =
                 !known.offered()
                         ? Messages.text("reload.checkAgain")
@@ -75,7 +73,10 @@ final class RehearsalCards {
                                 what)));
     }
 
-    List<Card> all() {
+    /// Names the only version, or counts them.
+static String versions(List<PluginChange> changes) { return changes.size() == 1 ? changes.getFirst().label() : Messages.text("reload.rehearse.versions", changes.size()); }
+
+List<Card> all() {
         List<Card> cards = new ArrayList<>();
         known.rehearsed().flatMap(RehearsalCards::progress).ifPresent(cards::add);
         boolean fails = failures(cards);
@@ -109,7 +110,7 @@ final class RehearsalCards {
         return Card.framed("reload-rehearsal-" + before.size(), tone, title);
     }
 
-    private static Optional<Card> progress(RehearsalModel.Rehearsed rehearsed) {
+    private static Optional<Card> progress(Rehearsed rehearsed) {
         List<Trial> trials = rehearsed.result().trials();
         List<Trial> awaited = trials.stream().filter(t -> t.outcome() instanceof Awaited).toList();
         if (awaited.isEmpty() && !rehearsed.running()) {

@@ -1,241 +1,94 @@
 package dev.reseat.ui.reload;
 
-import dev.reseat.reload.Findings;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.rehearsal.PluginChange;
-import dev.reseat.reload.rehearsal.Rehearsal;
 import dev.reseat.reload.rehearsal.RehearsalResult;
 import dev.reseat.reload.rehearsal.RehearsalResult.Trial;
-import dev.reseat.reload.rehearsal.TrialWords;
-import dev.reseat.ui.state.CurrentSnapshot;
 import dev.reseat.ui.state.FxValue;
 import dev.reseat.ui.state.LatestOnlyWorker;
 import dev.reseat.ui.state.Threads;
-import dev.reseat.vault.Assessment;
-import dev.reseat.vault.Namespace;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.Function;
+import java.util.function.BooleanSupplier;
 import javafx.beans.property.ReadOnlyObjectProperty;
-import org.jspecify.annotations.Nullable;
+import javafx.beans.property.ReadOnlyObjectWrapper;
+import dev.reseat.session.Rehearsed;
+import dev.reseat.session.Session;
+import dev.reseat.session.Approval;
 
-/// What is known about the plugin versions that plans start: from the nodes' catalog rows, which are always read, and from the newest
-/// rehearsal. It counts as long as plans want the same versions. FX thread only.
+/// Asks the nodes and rehearses in the background, and shows what the session knows from that. FX thread only.
 final class RehearsalModel {
-    private final CurrentSnapshot snapshots;
-    private final Threads threads;
-    private final RunService runs;
-    private final FxValue<Optional<Rehearsed>> newest;
-    private final FxValue<Optional<Asked>> asked;
-    private final LatestOnlyWorker<Question> latest;
-    private @Nullable Question question;
-    private long questions;
+private final WindowSession session;
+private final Threads threads;
+private final FxValue<Optional<Rehearsed>> newest;
+private final LatestOnlyWorker<BooleanSupplier> questions;
+private final ReadOnlyObjectWrapper<Optional<ReloadPlan>> unconfirmed = new ReadOnlyObjectWrapper<>(Optional.empty());
 
-    /// The versions that a plan starts, and where.
-    ///
-    /// @param cluster the name that it gives itself, because the same address can lead elsewhere
-    record Subject(
-            List<PluginChange> changes, String address, String cluster, Namespace namespace) {
-        static Subject of(ReloadPlan plan) {
-            ReloadPlan.Origin o = plan.origin();
-            return new Subject(
-                    PluginChange.startedBy(plan), o.address(), o.cluster(), o.namespace());
-        }
+/// What is known about the new versions of one plan.
+///
+/// @param busy true while any rehearsal runs
+/// @param rehearsed the newest rehearsal, if it is about these versions
+record Known(boolean offered, boolean busy, Optional<Rehearsed> rehearsed, List<Trial> trials) {}
 
-        boolean samePlace(Subject other) {
-            return address.equals(other.address)
-                    && cluster.equals(other.cluster)
-                    && namespace.equals(other.namespace);
-        }
-    }
+/// @param learned runs when a rehearsal has ended or the nodes have answered, because plans can have other checks then
+RehearsalModel(WindowSession session, Threads threads, Runnable learned) {
+this.session = session;
+this.threads = threads;
+this.newest = new FxValue<>(Optional.empty(), threads.fx());
+this.questions = new LatestOnlyWorker<>(threads.background(), asked -> { if (asked.getAsBoolean()) { threads.fx().execute(learned); } });
+newest.property().subscribe(() -> { if (!running()) { learned.run(); } });
+session.connectionProperty().subscribe(this::cancel);
+}
 
-    /// A rehearsal and what it was about.
-    ///
-    /// @param running false once everything is removed
-    record Rehearsed(Subject subject, RehearsalResult result, boolean running) {
-        boolean isAbout(ReloadPlan plan) {
-            return subject.equals(Subject.of(plan));
-        }
+/// Asks the plan's nodes if they have the programs that it starts, unless they have answered since the last snapshot.
+void ask(ReloadPlan plan) { session.get().ifPresent(s -> questions.ask(() -> s.askNodes(plan, false))); }
 
-        /// Returns true if its results count for a plan, which may have only some of its versions.
-        boolean countsFor(ReloadPlan plan) {
-            return subject.samePlace(Subject.of(plan));
-        }
-    }
+/// Asks the nodes although the snapshot is the same, because the user has repaired something.
+void askAgain(ReloadPlan plan) { session.get().ifPresent(s -> questions.ask(() -> s.askNodes(plan, true))); }
 
-    /// What is known about the new versions of one plan.
-    ///
-    /// @param busy true while any rehearsal runs
-    /// @param rehearsed the newest rehearsal, if it is about these versions
-    record Known(
-            boolean offered, boolean busy, Optional<Rehearsed> rehearsed, List<Trial> trials) {}
+/// Rehearses the plan, or only asks its nodes where a rehearsal isn't possible. On production, first asks for the name.
+void check(ReloadPlan plan) {
+session.get().ifPresent(s -> {
+if (!s.mayRehearse(plan)) { askAgain(plan); }
+else if (s.needsName(plan)) { unconfirmed.set(Optional.of(plan)); }
+else { start(s, Approval.of(plan)); }
+});
+}
 
-    /// @param shown the snapshot; each is followed by one question
-    private record Question(
-            long number, ReloadPlan plan, Subject subject, Optional<Assessment> shown) {
-        List<PluginChange> builds() {
-            return PluginChange.neededFor(
-                    plan, shown.map(a -> a.snapshot().programs()).orElse(Set.of()));
-        }
-    }
+/// Returns true if the typed name allows the rehearsal that waits for it.
+boolean confirmedBy(String typed) {
+return unconfirmed.get().flatMap(plan -> session.get().filter(s -> s.objectionToRehearsal(Approval.of(plan).named(typed)).isEmpty())).isPresent();
+}
 
-    private record Asked(Question question, RehearsalResult result) {}
+void confirm(String typed) {
+if (confirmedBy(typed)) {
+Approval approval = Approval.of(unconfirmed.get().orElseThrow()).named(typed);
+cancel();
+start(session.get().orElseThrow(), approval);
+}
+}
 
-    RehearsalModel(CurrentSnapshot snapshots, Threads threads, RunService runs) {
-        this.snapshots = snapshots;
-        this.threads = threads;
-        this.runs = runs;
-        this.newest = new FxValue<>(Optional.empty(), threads.fx());
-        this.asked = new FxValue<>(Optional.empty(), threads.fx());
-        this.latest =
-                new LatestOnlyWorker<>(
-                        threads.background(),
-                        q ->
-                                asked.publish(
-                                        Optional.of(
-                                                new Asked(
-                                                        q, runs.askNodes(q.plan(), q.builds())))));
-    }
+void cancel() { unconfirmed.set(Optional.empty()); }
 
-    /// Sets what happens when a rehearsal has ended or the nodes have answered, because plans can have other checks then.
-    void whenKnown(Runnable action) {
-        newest.property()
-                .addListener((_, _, now) -> {
-                    if (now.filter(r -> !r.running()).isPresent()) {
-                        action.run();
-                    }
-                });
-        asked.property().addListener((_, _, _) -> action.run());
-    }
+private void start(Session on, Approval approval) {
+if (running()) { return; }
+Rehearsed begun = Rehearsed.begun(approval.plan());
+show(begun);
+threads.background().execute(() -> on.rehearse(approval, this::show).ifPresent(refusal -> show(begun.with(new RehearsalResult(List.of(), refusal.why()), false))));
+}
 
-    /// Asks the plan's nodes if they have the programs that it starts. Changes nothing there. Once for each snapshot, so
-    /// that a file that was copied meanwhile is found. Not again where the token may not ask.
-    void ask(ReloadPlan plan) {
-        Question next =
-                new Question(
-                        questions + 1, plan, Subject.of(plan), snapshots.shownProperty().get());
-        Question last = question;
-        boolean same = last != null && last.subject().equals(next.subject());
-        boolean refused = same && !asking() && answers().trials().isEmpty();
-        if (next.subject().changes().isEmpty()
-                || running()
-                || refused
-                || (last != null && same && last.shown().equals(next.shown()))) {
-            return;
-        }
-        questions++;
-        question = next;
-        latest.ask(next);
-    }
+private void show(Rehearsed now) { newest.publish(Optional.of(now)); }
 
-    /// Rehearses the plan, or only asks its nodes where a rehearsal isn't possible.
-    void check(ReloadPlan plan) {
-        if (offeredFor(plan)) {
-            start(plan);
-        } else {
-            askAgain(plan);
-        }
-    }
+Known known(ReloadPlan plan) {
+List<PluginChange> started = PluginChange.startedBy(plan);
+return new Known(session.get().filter(s -> s.mayRehearse(plan)).isPresent(), running(), newest.get().filter(r -> r.isAbout(plan)),
+ session.get().stream().flatMap(s -> s.trials(plan).stream()).filter(t -> t.change().isIn(started)).toList());
+}
 
-    /// Asks the nodes although the snapshot is the same, because the user has repaired something.
-    void askAgain(ReloadPlan plan) {
-        forget();
-        ask(plan);
-    }
+boolean running() { return newest.get().filter(Rehearsed::running).isPresent(); }
 
-    void forget() {
-        question = null;
-    }
+ReadOnlyObjectProperty<Optional<Rehearsed>> newestProperty() { return newest.property(); }
 
-    /// Returns true until the nodes have answered the newest question.
-    boolean asking() {
-        return question != null
-                && asked.get().filter(a -> a.question().number() == questions).isEmpty();
-    }
-
-    private RehearsalResult answers() {
-        return asked.get()
-                .filter(a -> question != null && a.question().subject().equals(question.subject()))
-                .map(Asked::result)
-                .orElse(RehearsalResult.NONE);
-    }
-
-    /// Returns what is known now, for plans that are made in the background.
-    Function<ReloadPlan, Findings> findings() {
-        Function<ReloadPlan, List<Trial>> known = known();
-        return plan -> TrialWords.findings(plan, known.apply(plan));
-    }
-
-    private Function<ReloadPlan, List<Trial>> known() {
-        Optional<Rehearsed> rehearsed = newest.get();
-        Question about = question;
-        RehearsalResult answers = answers();
-        return plan ->
-                TrialWords.known(
-                        plan,
-                        rehearsed
-                                .filter(r -> r.countsFor(plan))
-                                .map(Rehearsed::result)
-                                .orElse(RehearsalResult.NONE),
-                        about != null && about.subject().equals(Subject.of(plan))
-                                ? answers
-                                : RehearsalResult.NONE);
-    }
-
-    Known known(ReloadPlan plan) {
-        List<PluginChange> started = PluginChange.startedBy(plan);
-        return new Known(
-                offeredFor(plan),
-                running(),
-                newest.get().filter(r -> r.isAbout(plan)),
-                known().apply(plan).stream().filter(t -> t.change().isIn(started)).toList());
-    }
-
-    /// Returns true if the plan has something to rehearse here, and the token may do it.
-    boolean offeredFor(ReloadPlan plan) {
-        List<PluginChange> changes = PluginChange.of(plan);
-        return plan.sendable()
-                && !changes.isEmpty()
-                && Rehearsal.objection(plan.traits()).isEmpty()
-                && snapshots
-                        .shownProperty()
-                        .get()
-                        .flatMap(a -> a.snapshot().rights().known())
-                        .filter(r -> changes.stream().allMatch(c -> r.mayRehearse(c.type())))
-                        .isPresent();
-    }
-
-    /// Starts a rehearsal, unless one is running.
-    void start(ReloadPlan plan) {
-        if (running()) {
-            return;
-        }
-        // It reads the rows itself, so older answers don't count any more.
-        forget();
-        Subject subject = Subject.of(plan);
-        List<Trial> before =
-                newest.get().filter(r -> r.countsFor(plan)).stream()
-                        .flatMap(r -> r.result().trials().stream())
-                        .toList();
-        show(subject, RehearsalResult.NONE, true);
-        threads.background()
-                .execute(() -> {
-                    RehearsalResult end = runs.rehearse(plan, r -> show(subject, r, true));
-                    boolean tried = !end.trials().isEmpty();
-                    show(subject, tried ? end : new RehearsalResult(before, end.left()), false);
-                });
-    }
-
-    private void show(Subject subject, RehearsalResult result, boolean running) {
-        newest.publish(Optional.of(new Rehearsed(subject, result, running)));
-    }
-
-    boolean running() {
-        return newest.get().filter(Rehearsed::running).isPresent();
-    }
-
-    ReadOnlyObjectProperty<Optional<Rehearsed>> newestProperty() {
-        return newest.property();
-    }
+/// The plan whose rehearsal waits for the connection's name.
+ReadOnlyObjectProperty<Optional<ReloadPlan>> unconfirmedProperty() { return unconfirmed.getReadOnlyProperty(); }
 }

@@ -30,6 +30,11 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
+import dev.reseat.session.Runs;
+import dev.reseat.reload.Check;
+import dev.reseat.session.Approval;
+import dev.reseat.session.Started;
+import dev.reseat.session.Refusal;
 
 /// The state of a reload from selection to verdict, without a scene graph. Plans are made in the background, and only the newest
 /// counts.
@@ -38,7 +43,7 @@ public final class ReloadModel {
     private final CurrentSnapshot snapshots;
     private final Threads threads;
     private final Clock clock;
-    private final RunService runs;
+    private final WindowSession session;
     private final ReportModel report;
     private final LaterCheck later;
     private final RehearsalModel rehearsal;
@@ -50,7 +55,9 @@ public final class ReloadModel {
     private final ReadOnlyObjectWrapper<Optional<RunView>> shown =
             new ReadOnlyObjectWrapper<>(Optional.empty());
     private final ReadOnlyObjectProperty<Optional<Connection>> connection;
-    private Optional<RunFeed> feed = Optional.empty();
+    private Optional<Approval> waiting = Optional.empty();
+private Optional<Refusal> refusal = Optional.empty();
+private Optional<RunFeed> feed = Optional.empty();
     private final ReadOnlyBooleanWrapper held = new ReadOnlyBooleanWrapper();
     private final BooleanProperty unseenAccepted = new SimpleBooleanProperty();
     private final StringProperty note = new SimpleStringProperty("");
@@ -63,28 +70,20 @@ public final class ReloadModel {
     private long asked;
     private long answered;
 
-    public ReloadModel(
-            Selection choice,
-            CurrentSnapshot snapshots,
-            UiServices host,
-            RunService runs,
-            ReadOnlyObjectProperty<Optional<Connection>> connection) {
-        this.connection = connection;
-        this.choice = choice;
-        this.snapshots = snapshots;
+    public ReloadModel(Selection choice, WindowSession session, UiServices host) {
+this.connection = session.connectionProperty(); this.choice = choice; this.snapshots = session.snapshots();
         this.threads = host.threads();
         this.clock = host.clock();
-        this.runs = runs;
+        this.session = session;
         this.report = new ReportModel(host);
-        this.later = new LaterCheck(runs, threads);
-        this.rehearsal = new RehearsalModel(snapshots, threads, runs);
-        rehearsal.whenKnown(this::plan);
+        this.later = new LaterCheck(session, threads);
+this.rehearsal = new RehearsalModel(session, threads, this::plan);
         this.planned = new FxValue<>(Optional.empty(), threads.fx());
-        TestReads reads = new TestReads(host.remembered());
+        
         this.latest =
                 new LatestOnlyWorker<>(
                         threads.background(),
-                        q -> planned.publish(Optional.of(q.answer(clock, reads))));
+                        q -> planned.publish(Optional.of(q.answer())));
         planned.property().addListener((_, _, now) -> now.ifPresent(this::show));
         choice.mountsProperty()
                 .addListener((_, _, now) -> {
@@ -124,8 +123,7 @@ public final class ReloadModel {
         Optional<Assessment> assessment = snapshots.shownProperty().get();
         if (assessment.isEmpty()
                 || (choice.mounts().isEmpty() && !options.changes())
-                || connection.get().isEmpty()) {
-            answered = asked;
+                || session.get().isEmpty()) { answered = asked;
             offered = Optional.empty();
             held.set(false);
             state.set(new ReloadState.Nothing());
@@ -137,8 +135,7 @@ public final class ReloadModel {
                         asked,
                         assessment.get(),
                         what,
-                        connection.get().get(),
-                        rehearsal.findings()));
+                        session.get().get()));
     }
 
     private void show(PlanInput.Planned newest) {
@@ -156,13 +153,10 @@ public final class ReloadModel {
                 state.set(new ReloadState.Planning(plan, same ? trouble : ""));
             }
             case ReloadState.Confirming c -> {
-                boolean same = !SelectionRules.differ(c.plan(), plan);
-                if (!same) {
+                if (!c.plan().doesTheSameAs(plan)) {
                     held.set(false);
                     state.set(new ReloadState.Confirming(c.plan(), Optional.of(plan)));
-                } else if (held.get() && !rehearsal.asking()) {
-                    begin(c.plan());
-                }
+                } else if (held.get()) { waiting.ifPresent(this::begin); }
             }
             case ReloadState.Starting _, ReloadState.Running _, ReloadState.Ended _ -> {
                 return;
@@ -211,20 +205,25 @@ public final class ReloadModel {
         return state.get() instanceof ReloadState.Confirming c
                 && c.newer().isEmpty()
                 && !held.get()
-                && (c.plan().unseen().isEmpty() || unseenAccepted.get())
-                && connection.get().filter(on -> SelectionRules.named(on, typed)).isPresent();
-    }
+                && session.get().filter(s -> s.objection(approval(c.plan(), typed)).isEmpty()).isPresent(); }
 
-    /// Sends the confirmed plan if allowed. If a newer snapshot is still being planned, or the nodes haven't told yet if they have
-    /// the new version, waits for that plan. Then sends only if both plans are the same.
-    public void send(String typed) {
-        if (state.get() instanceof ReloadState.Confirming c && confirmedBy(typed)) {
-            held.set(planning() || rehearsal.asking());
-            if (!held.get()) {
-                begin(c.plan());
-            }
-        }
-    }
+boolean needsName(ReloadPlan plan) { return session.get().filter(s -> s.needsName(plan)).isPresent(); }
+
+/// A box accepts unseen nodes. The button itself overrides a known failure, and says so.
+private Approval approval(ReloadPlan plan, String typed) {
+List<Check.Code> accepted = Approval.risks(plan).stream().filter(c -> c.fails() || unseenAccepted.get()).map(Check::code).toList();
+return Approval.of(plan).accepting(accepted).named(typed).noted(note.get());
+}
+
+    /// Sends the confirmed plan if allowed. If another selection or snapshot is still being planned, first waits for that plan, and
+/// sends only if both are the same.
+public void send(String typed) {
+if (state.get() instanceof ReloadState.Confirming c && confirmedBy(typed)) {
+waiting = Optional.of(approval(c.plan(), typed));
+held.set(planning());
+if (!held.get()) { waiting.ifPresent(this::begin); }
+}
+}
 
     /// True if the user accepts that the confirmed plan reaches nodes that can't be seen. Each confirmation asks anew.
     public BooleanProperty unseenAcceptedProperty() {
@@ -236,8 +235,11 @@ public final class ReloadModel {
         return note;
     }
 
-    private void begin(ReloadPlan reviewed) {
-        ReloadPlan plan = reviewed.noted(note.get());
+    /// Passes an approval to the session, and shows the run or why it was refused. Does nothing during a reload.
+public void begin(Approval approval) {
+if (state.get().underWay() || session.get().isEmpty()) { return; }
+ReloadPlan plan = approval.plan();
+refusal = Optional.empty();
         held.set(false);
         state.set(new ReloadState.Starting(plan));
         shown.set(Optional.empty());
@@ -245,12 +247,16 @@ public final class ReloadModel {
         feed.ifPresent(RunFeed::forget);
         RunFeed run = new RunFeed(threads, this::show);
         feed = Optional.of(run);
-        run.begin(
-                runs,
-                plan,
-                SecretValues.NONE,
-                why -> state.set(new ReloadState.Planning(plan, why)));
-    }
+        run.begin(session.get().orElseThrow(), approval, SecretValues.NONE, why -> {
+refusal = Optional.of(why);
+state.set(new ReloadState.Planning(plan, why.why()));
+// the nodes may have told something new
+plan();
+});
+}
+
+/// The reason why the newest approval sent nothing. Empty if it did.
+public Optional<Refusal> refusal() { return refusal; }
 
     /// Shows a run. After signing in again, it is the one that was shown before.
     public void show(RunView now) {
@@ -259,17 +265,17 @@ public final class ReloadModel {
     }
 
     public void stopAfterThisStep() {
-        feed.ifPresent(f -> f.tell(RunService.Handle::stopAfterThisStep));
+        feed.ifPresent(f -> f.tell(Started.Begun::stopAfterThisStep));
     }
 
     /// Sends the rest of the plan also after the window has left the run.
     public void finishInBackground() {
-        feed.ifPresent(f -> f.tell(RunService.Handle::finishInBackground));
+        feed.ifPresent(f -> f.tell(Started.Begun::finishInBackground));
     }
 
     /// Stops watching the nodes. The current request continues.
     public void stopWatching() {
-        feed.ifPresent(f -> f.tell(RunService.Handle::stopWatching));
+        feed.ifPresent(f -> f.tell(Started.Begun::stopWatching));
     }
 
     /// Closes the verdict and returns to planning. If nothing failed, deselects the mounts that the run has handled. The

@@ -12,6 +12,14 @@ import dev.reseat.ui.state.Threads;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import dev.reseat.session.Runs;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import dev.reseat.session.Session;
+import dev.reseat.session.Refusal;
+import dev.reseat.session.Approval;
+import dev.reseat.session.Started;
 
 /// Starts a run and shows its progress. Keeps all events in order, but shows only the newest state. Panel and board get the same
 /// [RunView], so they never show different states.
@@ -20,7 +28,7 @@ public final class RunFeed {
 
     private final Threads threads;
     private final FxValue<Optional<RunView>> shown;
-    private final CompletableFuture<RunService.Handle> handle = new CompletableFuture<>();
+    private final CompletableFuture<Started.Begun> handle = new CompletableFuture<>();
     private boolean forgotten;
     // the run publishes one change at a time
     private EventLog events = EventLog.EMPTY;
@@ -35,42 +43,33 @@ public final class RunFeed {
 
     /// Starts a run in the background.
     ///
-    /// @param refused receives an error message on the FX thread if the run can't start
-    public void begin(
-            RunService runs, ReloadPlan plan, SecretValues secrets, Consumer<String> refused) {
-        threads.ask(
-                () -> start(runs, plan, secrets),
-                trouble -> {
-                    if (!trouble.isEmpty() && !forgotten) {
-                        refused.accept(trouble);
-                    }
-                });
-    }
+    /// @param refused runs on the FX thread if nothing was sent
+public void begin(Session session, Approval approval, SecretValues secrets, Consumer<Refusal> refused) {
+threads.ask(() -> start(session, approval, secrets), started -> {
+switch (started) {
+case Started.Begun _ -> {}
+case Refusal refusal -> { if (!forgotten) { refused.accept(refusal); } }
+}
+});
+}
 
-    private String start(RunService runs, ReloadPlan plan, SecretValues secrets) {
-        PlanPlaces places = PlanPlaces.of(plan);
-        // a fast run has more events than the window can show
-        LatestOnlyWorker<Step> latest =
-                new LatestOnlyWorker<>(
-                        threads.background(),
-                        s ->
-                                shown.publish(
-                                        Optional.of(
-                                                new RunView(s.progress(), s.events(), places))));
-        try {
-            return switch (runs.start(plan, secrets, progress -> latest.ask(add(progress)))) {
-                case RunService.Started.Begun b -> {
-                    handle.complete(b.handle());
-                    yield "";
-                }
-                case RunService.Started.Not n -> n.why();
-            };
-        } catch (RuntimeException e) {
-            // `RunService` promises not to throw; if it does, the window must not wait forever
-            LOG.log(System.Logger.Level.ERROR, "a run could not be begun", e);
-            return "Reseat failed before the run began, and nothing was sent: " + e.getMessage();
-        }
-    }
+private Started start(Session session, Approval approval, SecretValues secrets) {
+AtomicReference<@Nullable PlanPlaces> places = new AtomicReference<>();
+// a fast run has more events than the window can show
+LatestOnlyWorker<Step> latest = new LatestOnlyWorker<>(threads.background(), s -> {
+PlanPlaces found = places.updateAndGet(known -> known == null ? PlanPlaces.of(s.progress().run().plan()) : known);
+shown.publish(Optional.of(new RunView(s.progress(), s.events(), Objects.requireNonNull(found))));
+});
+try {
+Started started = session.apply(approval, secrets, progress -> latest.ask(add(progress)));
+if (started instanceof Started.Begun begun) { handle.complete(begun); }
+return started;
+} catch (RuntimeException e) {
+// after a defect, the window must not wait forever
+LOG.log(System.Logger.Level.ERROR, "a run could not be begun", e);
+return new Refusal(Refusal.Code.NOT_RECORDED, "Reseat failed before the run began, and nothing was sent: " + e.getMessage());
+}
+}
 
     /// Adds the newest event. Progress may come without one, for example if the journal fails.
     private Step add(Progress progress) {
@@ -87,7 +86,7 @@ public final class RunFeed {
     }
 
     /// Passes a request to the run, as soon as it has started.
-    void tell(Consumer<RunService.Handle> request) {
+    void tell(Consumer<Started.Begun> request) {
         var _ = handle.thenAccept(request);
     }
 }

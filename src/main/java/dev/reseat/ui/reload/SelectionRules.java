@@ -42,29 +42,7 @@ final class SelectionRules {
                 : Optional.empty();
     }
 
-    /// Returns true if two plans differ in any request or message. Ignores id and creation time.
-    static boolean differ(ReloadPlan a, ReloadPlan b) {
-        return !(a.choice().equals(b.choice())
-                && a.mounts().equals(b.mounts())
-                && a.nodes().equals(b.nodes())
-                && a.steps().equals(b.steps())
-                && a.leftOut().equals(b.leftOut())
-                && a.interrupted().equals(b.interrupted())
-                && a.checks().equals(b.checks()));
-    }
-
-    /// Returns true if the user must type the connection's name before sending.
-    static boolean guarded(Connection connection) {
-        return connection.environment() == Environment.PRODUCTION;
-    }
-
-    /// Returns true if the typed name allows sending. A production connection without a name is never confirmed, because an empty
-    /// text would match it.
-    static boolean named(Connection connection, String typed) {
-        return !guarded(connection)
-                || (!connection.name().isBlank()
-                        && typed.strip().equals(connection.name().strip()));
-    }
+    
 
     /// Returns the mounts that a run has handled: those whose requests all reached a server, and those left out of the plan.
     static Set<MountPath> dealtWith(ReloadRun run) {

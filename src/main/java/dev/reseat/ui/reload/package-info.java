@@ -1,4 +1,3 @@
-/// The Reload panel: the plan, its confirmation, and a run with its verdict. Entry types: {@link
-/// dev.reseat.ui.reload.ReloadModel} and {@link dev.reseat.ui.reload.ReloadPanelView}. {@link dev.reseat.ui.reload.RunService} is
-/// the port to the code that runs plans.
+/// Shows a reload from selection to verdict. It decides nothing: plans and approvals go to the window's
+/// [dev.reseat.session.Session]. Begin with [dev.reseat.ui.reload.ReloadModel].
 package dev.reseat.ui.reload;

@@ -8,20 +8,17 @@ import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.property.ReadOnlyStringProperty;
 import javafx.beans.property.ReadOnlyStringWrapper;
+import dev.reseat.session.LeftRun;
 
 /// Reloads whose window was closed or disconnected. Every window shows them until somebody has read their end. FX thread only.
 public final class BackgroundRuns {
-    private final ReadOnlyObjectWrapper<List<Going>> all = new ReadOnlyObjectWrapper<>(List.of());
+    private final ReadOnlyObjectWrapper<List<LeftRun>> all = new ReadOnlyObjectWrapper<>(List.of());
 
     private final ReadOnlyStringWrapper unreadable = new ReadOnlyStringWrapper("");
 
-    /// A run, as far as it has come.
-    ///
-    /// @param over true once it has ended, although it may have no verdict
-    /// @param stop stops it before the next request
-    public record Going(ReloadRun run, boolean over, Runnable stop) {}
+    
 
-    public void show(Going now) {
+    public void show(LeftRun now) {
         change(now.run().plan().id(), List.of(now));
     }
 
@@ -29,8 +26,8 @@ public final class BackgroundRuns {
         change(run, List.of());
     }
 
-    private void change(RunId run, List<Going> now) {
-        List<Going> changed = new ArrayList<>(all.get());
+    private void change(RunId run, List<LeftRun> now) {
+        List<LeftRun> changed = new ArrayList<>(all.get());
         changed.removeIf(g -> g.run().plan().id().equals(run));
         changed.addAll(now);
         all.set(List.copyOf(changed));
@@ -45,7 +42,7 @@ public final class BackgroundRuns {
         return unreadable.getReadOnlyProperty();
     }
 
-    public ReadOnlyObjectProperty<List<Going>> allProperty() {
+    public ReadOnlyObjectProperty<List<LeftRun>> allProperty() {
         return all.getReadOnlyProperty();
     }
 }

@@ -4,6 +4,7 @@ import dev.reseat.profile.ConnectionFiles;
 import dev.reseat.profile.Keychain;
 
 import java.time.Clock;
+import dev.reseat.session.RunHistory;
 
 /// Services that the window's models need from the program.
 ///

@@ -7,6 +7,7 @@ import dev.reseat.reload.RunId;
 import dev.reseat.reload.RunName;
 import dev.reseat.reload.StepState;
 import dev.reseat.session.Connection;
+import dev.reseat.session.LeftRun;
 import dev.reseat.ui.kit.Action;
 import dev.reseat.ui.kit.Card;
 import dev.reseat.ui.kit.Line;
@@ -21,10 +22,6 @@ import dev.reseat.ui.text.RunCount;
 import dev.reseat.ui.text.Tone;
 import dev.reseat.ui.text.VerdictBadge;
 import dev.reseat.vault.NodeAddress;
-
-import javafx.beans.property.ReadOnlyObjectProperty;
-import javafx.beans.property.ReadOnlyObjectWrapper;
-
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -33,6 +30,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.beans.property.ReadOnlyObjectWrapper;
 
 /// What the window has to tell above its screens, the gravest first. A closed message stays hidden until its text changes.
 final class Banners {
@@ -140,7 +139,7 @@ final class Banners {
                                         () -> background.showUnreadable(""))));
     }
 
-    private Card left(BackgroundRuns.Going going) {
+    private Card left(LeftRun going) {
         ReloadRun run = going.run();
         if (going.over()) {
             return ended(run);

@@ -3,7 +3,6 @@ package dev.reseat.ui.window;
 import dev.reseat.session.Connection;
 import dev.reseat.ui.namespaces.AllNamespacesModel;
 import dev.reseat.ui.namespaces.NamespacesModel;
-import dev.reseat.ui.refresh.Session;
 import dev.reseat.ui.search.SearchItem;
 import dev.reseat.ui.search.Section;
 import dev.reseat.ui.state.DetailsTarget;
@@ -12,16 +11,17 @@ import dev.reseat.ui.state.UiServices;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.vault.Namespace;
 import java.util.List;
+import dev.reseat.ui.refresh.LiveConnection;
 
 /// The current namespace, and switching to another one. FX thread only.
 final class NamespaceNavigation {
     private final WindowModel shell;
-    private final Session session;
+    private final LiveConnection session;
     private final UiServices host;
     private final NamespacesModel namespaces;
     private final AllNamespacesModel all;
 
-    NamespaceNavigation(WindowModel shell, Session session, UiServices host) {
+    NamespaceNavigation(WindowModel shell, LiveConnection session, UiServices host) {
         this.shell = shell;
         this.session = session;
         this.host = host;

@@ -1,7 +1,6 @@
 package dev.reseat.ui.window;
 
 import dev.reseat.session.Connection;
-import dev.reseat.ui.refresh.Session;
 import dev.reseat.ui.state.CurrentSnapshot;
 import dev.reseat.ui.state.Preferences;
 import dev.reseat.vault.Assessment;
@@ -17,11 +16,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
+import dev.reseat.ui.refresh.LiveConnection;
 
 /// What the user says to addresses that only the cluster names: whether they may get the token, and whether a cluster behind a
 /// loopback address is local. Remembers it for each entered address. FX thread only.
 public final class NodeAddresses {
-    private final Session session;
+    private final LiveConnection live;
     private final Preferences remembered;
     private final Set<NodeAddress> postponed = new HashSet<>();
     private final ReadOnlyObjectWrapper<List<NodeAddress>> asked =
@@ -29,11 +29,11 @@ public final class NodeAddresses {
     private final ReadOnlyObjectWrapper<Optional<NodeAddress>> elsewhere =
             new ReadOnlyObjectWrapper<>(Optional.empty());
 
-    NodeAddresses(Session session, CurrentSnapshot snapshots, Preferences remembered) {
-        this.session = session;
+    NodeAddresses(LiveConnection live, CurrentSnapshot snapshots, Preferences remembered) {
+        this.live = live;
         this.remembered = remembered;
         snapshots.shownProperty().subscribe(now -> now.ifPresent(this::look));
-        session.connectionProperty()
+        live.connectionProperty()
                 .subscribe(now -> {
                     if (now.isEmpty()) {
                         postponed.clear();
@@ -44,10 +44,11 @@ public final class NodeAddresses {
     }
 
     /// Begins a connection with the answers that the user gave earlier.
-    void begin(Connection made) {
+    void begin(Connection signedIn) {
+Connection made = signedIn.owning(ownNodes(signedIn));
         made.cluster().accept(accepted(made.address()).collect(Collectors.toSet()));
-        Optional<NodeAddress> place = elsewhere(made);
-        session.begin(place.isEmpty() ? made : made.as(Environment.PRODUCTION));
+        Optional<NodeAddress> place = made.tunnelTo();
+        live.begin(place.isEmpty() ? made : made.as(Environment.PRODUCTION));
         if (place.isPresent()) {
             // only now, because beginning a connection ends the one before
             elsewhere.set(place);
@@ -55,13 +56,11 @@ public final class NodeAddresses {
     }
 
     private void look(Assessment now) {
-        session.connectionProperty()
+        live.connectionProperty()
                 .get()
                 .ifPresent(to -> {
                     asked.set(needed(now) ? open(to) : List.of());
-                    elsewhere(to)
-                            .ifPresent(place -> {
-                                session.regardAs(Environment.PRODUCTION);
+                    to.tunnelTo().ifPresent(place -> { live.regardAs(Environment.PRODUCTION, to.ownNodes());
                                 elsewhere.set(Optional.of(place));
                             });
                 });
@@ -80,20 +79,9 @@ public final class NodeAddresses {
                 .toList();
     }
 
-    /// Finds an address that shows that a loopback address is a tunnel, such as one to production. The user's answer holds only
-    /// for the addresses named then, because tomorrow the same tunnel can lead to another cluster.
-    private Optional<NodeAddress> elsewhere(Connection to) {
-        boolean guessed = to.environment() == Environment.LOCAL && to.address().local();
-        Set<NodeAddress> known = read(local(to.address())).collect(Collectors.toSet());
-        return away(to).filter(a -> guessed && !known.contains(a))
-                .min(Comparator.comparing(NodeAddress::value));
-    }
+    private Set<NodeAddress> ownNodes(Connection to) { return read(local(to.address())).collect(Collectors.toSet()); }
 
-    private static Stream<NodeAddress> away(Connection to) {
-        return to.cluster().named().stream().filter(a -> !a.local());
-    }
-
-    private Stream<NodeAddress> accepted(NodeAddress entered) {
+private Stream<NodeAddress> accepted(NodeAddress entered) {
         return read(nodes(entered));
     }
 
@@ -120,13 +108,13 @@ public final class NodeAddresses {
 
     /// Lets the token go to these addresses, now and whenever the user connects to the same address.
     void accept(List<NodeAddress> nodes) {
-        session.connectionProperty()
+        live.connectionProperty()
                 .get()
                 .ifPresent(to -> {
                     to.cluster().accept(Set.copyOf(nodes));
                     keep(nodes(to.address()), nodes.stream());
                     asked.set(open(to));
-                    session.refresh();
+                    live.refresh();
                 });
     }
 
@@ -142,13 +130,12 @@ public final class NodeAddresses {
 
     void askAgain() {
         postponed.clear();
-        session.connectionProperty().get().ifPresent(to -> asked.set(open(to)));
+        live.connectionProperty().get().ifPresent(to -> asked.set(open(to)));
     }
 
     /// Regards the connection as local, now and whenever the same address leads to the same cluster.
     void local() {
-        session.connectionProperty().get().ifPresent(to -> keep(local(to.address()), away(to)));
-        session.regardAs(Environment.LOCAL);
+        live.connectionProperty().get().ifPresent(to -> { keep(local(to.address()), to.remoteNodes()); live.regardAs(Environment.LOCAL, ownNodes(to)); });
         elsewhere.set(Optional.empty());
     }
 

@@ -10,7 +10,6 @@ import dev.reseat.ui.reload.ConfirmView;
 import dev.reseat.ui.reload.ReloadModel;
 import dev.reseat.ui.reload.ReloadPanelView;
 import dev.reseat.ui.reload.ReloadState;
-import dev.reseat.ui.reload.RunService;
 import dev.reseat.ui.reload.history.EvidenceView;
 import dev.reseat.ui.reload.history.PastModel;
 import dev.reseat.ui.reload.history.PastWords;
@@ -27,6 +26,9 @@ import java.util.List;
 import java.util.Optional;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.scene.Node;
+import dev.reseat.session.Runs;
+import dev.reseat.ui.reload.WindowSession;
+import dev.reseat.ui.reload.ConfirmRehearsalView;
 
 /// The window's reload views: the side panel, the Evidence screen and the dialogs. Each view is created on first use.
 public final class ReloadFeature {
@@ -41,11 +43,12 @@ public final class ReloadFeature {
     private boolean planAwaited;
 
     /// Connects the models to the window: a new read after each run, and the dialog before leaving.
-    public ReloadFeature(WindowModel shell, RunService runs) {
+    public ReloadFeature(WindowModel shell, Runs runs) {
         UiServices host = shell.services();
         ReadOnlyObjectProperty<Optional<Connection>> connection = shell.connectionProperty();
         ZoneId zone = host.clock().getZone();
-        this.reload = new ReloadModel(shell.choice(), shell.snapshots(), host, runs, connection);
+        WindowSession session = new WindowSession(connection, shell.snapshots(), host, runs);
+this.reload = new ReloadModel(shell.choice(), session, host);
         this.past =
                 new PastModel(
                         host,
@@ -55,12 +58,7 @@ public final class ReloadFeature {
         this.leave = new LeaveModel(reload);
         this.newVersion =
                 new NewVersionModel(
-                        shell.snapshots(),
-                        connection,
-                        runs,
-                        shell.practice(),
-                        host.threads(),
-                        host.clock(),
+                        session, shell.practice(), host.threads(),
                         shell::readAgain);
         this.copies = shell.copies();
         this.panel = new Lazy<>(() -> panel(shell));
@@ -221,7 +219,7 @@ public final class ReloadFeature {
     /// Creates the dialogs for confirming a reload, for leaving during one, and for a new version.
     List<Node> questions() {
         return List.of(
-                new ConfirmView(reload),
+                new ConfirmView(reload), new ConfirmRehearsalView(reload),
                 new LeaveView(leave),
                 new NewVersionView(newVersion),
                 new CopyView(copies));

@@ -1,7 +1,6 @@
 package dev.reseat.ui.window;
 
 import dev.reseat.session.Connection;
-import dev.reseat.ui.refresh.Session;
 import dev.reseat.ui.state.Selection;
 import dev.reseat.vault.MountPath;
 import dev.reseat.vault.Namespace;
@@ -10,6 +9,7 @@ import dev.reseat.vault.signin.Environment;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import dev.reseat.ui.refresh.LiveConnection;
 
 /// Signs in to the same connection again after the token has ended. Screen, namespace, selection, plan and verdict stay.
 final class SignInAgain {
@@ -40,7 +40,7 @@ final class SignInAgain {
             Screen screen,
             Runnable plan) {
         /// Returns to the namespace, and selects the same mounts for the same plan.
-        void resume(Session session, Selection choice) {
+        void resume(LiveConnection session, Selection choice) {
             Namespace now = session.connectionProperty().get().orElseThrow().cluster().namespace();
             if (!now.equals(namespace)) {
                 session.enter(namespace);

@@ -12,7 +12,6 @@ import dev.reseat.ui.nodes.NodesModel;
 import dev.reseat.ui.plugins.PluginsModel;
 import dev.reseat.ui.practice.CopyModel;
 import dev.reseat.ui.refresh.LiveModel;
-import dev.reseat.ui.refresh.Session;
 import dev.reseat.ui.search.PaletteModel;
 import dev.reseat.ui.state.CurrentSnapshot;
 import dev.reseat.ui.state.DetailsHistory;
@@ -30,6 +29,7 @@ import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
+import dev.reseat.ui.refresh.LiveConnection;
 
 import java.time.Clock;
 import java.util.Optional;
@@ -44,7 +44,7 @@ public final class WindowModel {
     private final Selection choice = new Selection();
     private final DetailsHistory opening = new DetailsHistory();
     private final CurrentSnapshot snapshots;
-    private final Session session;
+    private final LiveConnection session;
     private final ConnectModel connect;
     private final CopyModel copies;
     private final BoardModel board;
@@ -70,7 +70,7 @@ public final class WindowModel {
         this.practice = practice;
         this.snapshots = new CurrentSnapshot(host.threads());
         this.session =
-                new Session(
+                new LiveConnection(
                         snapshots,
                         host.threads(),
                         clock,

@@ -32,6 +32,8 @@ import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
 import org.junit.jupiter.api.Test;
+import java.util.Optional;
+import dev.reseat.session.Refusal;
 
 /// What is known about the nodes decides what a plan says and what its buttons do.
 @Headless
@@ -53,8 +55,8 @@ class FoundFailureTest {
 
     private void rehearse(IntFunction<Outcome> outcomes) {
         desk.runs.rehearsing(Trials.of(desk.planned(), outcomes));
-        desk.model.rehearsal().start(desk.planned());
-    }
+        desk.model.rehearsal().check(desk.planned());
+desk.model.rehearsal().confirm("prod-eu"); }
 
     private static boolean says(ReloadPlan plan, String text) {
         return plan.checks().stream().anyMatch(c -> c.text().contains(text));
@@ -196,39 +198,28 @@ class FoundFailureTest {
         assertFalse(desk.planned().fails(), "this plan starts something else");
     }
 
-    /// The answer comes late, and the user has been quick.
-    @Test
-    void aReloadWaitsForTheNodesAndStopsIfOneLacksTheProgram() {
+    @Test void aNodeThatHasLostTheProgramSinceTheReviewPreventsTheReload() {
         ReloadPlan before = plan(Environment.LOCAL);
         desk.runs.having(
                 Trials.of(before, n -> n == 3 ? new Missing(Trials.MISSING) : new Awaited()));
-        desk.model.rehearsal().forget();
-        desk.model.review();
-        desk.hold();
-        desk.model.rehearsal().ask(before);
+        desk.model.review(); desk.model.send("");
 
-        desk.model.send("");
-        assertTrue(desk.model.heldProperty().get());
-        desk.letGo();
-
-        assertEquals(List.of(), desk.runs.started());
-        desk.model.cancel();
+assertEquals(List.of(), desk.runs.started()); assertEquals(Refusal.Code.CHANGED, desk.model.refusal().orElseThrow().code());
         assertTrue(desk.planned().fails());
     }
 
     @Test
-    void aReloadIsSentOnceAllNodesHaveTheProgram() {
-        ReloadPlan before = plan(Environment.LOCAL);
-        desk.runs.having(Trials.of(before, _ -> new Awaited()));
-        desk.model.rehearsal().forget();
-        desk.model.review();
-        desk.hold();
-        desk.model.rehearsal().ask(before);
+void onProductionARehearsalWaitsForTheNameAndTheMoveNeedsItNoMore() {
+ReloadPlan plan = plan(Environment.PRODUCTION);
+desk.runs.rehearsing(Trials.of(plan, _ -> new Starts()));
+desk.model.rehearsal().check(plan);
+desk.model.rehearsal().confirm("prod");
+assertEquals(Optional.empty(), desk.model.rehearsal().newestProperty().get());
 
-        desk.model.send("");
-        assertEquals(List.of(), desk.runs.started());
-        desk.letGo();
+desk.model.rehearsal().confirm("prod-eu");
+desk.model.review();
+desk.model.send("");
 
-        assertEquals(1, desk.runs.started().size());
-    }
+assertEquals(1, desk.runs.started().size());
+}
 }

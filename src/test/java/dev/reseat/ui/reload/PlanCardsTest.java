@@ -37,6 +37,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import dev.reseat.session.Rehearsed;
 
 class PlanCardsTest {
     private static final VaultFailure DENIED =
@@ -193,8 +194,7 @@ class PlanCardsTest {
                 true,
                 false,
                 Optional.of(
-                        new RehearsalModel.Rehearsed(
-                                RehearsalModel.Subject.of(plan), result, false)),
+                        Rehearsed.begun(plan).with(result, false)),
                 result.trials());
     }
 

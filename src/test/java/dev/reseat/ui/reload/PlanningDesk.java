@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
+import dev.reseat.session.Runs;
 
 /// A reload model without a toolkit. Tests can hold back its background work.
 public final class PlanningDesk {
@@ -51,8 +52,8 @@ public final class PlanningDesk {
     }
 
     /// Creates another model with the same selection and snapshots, but another run service.
-    public ReloadModel model(RunService port) {
-        return new ReloadModel(choice, snapshots, host, port, connection);
+    public ReloadModel model(Runs port) {
+        return new ReloadModel(choice, new WindowSession(connection, snapshots, host, port), host);
     }
 
     /// Connects to the sample cluster, with a snapshot.

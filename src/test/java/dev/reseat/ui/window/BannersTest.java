@@ -22,6 +22,7 @@ import javafx.scene.Scene;
 import javafx.scene.control.TextField;
 
 import org.junit.jupiter.api.Test;
+import dev.reseat.session.LeftRun;
 
 import java.util.List;
 
@@ -160,7 +161,7 @@ class BannersTest {
 
     private static void show(SampleWindow window, ReloadRun run, boolean over) {
         BackgroundRuns background = window.shell.services().windows().background();
-        background.show(new BackgroundRuns.Going(run, over, () -> {}));
+        background.show(new LeftRun(run, over, () -> {}));
     }
 
     @Test

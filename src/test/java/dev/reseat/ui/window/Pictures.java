@@ -6,10 +6,10 @@ import dev.reseat.fakes.FakeRuns;
 import dev.reseat.fakes.FakeServices;
 import dev.reseat.fakes.FakeSignIn;
 import dev.reseat.fakes.SampleCluster;
+import dev.reseat.session.RunHistory;
 import dev.reseat.ui.kit.Appearance;
 import dev.reseat.ui.kit.Png;
 import dev.reseat.ui.kit.Theme;
-import dev.reseat.ui.state.RunHistory;
 import dev.reseat.ui.state.Threads;
 import dev.reseat.ui.state.UiServices;
 import dev.reseat.vault.ClusterSnapshot;
@@ -18,16 +18,14 @@ import dev.reseat.vault.signin.Environment;
 import dev.reseat.vault.signin.EnvironmentDefaults;
 import dev.reseat.vault.signin.EnvironmentDefaults.Sourced;
 import dev.reseat.vault.signin.SignIn;
-
-import javafx.scene.Parent;
-import javafx.scene.Scene;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.ZoneOffset;
 import java.util.function.Consumer;
+import javafx.scene.Parent;
+import javafx.scene.Scene;
 
 /// Screenshots of the window without a display.
 public final class Pictures {

@@ -33,6 +33,7 @@ import javafx.scene.input.MouseEvent;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
+import dev.reseat.session.LeftRun;
 
 /// Plans, questions, runs and their verdicts, and the board before, during and after them.
 @Tag("pictures")
@@ -153,7 +154,7 @@ class ReloadPicturesTest {
                 .services()
                 .windows()
                 .background()
-                .show(new BackgroundRuns.Going(run, over, () -> {}));
+                .show(new LeftRun(run, over, () -> {}));
     }
 
     private static DynamicTest run(String name, Consumer<FakeRuns> events, String... words) {

@@ -8,7 +8,6 @@ import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.plan.Planner;
 import dev.reseat.session.Connection;
 import dev.reseat.ui.reload.RunFeed;
-import dev.reseat.ui.reload.RunService;
 import dev.reseat.ui.state.CurrentSnapshot;
 import dev.reseat.ui.state.Practice;
 import dev.reseat.ui.state.Threads;
@@ -27,16 +26,20 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
+import dev.reseat.session.Runs;
+import dev.reseat.session.Session;
+import dev.reseat.session.Approval;
+import dev.reseat.ui.reload.WindowSession;
 
 /// Registers a new version of a plugin, so that mounts can move to it. Plans and sends it like a reload. If the
 /// server's configuration declares the plugin, sends nothing and waits for the version.
 public final class NewVersionModel {
     private final CurrentSnapshot snapshots;
     private final ReadOnlyObjectProperty<Optional<Connection>> connection;
-    private final RunService runs;
+    private final WindowSession session;
     private final Practice practice;
     private final Threads threads;
-    private final InstantSource clock;
+    
     private final Runnable readAgain;
     private final ReadOnlyObjectWrapper<Optional<Subject>> subject =
             new ReadOnlyObjectWrapper<>(Optional.empty());
@@ -64,19 +67,10 @@ public final class NewVersionModel {
 
     /// @param readAgain reads the cluster without cached data
     public NewVersionModel(
-            CurrentSnapshot snapshots,
-            ReadOnlyObjectProperty<Optional<Connection>> connection,
-            RunService runs,
-            Practice practice,
-            Threads threads,
-            InstantSource clock,
-            Runnable readAgain) {
-        this.snapshots = snapshots;
-        this.connection = connection;
-        this.runs = runs;
+            WindowSession session, Practice practice, Threads threads, Runnable readAgain) { this.snapshots = session.snapshots(); this.connection = session.connectionProperty(); this.session = session;
         this.practice = practice;
         this.threads = threads;
-        this.clock = clock;
+        
         this.readAgain = readAgain;
         connection.addListener((_, _, now) -> {
             if (now.isEmpty()) {
@@ -181,26 +175,17 @@ public final class NewVersionModel {
 
     /// Plans the registration that a form describes. Empty if that isn't complete.
     Optional<ReloadPlan> plan(VersionForm form) {
-        return connection
-                .get()
-                .filter(_ -> form.problem().isEmpty())
-                .flatMap(on ->
-                        snapshots
-                                .shownProperty()
-                                .get()
-                                .map(now ->
-                                        new Planner(clock, _ -> Optional.empty())
-                                                .plan(
-                                                        now,
-                                                        new ReloadChoice(
-                                                                form.entry(),
-                                                                ReloadScope.LOCAL,
-                                                                Pace.CAREFUL),
-                                                        new Planner.Destination(
-                                                                on.name(),
-                                                                on.address(),
-                                                                on.cluster().readOnly()))));
-    }
+        return session.get().filter(_ -> form.problem().isEmpty()).flatMap(on -> shownProperty().get().map(now -> on.draft(now, new ReloadChoice(form.entry(), ReloadScope.LOCAL, Pace.CAREFUL)))); }
+
+/// Returns the connection whose name the user has to type. Empty if there is none, or nothing is sent.
+Optional<Connection> guarded(VersionForm form) {
+return session.get().filter(on -> !way().declared() && plan(form).map(on::needsName).orElse(on.connection().environment() == Environment.PRODUCTION)).map(Session::connection);
+}
+
+/// Returns the approval for a form, if the session has no objection to it.
+Optional<Approval> approval(VersionForm form, String typed) {
+return plan(form).map(plan -> Approval.of(plan).named(typed)).filter(a -> session.get().filter(on -> on.objection(a).isEmpty()).isPresent());
+}
 
     /// Returns true if the nodes are simulated. Nobody can copy a program there, so registering does it.
     boolean simulated() {
@@ -211,21 +196,21 @@ public final class NewVersionModel {
         return step.get() instanceof Step.Registering;
     }
 
-    void register(VersionForm form) {
-        Optional<ReloadPlan> plan = plan(form).filter(ReloadPlan::sendable);
-        if (plan.isEmpty() || registering()) {
+    /// @param typed the connection's name, where it is asked for
+void register(VersionForm form, String typed) { Optional<Approval> approval = approval(form, typed); if (approval.isEmpty() || registering()) {
             return;
         }
         step.set(new Step.Registering());
         Optional<Subject> asked = subject.get();
         boolean copies = simulated();
+Session on = session.get().orElseThrow();
         RunFeed run = new RunFeed(threads, now -> follow(now.run(), form, asked));
         threads.background()
                 .execute(() -> {
                     if (copies) {
                         practice.copyProgram(form.entry().command(), form.entry().build().sha256());
                     }
-                    run.begin(runs, plan.get(), form.secrets(), why -> fail(why, asked));
+                    run.begin(on, approval.get(), form.secrets(), refusal -> fail(refusal.why(), asked));
                 });
     }
 

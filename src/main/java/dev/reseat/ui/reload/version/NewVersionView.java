@@ -12,6 +12,7 @@ import dev.reseat.ui.kit.PanelWidgets;
 import dev.reseat.ui.kit.SteadyCaret;
 import dev.reseat.ui.kit.TextClipboard;
 import dev.reseat.ui.kit.Visibility;
+import dev.reseat.ui.reload.NameField;
 import dev.reseat.ui.reload.PlanCards;
 import dev.reseat.ui.reload.version.NewVersionModel.Subject;
 import dev.reseat.ui.text.Messages;
@@ -47,7 +48,8 @@ public final class NewVersionView extends Overlay {
     private final TextField image = field("version-image");
     private final TextArea arguments = area("version-arguments");
     private final TextArea variables = area("version-variables");
-    private final Button choose;
+    private final NameField name = new NameField("version-confirm-name");
+private final Button choose;
     private final Button register;
     private final Button check;
     private final TextField source = field("version-source");
@@ -99,9 +101,7 @@ public final class NewVersionView extends Overlay {
                                 cards));
         VBox card =
                 new VBox(
-                        title,
-                        body,
-                        PanelWidgets.row(
+                        title, body, name, PanelWidgets.row(
                                 "reload-buttons", check, PanelWidgets.space(), cancel, register));
         ask(card);
         card.setOnDragOver(e -> {
@@ -128,8 +128,7 @@ public final class NewVersionView extends Overlay {
     }
 
     private Stream<TextInputControl> inputs() {
-        return Stream.of(version, sum, command, image, source, arguments, variables);
-    }
+        return Stream.of(version, sum, command, image, source, arguments, variables, name.input()); }
 
     private static TextField field(String id) {
         TextField field = SteadyCaret.in(new TextField());
@@ -214,7 +213,7 @@ public final class NewVersionView extends Overlay {
     private void act(VersionForm form) {
         Optional<Declaration> declaration = model.declaration(form);
         if (declaration.isEmpty()) {
-            model.register(form);
+            model.register(form, name.input().getText());
         } else if (declaration.get().usable()) {
             model.goOn(form);
         } else {
@@ -233,7 +232,8 @@ public final class NewVersionView extends Overlay {
     private void showState(VersionForm form) {
         EntrySource way = model.way();
         showFields(way);
-        NewVersionModel.Step step = model.stepProperty().get();
+name.askFor(model.guarded(form));
+NewVersionModel.Step step = model.stepProperty().get();
         reading.setText(
                 step instanceof NewVersionModel.Step.Reading(var read)
                         ? Messages.text("version.reading", String.valueOf(read.getFileName()))
@@ -247,9 +247,8 @@ public final class NewVersionView extends Overlay {
         boolean downloads = way == EntrySource.DECLARED_IMAGE;
         String registers = model.simulated() ? "version.about.simulated" : "version.about";
         about.setText(Messages.text(way.declared() ? "version.about.declared" : registers));
-        String name = Messages.text(downloads ? "version.binary" : "version.command");
-        ((Label) file.getChildren().getFirst()).setText(name);
-        command.setAccessibleText(name);
+        String label = Messages.text(downloads ? "version.binary" : "version.command");
+((Label) file.getChildren().getFirst()).setText(label); command.setAccessibleText(label);
         boolean containers = model.takesImage() && !downloads;
         options.title(Messages.text(containers ? "version.more" : "version.more.program"), "");
         Visibility.show(container, containers);
@@ -264,7 +263,7 @@ public final class NewVersionView extends Overlay {
                 Messages.text(
                         sends ? "version.registering" : "version.register",
                         form.problem().isPresent() ? "" : form.listedVersion()));
-        register.setDisable(sends || plan.filter(ReloadPlan::sendable).isEmpty());
+        register.setDisable(sends || model.approval(form, name.input().getText()).isEmpty());
         return plan.map(PlanCards::all).orElse(List.of());
     }
 

@@ -38,6 +38,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import java.time.ZoneOffset;
+import dev.reseat.fakes.FakeServices;
+import java.time.Clock;
+import dev.reseat.ui.reload.WindowSession;
 
 class NewVersionModelTest {
     private static final String SUM = "ab".repeat(32);
@@ -53,12 +57,7 @@ class NewVersionModelTest {
     private final AtomicInteger refreshes = new AtomicInteger();
     private final NewVersionModel model =
             new NewVersionModel(
-                    snapshots,
-                    connection.getReadOnlyProperty(),
-                    runs,
-                    new FakePractice(),
-                    threads,
-                    new FakeClock()::now,
+                    new WindowSession(connection.getReadOnlyProperty(), snapshots, FakeServices.of(threads, Clock.fixed(SampleCluster.READ, ZoneOffset.UTC)), runs), new FakePractice(), threads,
                     refreshes::incrementAndGet);
 
     @BeforeEach
@@ -94,9 +93,20 @@ class NewVersionModelTest {
     }
 
     @Test
-    void aRegisteredVersionClosesTheDialogAndIsPassedOn() {
+void productionAsksForItsName() {
+connection.set(connection.get().map(c -> c.as(Environment.PRODUCTION)));
+VersionForm form = form("v1.0.0", SUM, "sso");
+String name = model.guarded(form).orElseThrow().name();
+
+model.register(form, "");
+assertEquals(List.of(), runs.started());
+model.register(form, name);
+assertEquals(1, runs.started().size());
+}
+
+@Test void aRegisteredVersionClosesTheDialogAndIsPassedOn() {
         VersionForm form = form("v1.0.0", SUM, "sso");
-        model.register(form);
+        model.register(form, "");
 
         ReloadPlan sent = runs.started().getFirst();
         assertFalse(sent.toString().contains("s3cret"), "values stay out of the plan");
@@ -112,16 +122,16 @@ class NewVersionModelTest {
     @Test
     void aFileThatIsDroppedDuringARegistrationStartsNoSecondOne() {
         VersionForm form = form("v1.0.0", SUM, "sso");
-        model.register(form);
+        model.register(form, "");
         model.read(Path.of("gone"), _ -> {});
-        model.register(form);
+        model.register(form, "");
         assertEquals(1, runs.started().size());
     }
 
     @Test
     void theDialogForAnotherPluginStaysOpen() {
         VersionForm form = form("v1.0.0", SUM, "sso");
-        model.register(form);
+        model.register(form, "");
         model.close();
         model.open(PluginType.SECRET, "acme-dns", registered::add);
         runs.sent(0).answered(0, new Answer.Refused(403, "permission denied", "refused")).closed();
@@ -133,7 +143,7 @@ class NewVersionModelTest {
     @Test
     void aRefusalStaysInTheDialog() {
         VersionForm form = form("v1.0.0", SUM, "sso");
-        model.register(form);
+        model.register(form, "");
         runs.sent(0).answered(0, new Answer.Refused(403, "permission denied", "refused")).closed();
 
         assertEquals(
@@ -171,7 +181,7 @@ class NewVersionModelTest {
         VersionForm form = form("1.0.0", SUM, "sso");
         Plugin next = row("v1.0.0", SUM);
         declared(Map.of());
-        model.register(form);
+        model.register(form, "");
         assertEquals(List.of(), runs.started());
         assertEquals(Declaration.State.MISSING, awaited(form));
 
@@ -245,13 +255,13 @@ class NewVersionModelTest {
     @Test
     void aFailureNamesItsCureAndCanBeTriedAgain() {
         VersionForm form = form("v1.0.0", SUM, "sso");
-        model.register(form);
+        model.register(form, "");
         Answer missing = new Answer.Failed(500, "lstat /p/sso: no such file", List.of());
         runs.sent(0).answered(0, missing).closed();
 
         String trouble = model.stepProperty().get().toString();
         assertTrue(trouble.contains("Copy it there, so that /p/sso exists."), trouble);
-        model.register(form);
+        model.register(form, "");
         assertEquals(2, runs.started().stream().map(ReloadPlan::id).distinct().count());
     }
 

@@ -1,6 +1,6 @@
-package dev.reseat.app;
+package dev.reseat.tour;
 
-import dev.reseat.app.ModelThread.Stuck;
+import dev.reseat.tour.ModelThread.Stuck;
 import dev.reseat.ui.kit.Png;
 import dev.reseat.ui.kit.Theme;
 import dev.reseat.ui.window.WindowModel;
@@ -20,30 +20,33 @@ import javafx.scene.control.ButtonBase;
 import javafx.scene.image.Image;
 import javafx.scene.image.PixelReader;
 import javafx.scene.image.WritableImage;
+import javafx.stage.Stage;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
 
 /// Controls the window for a tour from another thread: presses buttons, waits for conditions, takes screenshots.
-final class TourStage extends ModelThread {
+public final class TourStage extends ModelThread {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     /// One smoothed letter has more.
     private static final int FEWEST_COLORS = 16;
 
-    private final Window window;
+    private final Stage window;
     private final WindowModel model;
     private final Path folder;
 
-    TourStage(Window window, WindowModel model, Path folder) {
-        super(Platform::runLater);
+    /// @param thread runs work on the window's thread
+public TourStage(Stage window, Executor thread, WindowModel model, Path folder) {
+super(thread);
         this.window = window;
         this.model = model;
         this.folder = folder;
     }
 
     /// Waits until a condition is true. Checks it once per frame on the window's thread.
-    void await(String what, BooleanSupplier condition) throws Stuck {
+    public void await(String what, BooleanSupplier condition) throws Stuck {
         CompletableFuture<Boolean> holds = new CompletableFuture<>();
-        Platform.runLater(() ->
-                new AnimationTimer() {
+        run(() -> new AnimationTimer() {
                     @Override
                     public void handle(long now) {
                         if (holds.isDone() || condition.getAsBoolean()) {
@@ -59,7 +62,7 @@ final class TourStage extends ModelThread {
         }
     }
 
-    void press(String id) throws Stuck {
+    public void press(String id) throws Stuck {
         await("#" + id + " can be pressed", () -> button(id) != null);
         run(() -> {
             ButtonBase button = button(id);
@@ -69,13 +72,13 @@ final class TourStage extends ModelThread {
         });
     }
 
-    private @org.jspecify.annotations.Nullable ButtonBase button(String id) {
-        Node node = window.scene().lookup("#" + id);
+    private @Nullable ButtonBase button(String id) {
+        Node node = window.getScene().lookup("#" + id);
         return node instanceof ButtonBase b && !b.isDisabled() ? b : null;
     }
 
     /// Takes screenshots in light and dark, in two sizes.
-    void picture(String name) throws Stuck {
+    public void picture(String name) throws Stuck {
         inBothThemes(() -> {
             take(name, 1280, 800);
             take(name, 900, 640);
@@ -83,7 +86,7 @@ final class TourStage extends ModelThread {
     }
 
     /// Takes screenshots like [#picture(String)], with the side panel opened in the narrow window.
-    void pictureWithPanel(String name) throws Stuck {
+    public void pictureWithPanel(String name) throws Stuck {
         inBothThemes(() -> {
             take(name, 1280, 800);
             run(() -> resize(900, 640));
@@ -94,7 +97,7 @@ final class TourStage extends ModelThread {
     }
 
     /// Takes screenshots in light and dark in the wide size only, which is fast enough for changing content.
-    void widePicture(String name) throws Stuck {
+    public void widePicture(String name) throws Stuck {
         inBothThemes(() -> take(name, 1280, 800));
     }
 
@@ -116,7 +119,7 @@ final class TourStage extends ModelThread {
     private void take(String name, int width, int height) throws Stuck {
         run(() -> resize(width, height));
         twoFrames();
-        WritableImage image = call(() -> window.scene().snapshot(null));
+        WritableImage image = call(() -> window.getScene().snapshot(null));
         String tone = model.themeProperty().get().name().toLowerCase(Locale.ROOT);
         String file = "%s-%s-%sx%s".formatted(name, tone, width, height);
         if (isBlank(image)) {
@@ -133,7 +136,7 @@ final class TourStage extends ModelThread {
     }
 
     /// Returns true for a picture with hardly any colors. Without a working graphics library it is black, and nothing reports that.
-    static boolean isBlank(Image image) {
+    public static boolean isBlank(Image image) {
         PixelReader pixels = image.getPixelReader();
         Set<Integer> colors = new HashSet<>();
         for (int y = 0; y < image.getHeight() && colors.size() < FEWEST_COLORS; y += 3) {
@@ -145,8 +148,8 @@ final class TourStage extends ModelThread {
     }
 
     private void resize(int width, int height) {
-        window.stage().setWidth(width);
-        window.stage().setHeight(height);
+        window.setWidth(width);
+        window.setHeight(height);
     }
 
     private void twoFrames() throws Stuck {

@@ -1,4 +1,4 @@
-package dev.reseat.app;
+package dev.reseat.tour;
 
 import dev.reseat.reload.CellState;
 import dev.reseat.reload.Plurals;

@@ -1,4 +1,4 @@
-package dev.reseat.app;
+package dev.reseat.tour;
 
 import java.time.Duration;
 import java.util.concurrent.Callable;
@@ -15,12 +15,12 @@ import javafx.util.Subscription;
 
 /// Calls the window's models on their own thread, and waits there for values. The models need no toolkit, so without a
 /// window this is any single thread.
-class ModelThread {
+public class ModelThread {
     private static final Duration ANSWER = Duration.ofSeconds(30);
 
     private final Executor thread;
 
-    static final class Stuck extends Exception {
+    public static final class Stuck extends Exception {
         private static final long serialVersionUID = 1L;
 
         Stuck(String message) {
@@ -29,17 +29,17 @@ class ModelThread {
     }
 
     /// @param thread runs one task at a time, in order
-    ModelThread(Executor thread) {
+    public ModelThread(Executor thread) {
         this.thread = thread;
     }
 
-    <T> T call(Callable<T> work) throws Stuck {
+    public <T> T call(Callable<T> work) throws Stuck {
         FutureTask<T> task = new FutureTask<>(work);
         thread.execute(task);
         return result(task, ANSWER, "the window answers");
     }
 
-    void run(Runnable work) throws Stuck {
+    public void run(Runnable work) throws Stuck {
         call(() -> {
             work.run();
             return true;
@@ -49,7 +49,7 @@ class ModelThread {
     /// Waits until a value meets a condition, and returns it.
     ///
     /// @param what completes the sentence "waited in vain until …"
-    <T> T await(String what, Duration limit, ObservableValue<T> value, Predicate<T> condition)
+    public <T> T await(String what, Duration limit, ObservableValue<T> value, Predicate<T> condition)
             throws Stuck {
         CompletableFuture<T> met = new CompletableFuture<>();
         Subscription watching =

@@ -1,4 +1,4 @@
-package dev.reseat.ui.state;
+package dev.reseat.session;
 
 import dev.reseat.reload.Journal;
 import dev.reseat.reload.JournalException;

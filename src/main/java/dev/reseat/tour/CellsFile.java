@@ -1,4 +1,4 @@
-package dev.reseat.app;
+package dev.reseat.tour;
 
 import dev.reseat.profile.json.JsonFile;
 import dev.reseat.reload.ReloadRun;
@@ -15,11 +15,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /// A run's verdict and final cells as JSON, so that a script can check a tour.
-record CellsFile(String run, String verdict, String sentence, String beside, List<Line> cells) {
+public record CellsFile(String run, String verdict, String sentence, String beside, List<Line> cells) {
     /// @param before a [PluginBuild], or an empty object
     /// @param seen likewise
     /// @param event number of the event that is the evidence
-    record Line(
+    public record Line(
             String mount,
             String node,
             String state,
@@ -28,7 +28,7 @@ record CellsFile(String run, String verdict, String sentence, String beside, Lis
             Object seen,
             long event) {}
 
-    static CellsFile of(ReloadRun run) {
+    public static CellsFile of(ReloadRun run) {
         Optional<Verdict> verdict = run.verdict();
         return new CellsFile(
                 run.plan().id().value(),

@@ -1,4 +1,4 @@
-package dev.reseat.app;
+package dev.reseat.session;
 
 import dev.reseat.history.RunReports;
 import dev.reseat.reload.CheckAgain;
@@ -19,10 +19,6 @@ import dev.reseat.reload.Touched;
 import dev.reseat.reload.rehearsal.Rehearsal;
 import dev.reseat.reload.rehearsal.RehearsalResult;
 import dev.reseat.reload.rehearsal.ThrowAwayMounts;
-import dev.reseat.session.Connection;
-import dev.reseat.ui.reload.RunService;
-import dev.reseat.ui.state.BackgroundRuns;
-import dev.reseat.ui.state.RunHistory;
 import dev.reseat.vault.Cluster;
 import java.util.Comparator;
 import java.util.List;
@@ -34,9 +30,11 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import dev.reseat.reload.rehearsal.PluginChange;
+import dev.reseat.reload.rehearsal.ProgramRow;
 
-/// Runs plans for all windows and records them. Opens the journal on first use, so that it doesn't delay the window.
-final class JournaledRuns implements RunHistory, AutoCloseable {
+/// Runs plans for all sessions and records them. Opens the journal on first use, so that it doesn't delay the window.
+public final class JournaledRuns implements Runs, RunHistory, AutoCloseable {
     private static final System.Logger LOG = System.getLogger(JournaledRuns.class.getName());
 
     /// Limits the runs that are read for a new connection.
@@ -54,14 +52,14 @@ final class JournaledRuns implements RunHistory, AutoCloseable {
     /// The run that was left last, which may still be starting.
     private volatile @Nullable RunId leftLast;
 
-    private volatile Consumer<BackgroundRuns.Going> left = _ -> {};
+    private volatile Consumer<LeftRun> left = _ -> {};
     private final List<Consumer<Progress>> followers = new CopyOnWriteArrayList<>();
     private final List<Recovery> recoveries = new CopyOnWriteArrayList<>();
     private @Nullable Journal journal;
     private boolean closed;
 
     /// A run, and the connection that it keeps open.
-    private static final class Begun implements RunService.Handle {
+    private static final class Begun implements Started.Begun {
         final RunExecution running;
         final CompletableFuture<Void> over = new CompletableFuture<>();
         volatile boolean finishes;
@@ -75,8 +73,8 @@ final class JournaledRuns implements RunHistory, AutoCloseable {
             return running.progress().run().plan().id().equals(run);
         }
 
-        BackgroundRuns.Going told() {
-            return new BackgroundRuns.Going(
+        LeftRun told() {
+            return new LeftRun(
                     running.progress().run(), over.isDone(), running::stopAfterThisStep);
         }
 
@@ -95,7 +93,13 @@ final class JournaledRuns implements RunHistory, AutoCloseable {
             finishes = true;
         }
 
-        void close(Cluster cluster, Cluster.Hold hold) {
+        @Override
+public Progress progress() { return running.progress(); }
+
+@Override
+public boolean ended() { return running.ended(); }
+
+void close(Cluster cluster, Cluster.Hold hold) {
             try (hold) {
                 running.awaitEnd();
                 // After a long silence the request is still open.
@@ -109,12 +113,12 @@ final class JournaledRuns implements RunHistory, AutoCloseable {
     }
 
     @FunctionalInterface
-    interface Opening {
+    public interface Opening {
         Journal open() throws JournalException;
     }
 
     /// @param throwAways what rehearsals may have left behind
-    JournaledRuns(Opening opening, RunClock clock, Executor threads, ThrowAwayMounts throwAways) {
+    public JournaledRuns(Opening opening, RunClock clock, Executor threads, ThrowAwayMounts throwAways) {
         this.throwAways = throwAways;
         this.opening = opening;
         this.clock = clock;
@@ -131,7 +135,25 @@ final class JournaledRuns implements RunHistory, AutoCloseable {
         return journal;
     }
 
-    /// One at a time, so that no rehearsal takes another's mount for a leftover. Keeps the connection open to the end, also if the
+    @Override
+public void connected(Connection on) {
+threads.execute(() -> {
+recallUnsaved(on);
+if (!throwAways.all().isEmpty()) { rehearse(on, Rehearsal::removeLeftovers); }
+});
+}
+
+@Override
+public RehearsalResult askNodes(Connection on, ReloadPlan plan, List<PluginChange> builds) { return ProgramRow.ofAll(on.cluster(), plan, builds, threads); }
+
+@Override
+public RehearsalResult rehearse(Connection on, ReloadPlan plan, Consumer<RehearsalResult> publish) {
+// The other one's request may never end, and must not be cut.
+return rehearsing() ? new RehearsalResult(List.of(), "Nothing was tried, because another rehearsal is still waiting for its server. Try again when that has answered or restarted.")
+ : rehearse(on, r -> r.run(plan, publish));
+}
+
+/// One at a time, so that no rehearsal takes another's mount for a leftover. Keeps the connection open to the end, also if the
     /// user disconnects. Does nothing if that has happened already.
     RehearsalResult rehearse(Connection on, Function<Rehearsal, RehearsalResult> work) {
         rehearsing.acquireUninterruptibly();
@@ -160,12 +182,12 @@ final class JournaledRuns implements RunHistory, AutoCloseable {
         }
     }
 
-    boolean rehearsing() {
+    private boolean rehearsing() {
         return rehearsing.availablePermits() == 0;
     }
 
     /// Tells a new connection which mounts couldn't save after the newest reloads.
-    void recallUnsaved(Connection on) {
+    private void recallUnsaved(Connection on) {
         if (!on.cluster().traits().hazards().revivedCannotSave()) {
             return;
         }
@@ -194,34 +216,28 @@ final class JournaledRuns implements RunHistory, AutoCloseable {
     }
 
     /// Lets a tour follow every run too.
-    void follow(Consumer<Progress> follower) {
+    public void follow(Consumer<Progress> follower) {
         followers.add(follower);
     }
 
-    /// Starts a run. Blocks until it has started or failed to.
-    ///
-    /// @param secrets the values that the plan's requests need
-    RunService.Started start(
-            Cluster cluster, ReloadPlan plan, SecretValues secrets, Consumer<Progress> publish) {
-        try {
-            return begin(cluster, plan, secrets, publish);
+    @Override
+public Started start(Connection on, ReloadPlan plan, SecretValues secrets, Consumer<Progress> publish) { try { return begin(on.cluster(), plan, secrets, publish);
         } catch (JournalException e) {
             LOG.log(System.Logger.Level.ERROR, "a run could not be recorded", e);
-            return new RunService.Started.Not(
-                    "Nothing was sent, because the reload can’t be recorded. " + e.getMessage());
+            return new Refusal(Refusal.Code.NOT_RECORDED, "Nothing was sent, because the reload can’t be recorded. " + e.getMessage());
         }
     }
 
-    private RunService.Started begin(
+    private Started begin(
             Cluster cluster, ReloadPlan plan, SecretValues secrets, Consumer<Progress> publish)
             throws JournalException {
         synchronized (starting) {
             if (finishing) {
-                return new RunService.Started.Not("Nothing was sent, because Reseat is closing.");
+                return new Refusal(Refusal.Code.CLOSED, "Nothing was sent, because Reseat is closing.");
             }
             Optional<Cluster.Hold> hold = cluster.hold();
             if (hold.isEmpty()) {
-                return new RunService.Started.Not(
+                return new Refusal(Refusal.Code.CLOSED, 
                         "Nothing was sent, because the connection has ended. Sign in again.");
             }
             Begun now;
@@ -242,7 +258,7 @@ final class JournaledRuns implements RunHistory, AutoCloseable {
                 now.close(cluster, hold.get());
                 begun.remove(now);
             });
-            return new RunService.Started.Begun(now);
+            return now;
         }
     }
 
@@ -255,8 +271,8 @@ final class JournaledRuns implements RunHistory, AutoCloseable {
     }
 
     /// Records the check only for an interrupted run, because the journal of others is closed.
-    List<ReloadEvent> checkAgain(ReloadRun run, Cluster cluster) {
-        List<ReloadEvent> check = CheckAgain.of(run, cluster, clock, threads);
+    @Override
+public List<ReloadEvent> checkAgain(Connection on, ReloadRun run) { List<ReloadEvent> check = CheckAgain.of(run, on.cluster(), clock, threads);
         recoveries.stream()
                 .filter(r -> r.progress().run().plan().id().equals(run.plan().id()))
                 .forEach(r -> r.record(check));
@@ -286,7 +302,7 @@ final class JournaledRuns implements RunHistory, AutoCloseable {
     /// Takes over runs that a crash interrupted, newest first. Blocks.
     ///
     /// @param trouble receives a sentence for each run that can't be taken over, or about the whole journal
-    synchronized List<ReloadRun> leftBehind(Consumer<String> trouble) {
+    public synchronized List<ReloadRun> leftBehind(Consumer<String> trouble) {
         Consumer<JournalException> unreadable =
                 e -> {
                     LOG.log(System.Logger.Level.ERROR, "interrupted runs may be unseen", e);
@@ -309,7 +325,7 @@ final class JournaledRuns implements RunHistory, AutoCloseable {
 
     /// Returns a left run with its verdict if [#leftBehind(Consumer)] has taken it over because it ended badly. Otherwise returns it
     /// unchanged.
-    ReloadRun ended(ReloadRun run) {
+    public ReloadRun ended(ReloadRun run) {
         return recoveries.stream()
                 .map(r -> r.progress().run())
                 .filter(r -> r.plan().id().equals(run.plan().id()))
@@ -318,17 +334,17 @@ final class JournaledRuns implements RunHistory, AutoCloseable {
     }
 
     /// Returns true if a request may be in flight, or its connection is still open.
-    boolean busy() {
+    public boolean busy() {
         return rehearsing() || begun.stream().anyMatch(b -> !b.over.isDone());
     }
 
     /// Follows runs that no window shows any more. [#ended(ReloadRun)] adds the verdict.
-    void followLeft(Consumer<BackgroundRuns.Going> follower) {
+    public void followLeft(Consumer<LeftRun> follower) {
         left = follower;
     }
 
-    /// Leaves a run whose window has disconnected. It sends no further request, unless the user wants it to finish.
-    void leave(RunId run) {
+    @Override
+public void leave(RunId run) {
         leftLast = run;
         begun.stream()
                 .filter(b -> b.is(run) && !b.left && !b.running.ended())
@@ -356,7 +372,7 @@ final class JournaledRuns implements RunHistory, AutoCloseable {
     }
 
     /// Blocks until no run or rehearsal is going on, with no time limit.
-    void awaitAll() {
+    public void awaitAll() {
         begun.forEach(b -> b.over.join());
         rehearsing.acquireUninterruptibly();
         rehearsing.release();
@@ -364,7 +380,7 @@ final class JournaledRuns implements RunHistory, AutoCloseable {
 
     /// Prevents new runs, stops every run after its current step, and waits without a time limit until all have ended. The next
     /// start reports what ended badly.
-    void finish() {
+    public void finish() {
         synchronized (starting) {
             finishing = true;
         }

@@ -1,4 +1,4 @@
-package dev.reseat.app;
+package dev.reseat.tour;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;

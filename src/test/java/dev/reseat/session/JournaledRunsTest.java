@@ -1,4 +1,4 @@
-package dev.reseat.app;
+package dev.reseat.session;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -26,8 +26,6 @@ import dev.reseat.reload.rehearsal.Rehearsal;
 import dev.reseat.reload.rehearsal.RehearsalResult;
 import dev.reseat.reload.rehearsal.ThrowAwayMount;
 import dev.reseat.servers.Await;
-import dev.reseat.session.Connection;
-import dev.reseat.ui.reload.RunService;
 import dev.reseat.vault.Answer;
 import dev.reseat.vault.Cluster;
 import dev.reseat.vault.MountReading;
@@ -55,6 +53,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
+import dev.reseat.reload.RunId;
 
 class JournaledRunsTest {
     private final ReloadPlan plan =
@@ -70,7 +69,7 @@ class JournaledRunsTest {
                     new FakeClock(),
                     Runnable::run,
                     new MemoryThrowAwayMounts());
-    private final ConnectedRuns window = new ConnectedRuns(runs, Runnable::run);
+    
 
     /// A connection to the cluster that a plan is for.
     private static Connection here(Cluster cluster, ReloadPlan plan) {
@@ -78,35 +77,7 @@ class JournaledRunsTest {
                 cluster, "here", Environment.LOCAL, new NodeAddress(plan.origin().address()));
     }
 
-    private RunService.Started start() {
-        return window.start(plan, SecretValues.NONE, _ -> {});
-    }
-
-    @Test
-    void planOfAnotherClusterIsNotSent() {
-        window.connected(
-                Optional.of(
-                        new Connection(
-                                cluster,
-                                "other",
-                                Environment.PRODUCTION,
-                                new NodeAddress("https://other.example.com:8200"))));
-
-        assertTrue(
-                assertInstanceOf(RunService.Started.Not.class, start())
-                        .why()
-                        .contains(plan.origin().address()));
-        assertTrue(cluster.sends().isEmpty());
-    }
-
-    @Test
-    void withoutAConnectionNothingIsSent() {
-        assertInstanceOf(RunService.Started.Not.class, start());
-        assertTrue(cluster.sends().isEmpty());
-    }
-
-    @Test
-    void whatARehearsalLeftIsRemovedAtTheNextConnection() throws Exception {
+    @Test void whatARehearsalLeftIsRemovedAtTheNextConnection() throws Exception {
         NodeAddress address = new NodeAddress(plan.origin().address());
         MemoryThrowAwayMounts left = new MemoryThrowAwayMounts();
         left.add(
@@ -122,7 +93,7 @@ class JournaledRunsTest {
 
         JournaledRuns leaving =
                 new JournaledRuns(MemoryJournal::new, new FakeClock(), Runnable::run, left);
-        new ConnectedRuns(leaving, Runnable::run).connected(Optional.of(here(cluster, plan)));
+        leaving.connected(here(cluster, plan));
 
         assertEquals(List.of(), left.all());
         assertEquals(
@@ -150,11 +121,7 @@ class JournaledRunsTest {
         run.awaitEnd();
         ScriptedCluster later = new ScriptedCluster(stuck, clock);
 
-        new ConnectedRuns(
-                        new JournaledRuns(
-                                () -> journal, clock, Runnable::run, new MemoryThrowAwayMounts()),
-                        Runnable::run)
-                .connected(Optional.of(here(later, stuck)));
+        new JournaledRuns(() -> journal, clock, Runnable::run, new MemoryThrowAwayMounts()).connected(here(later, stuck));
 
         assertEquals(List.of("docs-0/ at " + stuck.nodes().getFirst().asked()), later.unsaved());
     }
@@ -203,11 +170,11 @@ class JournaledRunsTest {
     @Test
     void aSecondRehearsalIsRefusedWithItsReason() {
         Connection on = here(cluster, plan);
-        window.connected(Optional.of(on));
+        
         runs.rehearse(
                 on,
                 _ -> {
-                    RehearsalResult second = window.rehearse(plan, _ -> {});
+                    RehearsalResult second = runs.rehearse(on, plan, _ -> {});
                     assertEquals(
                             "Nothing was tried, because another rehearsal is still waiting for its server. Try again when that has answered or restarted.",
                             second.left());
@@ -232,14 +199,12 @@ class JournaledRunsTest {
         JournaledRuns runs =
                 new JournaledRuns(
                         () -> journal, clock, clock.threads(), new MemoryThrowAwayMounts());
-        ConnectedRuns window = new ConnectedRuns(runs, clock.threads());
-        window.connected(Optional.of(here(slow, one)));
-        var _ = window.start(one, SecretValues.NONE, _ -> {});
+        var _ = runs.start(here(slow, one), one, SecretValues.NONE, _ -> {});
         slow.awaitReload();
         Thread left =
                 Thread.startVirtualThread(() -> {
                     try {
-                        leaving.of(runs, window);
+                        leaving.of(runs, one.id());
                     } catch (InterruptedException e) {
                         throw new IllegalStateException(e);
                     }
@@ -255,7 +220,7 @@ class JournaledRunsTest {
     }
 
     private interface Leaving {
-        void of(JournaledRuns runs, ConnectedRuns window) throws InterruptedException;
+        void of(JournaledRuns runs, RunId run) throws InterruptedException;
     }
 
     /// Only a run without a verdict is reported.
@@ -271,7 +236,7 @@ class JournaledRunsTest {
         var _ =
                 closedAfter(
                         RecordedCalls.LOST,
-                        (runs, window) -> {
+                        (runs, id) -> {
                             runs.followLeft(left -> {
                                 if (left.over()) {
                                     runs.leftBehind(
@@ -279,7 +244,7 @@ class JournaledRunsTest {
                                     told.add(runs.ended(left.run()));
                                 }
                             });
-                            window.connected(Optional.empty());
+                            runs.leave(id);
                         });
         ReloadRun run = Objects.requireNonNull(told.poll(30, TimeUnit.SECONDS));
         assertEquals(Verdict.Word.UNKNOWN, run.verdict().orElseThrow().word());
@@ -298,7 +263,7 @@ class JournaledRunsTest {
         AtomicInteger followed = new AtomicInteger();
         starting.followLeft(_ -> followed.incrementAndGet());
 
-        var _ = starting.start(slow, sent, SecretValues.NONE, _ -> starting.leave(sent.id()));
+        var _ = starting.start(here(slow, sent), sent, SecretValues.NONE, _ -> starting.leave(sent.id()));
 
         Await.until("it is followed", () -> followed.get() > 0);
         answer.countDown();
@@ -319,9 +284,8 @@ class JournaledRunsTest {
         JournaledRuns held =
                 new JournaledRuns(
                         MemoryJournal::new, clock, clock.threads(), new MemoryThrowAwayMounts());
-        ConnectedRuns on = new ConnectedRuns(held, clock.threads());
-        on.connected(Optional.of(here(slow, two)));
-        assertInstanceOf(RunService.Started.Begun.class, on.start(two, SecretValues.NONE, _ -> {}));
+        Connection on = here(slow, two);
+        assertInstanceOf(Started.Begun.class, held.start(on, two, SecretValues.NONE, _ -> {}));
         slow.awaitReload();
         CompletableFuture<Void> finished = CompletableFuture.runAsync(held::finish);
 
@@ -332,6 +296,6 @@ class JournaledRunsTest {
 
         assertFalse(held.busy());
         assertEquals(1, slow.sends().size());
-        assertInstanceOf(RunService.Started.Not.class, on.start(two, SecretValues.NONE, _ -> {}));
+        assertInstanceOf(Refusal.class, held.start(on, two, SecretValues.NONE, _ -> {}));
     }
 }

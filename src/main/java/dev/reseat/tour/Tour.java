@@ -1,6 +1,6 @@
-package dev.reseat.app;
+package dev.reseat.tour;
 
-import dev.reseat.app.ModelThread.Stuck;
+import dev.reseat.tour.ModelThread.Stuck;
 import dev.reseat.reload.AttentionNeeded;
 import dev.reseat.reload.Check;
 import dev.reseat.reload.Plurals;
@@ -32,18 +32,25 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import java.util.Set;
+import java.util.EnumSet;
+import dev.reseat.session.Refusal;
+import dev.reseat.session.Approval;
+import dev.reseat.fakes.LivingCluster.Program;
+import dev.reseat.session.JournaledRuns;
+import java.util.Objects;
 
 /// Runs a complete reload unattended, with the models that the window uses too. They need no toolkit, so the reload, its
 /// verdict and the exit code don't depend on what can be drawn. In practice it reloads the mounts that need it, on a real
 /// server only those named by an option.
-final class Tour {
+public final class Tour {
     private static final System.Logger LOG = System.getLogger(Tour.class.getName());
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     private static final int NAMED = 20;
 
-    private final Options options;
-    private final App app;
+    private final TourRequest request;
+private final Program program;
     private final WindowModel model;
     private final ModelThread models;
     private final Path folder;
@@ -59,21 +66,24 @@ final class Tour {
         void draw(TourStage stage) throws Stuck;
     }
 
-    /// @param models a [TourStage], unless nothing can be drawn
-    Tour(Options options, App app, ModelThread models, Path folder, Consumer<String> out) {
-        this.options = options;
-        this.app = app;
-        this.model = app.model();
+    /// The parts of the running program that a tour uses.
+public record Program(WindowModel model, ReloadModel reload, JournaledRuns runs, EnvironmentDefaults offer) {}
+
+/// @param models a [TourStage], unless nothing can be drawn
+public Tour(TourRequest request, Program program, ModelThread models, Consumer<String> out) {
+this.request = request;
+this.program = program;
+        this.model = program.model();
         this.models = models;
         this.stage = models instanceof TourStage drawing ? drawing : null;
-        this.folder = folder;
+        this.folder = request.folder();
         this.out = out;
     }
 
     /// Runs the tour on the calling thread, which must not be that of the models.
     ///
     /// @return an exit code of [ExitCode]
-    int walk() {
+    public int walk() {
         try {
             // A script must never find the verdict of an earlier tour.
             Files.deleteIfExists(cells());
@@ -149,24 +159,24 @@ final class Tour {
         // The connection of a run that has ended takes a moment to close.
         CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS)
                 .execute(() -> {
-                    if (app.runs().busy()) {
+                    if (program.runs().busy()) {
                         out.accept(
                                 "A reload is out: waiting for its answer. No further step is sent.");
                     }
                 });
-        app.runs().finish();
+        program.runs().finish();
     }
 
     private boolean isDemonstration() {
-        return !options.tourServer && options.practice == null && options.badDay.equals("all-well");
+        return !request.realServer() && request.practice() == null && request.badDay().equals("all-well");
     }
 
     private void connect() throws Stuck {
         draw(stage -> stage.picture("connect"));
-        if (options.tourServer) {
+        if (request.realServer()) {
             signInToServer();
         } else {
-            practise(options.badDay);
+            practise(request.badDay());
         }
         awaitCluster();
         Assessment seen = assessment();
@@ -184,7 +194,7 @@ final class Tour {
     }
 
     private void practise(String badDay) throws Stuck {
-        String flavour = options.practice == null ? "openbao-2.7.2" : options.practice;
+        String flavour = Objects.requireNonNullElse(request.practice(), "openbao-2.7.2");
         out.accept("Starting practice: " + flavour + ", " + badDay);
         models.run(() -> model.connect().startPractice(flavour, badDay));
     }
@@ -211,11 +221,11 @@ final class Tour {
 
     /// In practice, the probes tell which mounts need a reload. On a large real cluster, they can take minutes.
     private boolean isRead(ClusterSnapshot now) {
-        return now.complete() && (options.tourServer || now.everywhere().known().isPresent());
+        return now.complete() && (request.realServer() || now.everywhere().known().isPresent());
     }
 
     private void signInToServer() throws Stuck {
-        EnvironmentDefaults offer = app.offer();
+        EnvironmentDefaults offer = program.offer();
         if (offer.address() == null || offer.token() == null) {
             throw new Stuck(
                     "the environment names no address and token: set BAO_ADDR and BAO_TOKEN.");
@@ -239,11 +249,11 @@ final class Tour {
     }
 
     private int reloadWhatWasAsked() throws Stuck, IOException {
-        List<MountPath> paths = options.tourServer ? options.tourPaths() : needingReload();
+        List<MountPath> paths = request.realServer() ? request.mounts() : needingReload();
         if (paths.isEmpty()) {
             return unsent(
                     Verdict.Word.NOTHING_MATCHED,
-                    options.tourServer
+                    request.realServer()
                             ? "Nothing is reloaded on a real server without --tour-mount."
                             : "Nothing needs a reload.",
                     ExitCode.DONE);
@@ -254,24 +264,11 @@ final class Tour {
         }
         ReloadPlan plan = choose(paths);
         draw(stage -> stage.pictureWithPanel("plan"));
-        if (!plan.sendable()) {
-            return prevented(plan);
-        }
-        Optional<ReloadRun> run = reload();
-        if (run.isEmpty()) {
-            return prevented(awaitPlan());
-        }
-        return AttentionNeeded.after(run.get()) || !run.get().finished()
-                ? ExitCode.ATTENTION
-                : ExitCode.DONE;
-    }
+        Optional<ReloadRun> run = reload(plan);
+if (run.isEmpty()) { return unsent(Verdict.Word.REFUSED, "Nothing was reloaded. " + refusal().why(), ExitCode.ATTENTION); }
+return AttentionNeeded.after(run.get()) || !run.get().finished() ? ExitCode.ATTENTION : ExitCode.DONE; }
 
-    private int prevented(ReloadPlan plan) throws IOException {
-        return unsent(
-                Verdict.Word.REFUSED,
-                "Nothing was reloaded. " + obstacles(plan),
-                ExitCode.ATTENTION);
-    }
+    
 
     /// The mounts of the first plugin that needs a reload.
     private List<MountPath> needingReload() throws Stuck {
@@ -312,14 +309,7 @@ final class Tour {
         return paths.stream().map(MountPath::value).collect(Collectors.joining(", "));
     }
 
-    private static String obstacles(ReloadPlan plan) {
-        return Stream.concat(
-                        plan.checks().stream()
-                                .filter(c -> c.level() == Check.Level.STOP || c.fails())
-                                .map(Check::text),
-                        plan.leftOut().stream().map(l -> l.path() + ": " + l.why()))
-                .collect(Collectors.joining(" "));
-    }
+    
 
     private ReloadPlan choose(List<MountPath> paths) throws Stuck {
         out.accept("Choosing " + listed(paths));
@@ -334,59 +324,49 @@ final class Tour {
     }
 
     private ReloadState awaitState(String what, Predicate<ReloadState> condition) throws Stuck {
-        return models.await(what, PATIENCE, app.reload().stateProperty(), condition);
+        return models.await(what, PATIENCE, program.reload().stateProperty(), condition);
     }
 
-    /// Reloads the chosen mounts. Empty if a node can't start the new version, because nobody is there to override that.
-    private Optional<ReloadRun> reload() throws Stuck, IOException {
-        app.runs().follow(new TourLines(out));
-        // On the board, the user sees the reload where it was started.
-        models.run(() -> model.go(Screen.BOARD));
-        models.run(app.reload()::review);
-        draw(stage -> stage.picture("confirm"));
-        sending = true;
-        if (!send(false)) {
-            return Optional.empty();
-        }
-        draw(this::progress);
-        ReloadRun run = awaitVerdict();
-        draw(stage -> {
-            stage.pictureWithPanel("verdict");
-            stage.press("shell-go-board");
-            stage.widePicture("board-verdict");
-        });
-        CellsFile.of(run).write(cells());
-        out.accept("Cells are in " + cells().toAbsolutePath() + ".");
-        return Optional.of(run);
-    }
+    /// Reloads the chosen mounts. Empty if the session refuses that, for example because a node can't start the new version.
+private Optional<ReloadRun> reload(ReloadPlan plan) throws Stuck, IOException {
+program.runs().follow(new TourLines(out));
+// On the board, the user sees the reload where it was started.
+models.run(() -> model.go(Screen.BOARD));
+if (plan.sendable()) {
+models.run(program.reload()::review);
+draw(stage -> stage.picture("confirm"));
+}
+sending = true;
+if (!send(plan, Set.of(Check.Code.UNSEEN_NODES))) { return Optional.empty(); }
+draw(this::progress);
+ReloadRun run = awaitVerdict();
+draw(stage -> {
+stage.pictureWithPanel("verdict");
+stage.press("shell-go-board");
+stage.widePicture("board-verdict");
+});
+CellsFile.of(run).write(cells());
+out.accept("Cells are in " + cells().toAbsolutePath() + ".");
+return Optional.of(run);
+}
 
-    /// Confirms the plan, and again if a newer snapshot changes it meanwhile. Who names the mounts on the command line has
-    /// confirmed them, so the connection's name is entered too, and nodes that can't be seen are accepted.
-    ///
-    /// @param anyway true to send also what is known to fail on a node
-    /// @return false if nothing was sent for that reason
-    private boolean send(boolean anyway) throws Stuck {
-        ReloadModel reload = app.reload();
-        ReloadState now;
-        do {
-            models.run(reload::cancel);
-            if (awaitPlan().fails() && !anyway) {
-                return false;
-            }
-            models.run(() -> {
-                reload.review();
-                reload.unseenAcceptedProperty().set(true);
-                reload.send(model.connectionProperty().get().map(Connection::name).orElse(""));
-            });
-            now =
-                    awaitState(
-                            "the reload has begun",
-                            s -> !(s instanceof Confirming c) || c.newer().isPresent());
-        } while (now instanceof Confirming);
-        return true;
-    }
+/// Approves the choice of a plan. Who names the mounts on the command line has typed the connection's name.
+///
+/// @return false if a rule of safety refuses it
+private boolean send(ReloadPlan plan, Set<Check.Code> accepted) throws Stuck {
+models.run(() -> program.reload().begin(Approval.of(plan).unreviewed().accepting(accepted).named(model.connectionProperty().get().map(Connection::name).orElse(""))));
+if (awaitState("the reload has begun", s -> !(s instanceof ReloadState.Starting)).run().isPresent()) { return true; }
+sending = false;
+Refusal refusal = refusal();
+if (refusal.code() == Refusal.Code.NOT_RECORDED || refusal.code() == Refusal.Code.CLOSED) { throw new Stuck(refusal.why()); }
+return false;
+}
 
-    private void progress(TourStage stage) throws Stuck {
+private Refusal refusal() throws Stuck {
+return models.call(program.reload()::refusal).orElseThrow(() -> new Stuck("the connection has ended."));
+}
+
+private void progress(TourStage stage) throws Stuck {
         awaitState(
                 "something is proved or the run has ended",
                 state ->
@@ -402,18 +382,7 @@ final class Tour {
 
     /// Waits without a time limit, because the run has its own.
     private ReloadRun awaitVerdict() throws Stuck {
-        ReloadState ended =
-                models.await(
-                        "the verdict is said",
-                        Duration.ofDays(1),
-                        app.reload().stateProperty(),
-                        state ->
-                                state instanceof ReloadState.Ended
-                                        || state instanceof ReloadState.Planning);
-        if (ended instanceof ReloadState.Planning(ReloadPlan plan, String why)) {
-            throw new Stuck(why.isEmpty() ? obstacles(plan) : why);
-        }
-        return ended.run().orElseThrow().run();
+        return models.await("the verdict is said", Duration.ofDays(1), program.reload().stateProperty(), ReloadState.Ended.class::isInstance).run().orElseThrow().run();
     }
 
     /// Reloads where one node lacks the new binary, and follows the button that repairs it.
@@ -421,19 +390,15 @@ final class Tour {
         models.run(model::disconnect);
         practise("one-node-failing");
         awaitCluster();
-        choose(needingReload());
-        stage.pictureWithPanel("repair-begins");
-        models.run(app.reload()::review);
-        var _ = send(true);
-        awaitVerdict();
+        ReloadPlan failing = choose(needingReload()); stage.pictureWithPanel("repair-begins"); override(failing);
         stage.press("shell-go-board");
         stage.pictureWithPanel("repair-verdict");
         stage.press("reload-next-go-back");
-        awaitPlan();
-        stage.pictureWithPanel("repair-plan");
-        models.run(app.reload()::review);
-        var _ = send(true);
-        awaitVerdict();
-        stage.pictureWithPanel("repaired");
-    }
+        ReloadPlan back = awaitPlan(); stage.pictureWithPanel("repair-plan"); override(back); stage.pictureWithPanel("repaired"); }
+
+/// Reloads on the practice cluster whatever the risks.
+private void override(ReloadPlan plan) throws Stuck {
+if (!send(plan, EnumSet.allOf(Check.Code.class))) { throw new Stuck(refusal().why()); }
+awaitVerdict();
+}
 }

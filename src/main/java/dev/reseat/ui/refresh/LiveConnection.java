@@ -21,10 +21,11 @@ import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.property.SimpleBooleanProperty;
+import java.util.Set;
 
 /// The window's current connection, if any. Reads it on request and automatically.
-public final class Session {
-    private static final System.Logger LOG = System.getLogger(Session.class.getName());
+public final class LiveConnection {
+    private static final System.Logger LOG = System.getLogger(LiveConnection.class.getName());
 
     private final CurrentSnapshot snapshots;
     private final Threads threads;
@@ -41,7 +42,7 @@ public final class Session {
     private boolean again;
 
     /// @param moved called when the cluster is read through another node than before, because that one is gone
-    public Session(
+    public LiveConnection(
             CurrentSnapshot snapshots,
             Threads threads,
             InstantSource clock,
@@ -77,9 +78,11 @@ public final class Session {
     }
 
     /// Shows the connection in another environment, which decides how reloads are confirmed.
-    public void regardAs(Environment other) {
+///
+/// @param ownNodes see [Connection#ownNodes()]
+public void regardAs(Environment other, Set<NodeAddress> ownNodes) {
         current.ifPresent(was -> {
-            setCurrent(Optional.of(was.as(other)));
+            setCurrent(Optional.of(was.as(other).owning(ownNodes)));
             connection.set(current);
         });
     }

@@ -1,0 +1,38 @@
+package dev.reseat.session;
+
+import dev.reseat.reload.Check;
+import dev.reseat.reload.ReloadPlan;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// What the user has agreed to. Whatever changes a server needs one.
+///
+/// @param reviewed true if the user has seen this very plan. Otherwise the user agrees to whichever plan its choice gives when it
+///     is sent, as an unattended reload does.
+/// @param accepted the risks that the user has accepted. See [#risks(ReloadPlan)].
+/// @param name the connection's name as the user typed it; may be empty. See [Session#needsName(ReloadPlan)].
+/// @param ticket for the report; may be empty
+public record Approval(ReloadPlan plan, boolean reviewed, Set<Check.Code> accepted, String name, String ticket) {
+public Approval { accepted = Set.copyOf(accepted); }
+
+/// Approves a reviewed plan, but none of its risks.
+public static Approval of(ReloadPlan plan) { return new Approval(plan, true, Set.of(), "", ""); }
+
+/// Returns the checks of a plan that prevent it unless the user accepts their codes.
+public static List<Check> risks(ReloadPlan plan) {
+return Stream.concat(plan.checks().stream().filter(Check::fails), plan.unseen().stream()).toList();
+}
+
+public Approval unreviewed() { return new Approval(plan, false, accepted, name, ticket); }
+
+public Approval accepting(Collection<Check.Code> more) {
+return new Approval(plan, reviewed, Stream.concat(accepted.stream(), more.stream()).collect(Collectors.toSet()), name, ticket);
+}
+
+public Approval named(String typed) { return new Approval(plan, reviewed, accepted, typed, ticket); }
+
+public Approval noted(String text) { return new Approval(plan, reviewed, accepted, name, text); }
+}

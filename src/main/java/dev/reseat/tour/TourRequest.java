@@ -1,0 +1,16 @@
+package dev.reseat.tour;
+
+import dev.reseat.vault.MountPath;
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// What the command line asks of a tour.
+///
+/// @param realServer true for the server that the environment names, false for a practice cluster
+/// @param mounts what may be reloaded on a real server
+/// @param practice the practice server; null for the usual one
+/// @param folder receives the pictures and `cells.json`
+public record TourRequest(boolean realServer, List<MountPath> mounts, @Nullable String practice, String badDay, Path folder) {
+public TourRequest { mounts = List.copyOf(mounts); }
+}
