@@ -21,15 +21,15 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
+import dev.reseat.reload.Runner;
+import dev.reseat.reload.plan.Planner;
+import dev.reseat.reload.rehearsal.Rehearsal;
+import dev.reseat.session.Runs;
+import dev.reseat.session.Session;
+import dev.reseat.vault.Cluster;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import dev.reseat.session.Session;
-import dev.reseat.reload.rehearsal.Rehearsal;
-import dev.reseat.session.Runs;
-import dev.reseat.reload.Runner;
-import dev.reseat.reload.plan.Planner;
-import dev.reseat.vault.Cluster;
 
 /// Which room may know which, and what none may do. Rules about rooms that are still empty hold already.
 class ArchitectureTest {
@@ -129,37 +129,75 @@ class ArchitectureTest {
     }
 
     @Test
-void profileKnowsNoWindow() { mayKnow("profile", List.of("vault", "client"), "a program without a window finds the same folders and connections");
-}
+    void profileKnowsNoWindow() {
+        mayKnow(
+                "profile",
+                List.of("vault", "client"),
+                "a program without a window finds the same folders and connections");
+    }
 
-@Test
-void sessionKnowsNoWindow() {
-mayKnow("session", List.of("vault", "reload", "history", "profile"), "the rules of safety hold for whoever asks");
-}
+    @Test
+    void sessionKnowsNoWindow() {
+        mayKnow(
+                "session",
+                List.of("vault", "reload", "history", "profile"),
+                "the rules of safety hold for whoever asks");
+    }
 
-@Test
-void windowKnowsNeitherWireNorJournal() {
-mayKnow("ui", List.of("vault", "reload", "profile", "session"), "views show snapshots and runs, wherever these come from");
-}
+    @Test
+    void windowKnowsNeitherWireNorJournal() {
+        mayKnow(
+                "ui",
+                List.of("vault", "reload", "profile", "session"),
+                "views show snapshots and runs, wherever these come from");
+    }
 
-@Test
-void tourDrivesTheWindow() {
-mayKnow("tour", List.of("vault", "reload", "profile", "session", "ui"), "it does what a user can do, and no more");
-}
+    @Test
+    void tourDrivesTheWindow() {
+        mayKnow(
+                "tour",
+                List.of("vault", "reload", "profile", "session", "ui"),
+                "it does what a user can do, and no more");
+    }
 
-@Test
-void onlyTheSessionPlansRunsOrRehearses() {
-holds(noClasses().that().resideOutsideOfPackages("dev.reseat.session..", "dev.reseat.reload..")
-.should().callConstructorWhere(target(owner(belongToAnyOf(Planner.class, Runner.class, Rehearsal.class).and(TOP_LEVEL_CLASSES))))
-.because("each of these can change a server without asking the rules"));
-holds(noClasses().that().doNotHaveFullyQualifiedName(Session.class.getName())
-.should().accessTargetWhere(target(owner(assignableTo(Runs.class))).and(target(nameMatching("start|rehearse"))))
-.because("a change needs an approval"));
-holds(noClasses().that().resideOutsideOfPackages("dev.reseat.reload..", "dev.reseat.client..", "dev.reseat.session..")
-.should().accessTargetWhere(target(owner(assignableTo(Cluster.class))).and(target(name("send"))))
-.because("only a run or a rehearsal sends a change"));
-}
-
+    @Test
+    void onlyTheSessionPlansRunsOrRehearses() {
+        holds(
+                noClasses()
+                        .that()
+                        .resideOutsideOfPackages("dev.reseat.session..", "dev.reseat.reload..")
+                        .should()
+                        .callConstructorWhere(
+                                target(
+                                        owner(
+                                                belongToAnyOf(
+                                                                Planner.class,
+                                                                Runner.class,
+                                                                Rehearsal.class)
+                                                        .and(TOP_LEVEL_CLASSES))))
+                        .because("each of these can change a server without asking the rules"));
+        holds(
+                noClasses()
+                        .that()
+                        .doNotHaveFullyQualifiedName(Session.class.getName())
+                        .should()
+                        .accessTargetWhere(
+                                target(owner(assignableTo(Runs.class)))
+                                        .and(target(nameMatching("start|rehearse"))))
+                        .because("a change needs an approval"));
+        holds(
+                noClasses()
+                        .that()
+                        .resideOutsideOfPackages(
+                                "dev.reseat.reload..",
+                                "dev.reseat.client..",
+                                "dev.reseat.session..")
+                        .should()
+                        .accessTargetWhere(
+                                target(owner(assignableTo(Cluster.class)))
+                                        .and(target(name("send"))))
+                        .because("only a run or a rehearsal sends a change"));
+    }
 
     @Test
     void nobodyKnowsTheApp() {
@@ -227,8 +265,11 @@ holds(noClasses().that().resideOutsideOfPackages("dev.reseat.reload..", "dev.res
                 List.of("client", "practice", "history", "profile.json", "app"),
                 "records and nouns do not know how they are written down");
         onlyIn("java.sql..", List.of("history", "app"), "one room knows the disk's language");
-        onlyIn("com.microsoft.credentialstorage..", List.of("profile"), "one room knows the keychain");
-onlyIn("picocli..", List.of("app"), "one room knows the command line");
+        onlyIn(
+                "com.microsoft.credentialstorage..",
+                List.of("profile"),
+                "one room knows the keychain");
+        onlyIn("picocli..", List.of("app"), "one room knows the command line");
         onlyIn("ch.qos.logback..", List.of("app"), "others log by System.Logger");
     }
 

@@ -14,9 +14,9 @@ import dev.reseat.profile.json.JsonFile;
 import dev.reseat.reload.ReloadRun;
 import dev.reseat.session.JournaledRuns;
 import dev.reseat.session.LeftRun;
+import dev.reseat.tour.Tour;
 import dev.reseat.ui.kit.Theme;
 import dev.reseat.ui.reload.ReloadModel;
-import dev.reseat.ui.state.BackgroundRuns;
 import dev.reseat.ui.state.Notifications;
 import dev.reseat.ui.state.OpenWindows;
 import dev.reseat.ui.state.PracticeStart;
@@ -45,7 +45,6 @@ import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 import javafx.scene.image.Image;
 import javafx.stage.WindowEvent;
-import dev.reseat.tour.Tour;
 
 /// Creates all parts of the program by constructor and closes them in reverse order. Shows the first window before it uses
 /// the network, the journal or a practice server.
@@ -419,8 +418,6 @@ final class App implements AutoCloseable {
         return runs;
     }
 
-    
-
     @Override
     public void close() {
         while (!closeables.isEmpty()) {
@@ -432,6 +429,8 @@ final class App implements AutoCloseable {
         }
     }
 
-/// Returns what a tour needs of the first window.
-Tour.Program toured() { return new Tour.Program(model(), reload(), runs, offer); }
+    /// Returns what a tour needs of the first window.
+    Tour.Program toured() {
+        return new Tour.Program(model(), reload(), runs, offer);
+    }
 }

@@ -2,7 +2,6 @@ package dev.reseat.app;
 
 import dev.reseat.profile.SavedConnection;
 import dev.reseat.session.Connection;
-import dev.reseat.session.JournaledRuns;
 import dev.reseat.session.Runs;
 import dev.reseat.ui.refresh.LiveState;
 import dev.reseat.ui.reload.ReloadModel;
@@ -29,12 +28,11 @@ final class AppWindow implements AutoCloseable {
     private final ReloadFeature reloadFeature;
     private @Nullable Window shown;
 
-    AppWindow(
-            UiServices services, SignIn signIn, EnvironmentDefaults offer, Runs runs) {
+    AppWindow(UiServices services, SignIn signIn, EnvironmentDefaults offer, Runs runs) {
         this.services = services;
-        
+
         model = new WindowModel(services, signIn, offer, practice);
-        
+
         asked = new ExternalRequest(model);
         reloadFeature = new ReloadFeature(model, runs);
         model.snapshots().mounts().shownProperty().subscribe(_ -> tellOthers());

@@ -10,7 +10,6 @@ import dev.reseat.vault.HiddenCharacters;
 import dev.reseat.vault.Product;
 import dev.reseat.vault.ServerTraits;
 import dev.reseat.vault.TextFile;
-
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -9,7 +9,6 @@ import dev.reseat.profile.json.JsonReader;
 import dev.reseat.vault.MountPath;
 import dev.reseat.vault.Namespace;
 import dev.reseat.vault.PluginType;
-
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;

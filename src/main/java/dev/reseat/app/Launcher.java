@@ -2,10 +2,11 @@ package dev.reseat.app;
 
 import dev.reseat.profile.Defaults;
 import dev.reseat.profile.Directories;
+import dev.reseat.tour.ExitCode;
+import dev.reseat.tour.ModelThread;
+import dev.reseat.tour.Tour;
+import dev.reseat.tour.TourStage;
 import dev.reseat.ui.kit.Fonts;
-
-import javafx.application.Platform;
-
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -19,10 +20,7 @@ import java.util.concurrent.Executors;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
-import dev.reseat.tour.Tour;
-import dev.reseat.tour.TourStage;
-import dev.reseat.tour.ModelThread;
-import dev.reseat.tour.ExitCode;
+import javafx.application.Platform;
 
 /// Decides between opening a window, running a tour, and handing over to a running Reseat. Creates the program while JavaFX
 /// starts.
@@ -98,7 +96,8 @@ final class Launcher {
             App app = models.call(() -> new App(folders, defaults, thread));
             ShutdownGuard last = guard(app);
             try {
-                return new Tour(options.tourInto(folder), app.toured(), models, Terminal::out).walk();
+                return new Tour(options.tourInto(folder), app.toured(), models, Terminal::out)
+                        .walk();
             } finally {
                 app.close();
                 last.release();
@@ -169,8 +168,16 @@ final class Launcher {
                 .start(() -> {
                     int code = ExitCode.STUCK;
                     try {
-                        TourStage stage = new TourStage(window.stage(), Platform::runLater, app.model(), folder);
-                        code = new Tour(options.tourInto(folder), app.toured(), stage, Terminal::out).walk();
+                        TourStage stage =
+                                new TourStage(
+                                        window.stage(), Platform::runLater, app.model(), folder);
+                        code =
+                                new Tour(
+                                                options.tourInto(folder),
+                                                app.toured(),
+                                                stage,
+                                                Terminal::out)
+                                        .walk();
                     } finally {
                         app.close();
                         int result = code;

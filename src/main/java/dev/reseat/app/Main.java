@@ -1,5 +1,6 @@
 package dev.reseat.app;
 
+import dev.reseat.tour.ExitCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -8,7 +9,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
-import dev.reseat.tour.ExitCode;
 
 /// Entry point. Parses the command line, and answers `--help` and `--version` without JavaFX. Only this class and
 /// [Launcher] print to the terminal and exit.

@@ -2,6 +2,7 @@ package dev.reseat.app;
 
 import dev.reseat.practice.BadDay;
 import dev.reseat.practice.Flavour;
+import dev.reseat.tour.TourRequest;
 import dev.reseat.ui.window.Link;
 import dev.reseat.vault.MountPath;
 import java.nio.file.Path;
@@ -15,7 +16,6 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import dev.reseat.tour.TourRequest;
 
 /// Options of the command line, parsed by picocli. Don't change them afterwards.
 @Command(
@@ -138,6 +138,8 @@ final class Options {
         return tourMounts.stream().map(p -> new MountPath(p.endsWith("/") ? p : p + "/")).toList();
     }
 
-/// Describes the tour that these options ask for.
-TourRequest tourInto(Path folder) { return new TourRequest(tourServer, tourPaths(), practice, badDay, folder); }
+    /// Describes the tour that these options ask for.
+    TourRequest tourInto(Path folder) {
+        return new TourRequest(tourServer, tourPaths(), practice, badDay, folder);
+    }
 }

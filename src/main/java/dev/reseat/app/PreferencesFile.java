@@ -3,7 +3,6 @@ package dev.reseat.app;
 import dev.reseat.profile.json.JsonFile;
 import dev.reseat.ui.state.LatestOnlyWorker;
 import dev.reseat.ui.state.Preferences;
-
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,7 +1,6 @@
 package dev.reseat.app;
 
 import dev.reseat.profile.json.JsonFile;
-
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.AccessDeniedException;

@@ -2,16 +2,12 @@ package dev.reseat.app;
 
 import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
 import com.fasterxml.jackson.annotation.PropertyAccessor;
-
 import dev.reseat.profile.Directories;
 import dev.reseat.profile.json.JsonFile;
 import dev.reseat.ui.state.LastSeen;
 import dev.reseat.ui.state.LatestOnlyWorker;
 import dev.reseat.vault.ClusterSnapshot;
 import dev.reseat.vault.TextFile;
-
-import tools.jackson.databind.json.JsonMapper;
-
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;
@@ -27,6 +23,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
+import tools.jackson.databind.json.JsonMapper;
 
 /// Stores what clusters looked like, one file for each cluster and namespace, in a folder that only the user can read.
 final class SeenClusters implements LastSeen, AutoCloseable {

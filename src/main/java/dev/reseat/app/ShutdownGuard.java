@@ -1,8 +1,8 @@
 package dev.reseat.app;
 
+import dev.reseat.session.JournaledRuns;
 import java.time.Duration;
 import java.util.function.Consumer;
-import dev.reseat.session.JournaledRuns;
 
 /// Delays the end of the process if a signal, a closed terminal or a logout comes while a request is in flight. No further
 /// step is sent, and the connection stays open until the answer or the time limit. A server ends a request after 90 s, so

@@ -3,11 +3,9 @@ package dev.reseat.app;
 import dev.reseat.profile.EnvironmentOffer;
 import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.signin.EnvironmentDefaults.Sourced;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /// Request that a second start hands over to the running Reseat. It never contains secrets: each process reads tokens from
 /// its own environment.

@@ -6,7 +6,6 @@ import dev.reseat.reload.rehearsal.ThrowAwayMounts;
 import dev.reseat.vault.Namespace;
 import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.PluginType;
-
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;

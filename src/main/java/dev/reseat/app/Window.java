@@ -8,7 +8,8 @@ import dev.reseat.ui.window.ExternalRequest;
 import dev.reseat.ui.window.MainWindow;
 import dev.reseat.ui.window.ReloadFeature;
 import dev.reseat.ui.window.WindowModel;
-
+import java.util.List;
+import java.util.Objects;
 import javafx.application.Platform;
 import javafx.beans.InvalidationListener;
 import javafx.event.EventHandler;
@@ -19,11 +20,7 @@ import javafx.scene.shape.Rectangle;
 import javafx.stage.Screen;
 import javafx.stage.Stage;
 import javafx.stage.WindowEvent;
-
 import org.jspecify.annotations.Nullable;
-
-import java.util.List;
-import java.util.Objects;
 
 /// The program's window. It can be shown before its content exists. Use it only on the window's thread.
 final class Window {

@@ -1,8 +1,7 @@
 package dev.reseat.reload;
 
-import org.jspecify.annotations.Nullable;
-
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// A result that the user should read before a reload.
 ///

@@ -140,11 +140,17 @@ public record ReloadPlan(
     }
 
     /// Returns true if two plans have the same requests and messages. Ignores their IDs and when they were made.
-public boolean doesTheSameAs(ReloadPlan other) {
-return choice.equals(other.choice) && mounts.equals(other.mounts) && nodes.equals(other.nodes) && steps.equals(other.steps) && leftOut.equals(other.leftOut) && interrupted.equals(other.interrupted) && checks.equals(other.checks);
-}
+    public boolean doesTheSameAs(ReloadPlan other) {
+        return choice.equals(other.choice)
+                && mounts.equals(other.mounts)
+                && nodes.equals(other.nodes)
+                && steps.equals(other.steps)
+                && leftOut.equals(other.leftOut)
+                && interrupted.equals(other.interrupted)
+                && checks.equals(other.checks);
+    }
 
-/// Returns true if it has a step and no check stops it.
+    /// Returns true if it has a step and no check stops it.
     public boolean sendable() {
         return !steps.isEmpty() && checks.stream().noneMatch(c -> c.level() == Check.Level.STOP);
     }

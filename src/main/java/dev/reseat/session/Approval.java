@@ -15,24 +15,41 @@ import java.util.stream.Stream;
 /// @param accepted the risks that the user has accepted. See [#risks(ReloadPlan)].
 /// @param name the connection's name as the user typed it; may be empty. See [Session#needsName(ReloadPlan)].
 /// @param ticket for the report; may be empty
-public record Approval(ReloadPlan plan, boolean reviewed, Set<Check.Code> accepted, String name, String ticket) {
-public Approval { accepted = Set.copyOf(accepted); }
+public record Approval(
+        ReloadPlan plan, boolean reviewed, Set<Check.Code> accepted, String name, String ticket) {
+    public Approval {
+        accepted = Set.copyOf(accepted);
+    }
 
-/// Approves a reviewed plan, but none of its risks.
-public static Approval of(ReloadPlan plan) { return new Approval(plan, true, Set.of(), "", ""); }
+    /// Approves a reviewed plan, but none of its risks.
+    public static Approval of(ReloadPlan plan) {
+        return new Approval(plan, true, Set.of(), "", "");
+    }
 
-/// Returns the checks of a plan that prevent it unless the user accepts their codes.
-public static List<Check> risks(ReloadPlan plan) {
-return Stream.concat(plan.checks().stream().filter(Check::fails), plan.unseen().stream()).toList();
-}
+    /// Returns the checks of a plan that prevent it unless the user accepts their codes.
+    public static List<Check> risks(ReloadPlan plan) {
+        return Stream.concat(plan.checks().stream().filter(Check::fails), plan.unseen().stream())
+                .toList();
+    }
 
-public Approval unreviewed() { return new Approval(plan, false, accepted, name, ticket); }
+    public Approval unreviewed() {
+        return new Approval(plan, false, accepted, name, ticket);
+    }
 
-public Approval accepting(Collection<Check.Code> more) {
-return new Approval(plan, reviewed, Stream.concat(accepted.stream(), more.stream()).collect(Collectors.toSet()), name, ticket);
-}
+    public Approval accepting(Collection<Check.Code> more) {
+        return new Approval(
+                plan,
+                reviewed,
+                Stream.concat(accepted.stream(), more.stream()).collect(Collectors.toSet()),
+                name,
+                ticket);
+    }
 
-public Approval named(String typed) { return new Approval(plan, reviewed, accepted, typed, ticket); }
+    public Approval named(String typed) {
+        return new Approval(plan, reviewed, accepted, typed, ticket);
+    }
 
-public Approval noted(String text) { return new Approval(plan, reviewed, accepted, name, text); }
+    public Approval noted(String text) {
+        return new Approval(plan, reviewed, accepted, name, text);
+    }
 }

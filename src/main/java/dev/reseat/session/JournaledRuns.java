@@ -16,6 +16,8 @@ import dev.reseat.reload.RunId;
 import dev.reseat.reload.Runner;
 import dev.reseat.reload.SecretValues;
 import dev.reseat.reload.Touched;
+import dev.reseat.reload.rehearsal.PluginChange;
+import dev.reseat.reload.rehearsal.ProgramRow;
 import dev.reseat.reload.rehearsal.Rehearsal;
 import dev.reseat.reload.rehearsal.RehearsalResult;
 import dev.reseat.reload.rehearsal.ThrowAwayMounts;
@@ -30,8 +32,6 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import dev.reseat.reload.rehearsal.PluginChange;
-import dev.reseat.reload.rehearsal.ProgramRow;
 
 /// Runs plans for all sessions and records them. Opens the journal on first use, so that it doesn't delay the window.
 public final class JournaledRuns implements Runs, RunHistory, AutoCloseable {
@@ -74,8 +74,7 @@ public final class JournaledRuns implements Runs, RunHistory, AutoCloseable {
         }
 
         LeftRun told() {
-            return new LeftRun(
-                    running.progress().run(), over.isDone(), running::stopAfterThisStep);
+            return new LeftRun(running.progress().run(), over.isDone(), running::stopAfterThisStep);
         }
 
         @Override
@@ -94,12 +93,16 @@ public final class JournaledRuns implements Runs, RunHistory, AutoCloseable {
         }
 
         @Override
-public Progress progress() { return running.progress(); }
+        public Progress progress() {
+            return running.progress();
+        }
 
-@Override
-public boolean ended() { return running.ended(); }
+        @Override
+        public boolean ended() {
+            return running.ended();
+        }
 
-void close(Cluster cluster, Cluster.Hold hold) {
+        void close(Cluster cluster, Cluster.Hold hold) {
             try (hold) {
                 running.awaitEnd();
                 // After a long silence the request is still open.
@@ -118,7 +121,8 @@ void close(Cluster cluster, Cluster.Hold hold) {
     }
 
     /// @param throwAways what rehearsals may have left behind
-    public JournaledRuns(Opening opening, RunClock clock, Executor threads, ThrowAwayMounts throwAways) {
+    public JournaledRuns(
+            Opening opening, RunClock clock, Executor threads, ThrowAwayMounts throwAways) {
         this.throwAways = throwAways;
         this.opening = opening;
         this.clock = clock;
@@ -136,26 +140,34 @@ void close(Cluster cluster, Cluster.Hold hold) {
     }
 
     @Override
-public void connected(Connection on) {
-threads.execute(() -> {
-recallUnsaved(on);
-if (!throwAways.all().isEmpty()) { rehearse(on, Rehearsal::removeLeftovers); }
-});
-}
+    public void connected(Connection on) {
+        threads.execute(() -> {
+            recallUnsaved(on);
+            if (!throwAways.all().isEmpty()) {
+                withRehearsal(on, Rehearsal::removeLeftovers);
+            }
+        });
+    }
 
-@Override
-public RehearsalResult askNodes(Connection on, ReloadPlan plan, List<PluginChange> builds) { return ProgramRow.ofAll(on.cluster(), plan, builds, threads); }
+    @Override
+    public RehearsalResult askNodes(Connection on, ReloadPlan plan, List<PluginChange> builds) {
+        return ProgramRow.ofAll(on.cluster(), plan, builds, threads);
+    }
 
-@Override
-public RehearsalResult rehearse(Connection on, ReloadPlan plan, Consumer<RehearsalResult> publish) {
-// The other one's request may never end, and must not be cut.
-return rehearsing() ? new RehearsalResult(List.of(), "Nothing was tried, because another rehearsal is still waiting for its server. Try again when that has answered or restarted.")
- : rehearse(on, r -> r.run(plan, publish));
-}
+    @Override
+    public RehearsalResult rehearse(
+            Connection on, ReloadPlan plan, Consumer<RehearsalResult> publish) {
+        // The other one's request may never end, and must not be cut.
+        return rehearsing()
+                ? new RehearsalResult(
+                        List.of(),
+                        "Nothing was tried, because another rehearsal is still waiting for its server. Try again when that has answered or restarted.")
+                : withRehearsal(on, r -> r.run(plan, publish));
+    }
 
-/// One at a time, so that no rehearsal takes another's mount for a leftover. Keeps the connection open to the end, also if the
+    /// One at a time, so that no rehearsal takes another's mount for a leftover. Keeps the connection open to the end, also if the
     /// user disconnects. Does nothing if that has happened already.
-    RehearsalResult rehearse(Connection on, Function<Rehearsal, RehearsalResult> work) {
+    RehearsalResult withRehearsal(Connection on, Function<Rehearsal, RehearsalResult> work) {
         rehearsing.acquireUninterruptibly();
         Cluster.@Nullable Hold hold = finishing ? null : on.cluster().hold().orElse(null);
         if (hold == null) {
@@ -221,10 +233,15 @@ return rehearsing() ? new RehearsalResult(List.of(), "Nothing was tried, because
     }
 
     @Override
-public Started start(Connection on, ReloadPlan plan, SecretValues secrets, Consumer<Progress> publish) { try { return begin(on.cluster(), plan, secrets, publish);
+    public Started start(
+            Connection on, ReloadPlan plan, SecretValues secrets, Consumer<Progress> publish) {
+        try {
+            return begin(on.cluster(), plan, secrets, publish);
         } catch (JournalException e) {
             LOG.log(System.Logger.Level.ERROR, "a run could not be recorded", e);
-            return new Refusal(Refusal.Code.NOT_RECORDED, "Nothing was sent, because the reload can’t be recorded. " + e.getMessage());
+            return new Refusal(
+                    Refusal.Code.NOT_RECORDED,
+                    "Nothing was sent, because the reload can’t be recorded. " + e.getMessage());
         }
     }
 
@@ -233,11 +250,13 @@ public Started start(Connection on, ReloadPlan plan, SecretValues secrets, Consu
             throws JournalException {
         synchronized (starting) {
             if (finishing) {
-                return new Refusal(Refusal.Code.CLOSED, "Nothing was sent, because Reseat is closing.");
+                return new Refusal(
+                        Refusal.Code.CLOSED, "Nothing was sent, because Reseat is closing.");
             }
             Optional<Cluster.Hold> hold = cluster.hold();
             if (hold.isEmpty()) {
-                return new Refusal(Refusal.Code.CLOSED, 
+                return new Refusal(
+                        Refusal.Code.CLOSED,
                         "Nothing was sent, because the connection has ended. Sign in again.");
             }
             Begun now;
@@ -272,7 +291,8 @@ public Started start(Connection on, ReloadPlan plan, SecretValues secrets, Consu
 
     /// Records the check only for an interrupted run, because the journal of others is closed.
     @Override
-public List<ReloadEvent> checkAgain(Connection on, ReloadRun run) { List<ReloadEvent> check = CheckAgain.of(run, on.cluster(), clock, threads);
+    public List<ReloadEvent> checkAgain(Connection on, ReloadRun run) {
+        List<ReloadEvent> check = CheckAgain.of(run, on.cluster(), clock, threads);
         recoveries.stream()
                 .filter(r -> r.progress().run().plan().id().equals(run.plan().id()))
                 .forEach(r -> r.record(check));
@@ -344,7 +364,7 @@ public List<ReloadEvent> checkAgain(Connection on, ReloadRun run) { List<ReloadE
     }
 
     @Override
-public void leave(RunId run) {
+    public void leave(RunId run) {
         leftLast = run;
         begun.stream()
                 .filter(b -> b.is(run) && !b.left && !b.running.ended())

@@ -11,47 +11,64 @@ import java.util.Optional;
 /// Remembers on which nodes plugin versions start: from the nodes' catalog rows, and from the newest rehearsal. Both count as long
 /// as plans want the same versions in the same place, also after signing in again. Thread-safe.
 final class KnownStarts {
-private Optional<Rehearsed> rehearsed = Optional.empty();
-private Optional<Asked> asked = Optional.empty();
+    private Optional<Rehearsed> rehearsed = Optional.empty();
+    private Optional<Asked> asked = Optional.empty();
 
-/// @param shown the snapshot at that time
-private record Asked(Rehearsed.Subject subject, Assessment shown, RehearsalResult result) {}
+    /// @param shown the snapshot at that time
+    private record Asked(Rehearsed.Subject subject, Assessment shown, RehearsalResult result) {}
 
-/// Returns true if the nodes haven't been asked about a plan since this snapshot, and the token may ask. A file can have been copied
-/// since the last one.
-@SuppressWarnings("ReferenceEquality")
-synchronized boolean outdated(ReloadPlan plan, Assessment now) {
-return !rehearsing() && about(plan).filter(a -> a.shown() == now || a.result().trials().isEmpty()).isEmpty();
-}
+    /// Returns true if the nodes haven't been asked about a plan since this snapshot, and the token may ask. A file can have been copied
+    /// since the last one.
+    @SuppressWarnings("ReferenceEquality")
+    synchronized boolean outdated(ReloadPlan plan, Assessment now) {
+        return !rehearsing()
+                && about(plan)
+                        .filter(a -> a.shown() == now || a.result().trials().isEmpty())
+                        .isEmpty();
+    }
 
-synchronized void answered(ReloadPlan plan, Assessment shown, RehearsalResult result) {
-asked = Optional.of(new Asked(Rehearsed.Subject.of(plan), shown, result));
-}
+    synchronized void answered(ReloadPlan plan, Assessment shown, RehearsalResult result) {
+        asked = Optional.of(new Asked(Rehearsed.Subject.of(plan), shown, result));
+    }
 
-private Optional<Asked> about(ReloadPlan plan) {
-Rehearsed.Subject subject = Rehearsed.Subject.of(plan);
-return asked.filter(a -> a.subject().equals(subject));
-}
+    private Optional<Asked> about(ReloadPlan plan) {
+        Rehearsed.Subject subject = Rehearsed.Subject.of(plan);
+        return asked.filter(a -> a.subject().equals(subject));
+    }
 
-synchronized List<Trial> trials(ReloadPlan plan) {
-return TrialWords.known(plan, rehearsed.filter(r -> r.countsFor(plan)).map(Rehearsed::result).orElse(RehearsalResult.NONE), about(plan).map(Asked::result).orElse(RehearsalResult.NONE));
-}
+    synchronized List<Trial> trials(ReloadPlan plan) {
+        return TrialWords.known(
+                plan,
+                rehearsed
+                        .filter(r -> r.countsFor(plan))
+                        .map(Rehearsed::result)
+                        .orElse(RehearsalResult.NONE),
+                about(plan).map(Asked::result).orElse(RehearsalResult.NONE));
+    }
 
-synchronized boolean rehearsing() { return rehearsed.filter(Rehearsed::running).isPresent(); }
+    synchronized boolean rehearsing() {
+        return rehearsed.filter(Rehearsed::running).isPresent();
+    }
 
-/// Notes that a rehearsal begins. It reads the rows itself, so older answers no longer count.
-///
-/// @return the earlier trials for this plan; empty if another rehearsal still runs
-synchronized Optional<List<Trial>> begin(ReloadPlan plan) {
-if (rehearsing()) { return Optional.empty(); }
-List<Trial> before = rehearsed.filter(r -> r.countsFor(plan)).map(r -> r.result().trials()).orElse(List.of());
-asked = Optional.empty();
-rehearsed = Optional.of(Rehearsed.begun(plan));
-return Optional.of(before);
-}
+    /// Notes that a rehearsal begins. It reads the rows itself, so older answers no longer count.
+    ///
+    /// @return the earlier trials for this plan; empty if another rehearsal still runs
+    synchronized Optional<List<Trial>> begin(ReloadPlan plan) {
+        if (rehearsing()) {
+            return Optional.empty();
+        }
+        List<Trial> before =
+                rehearsed
+                        .filter(r -> r.countsFor(plan))
+                        .map(r -> r.result().trials())
+                        .orElse(List.of());
+        asked = Optional.empty();
+        rehearsed = Optional.of(Rehearsed.begun(plan));
+        return Optional.of(before);
+    }
 
-synchronized Rehearsed show(RehearsalResult result, boolean running) {
-rehearsed = Optional.of(rehearsed.orElseThrow().with(result, running));
-return rehearsed.orElseThrow();
-}
+    synchronized Rehearsed show(RehearsalResult result, boolean running) {
+        rehearsed = Optional.of(rehearsed.orElseThrow().with(result, running));
+        return rehearsed.orElseThrow();
+    }
 }

@@ -4,22 +4,22 @@ package dev.reseat.session;
 ///
 /// @param why sentences for the user
 public record Refusal(Code code, String why) implements Started {
-public enum Code {
-READ_ONLY,
-/// The plan was made for another cluster or namespace.
-OTHER_CLUSTER,
-/// A check stops the plan, or it has no step.
-STOPPED,
-/// The connection is production, and the approval lacks its name.
-NAME_MISSING,
-/// The plan has a risk that the approval doesn't accept.
-RISK_NOT_ACCEPTED,
-/// The same choice gives another plan than the reviewed one.
-CHANGED,
-REHEARSAL_RUNS,
-/// The connection or the program has ended.
-CLOSED,
-/// The run can't be written to the journal.
-NOT_RECORDED
-}
+    public enum Code {
+        READ_ONLY,
+        /// The plan was made for another cluster or namespace.
+        OTHER_CLUSTER,
+        /// A check stops the plan, or it has no step.
+        STOPPED,
+        /// The connection is production, and the approval lacks its name.
+        NAME_MISSING,
+        /// The plan has a risk that the approval doesn't accept.
+        RISK_NOT_ACCEPTED,
+        /// The same choice gives another plan than the reviewed one.
+        CHANGED,
+        REHEARSAL_RUNS,
+        /// The connection or the program has ended.
+        CLOSED,
+        /// The run can't be written to the journal.
+        NOT_RECORDED
+    }
 }

@@ -10,26 +10,36 @@ import java.util.List;
 ///
 /// @param running false once everything is removed
 public record Rehearsed(Subject subject, RehearsalResult result, boolean running) {
-/// The versions that a plan starts, and where.
-///
-/// @param cluster the name that it gives itself, because the same address can lead elsewhere
-public record Subject(List<PluginChange> changes, String address, String cluster, Namespace namespace) {
-static Subject of(ReloadPlan plan) {
-ReloadPlan.Origin o = plan.origin();
-return new Subject(PluginChange.startedBy(plan), o.address(), o.cluster(), o.namespace());
-}
-}
+    /// The versions that a plan starts, and where.
+    ///
+    /// @param cluster the name that it gives itself, because the same address can lead elsewhere
+    public record Subject(
+            List<PluginChange> changes, String address, String cluster, Namespace namespace) {
+        static Subject of(ReloadPlan plan) {
+            ReloadPlan.Origin o = plan.origin();
+            return new Subject(
+                    PluginChange.startedBy(plan), o.address(), o.cluster(), o.namespace());
+        }
+    }
 
-/// A rehearsal that has no result yet.
-public static Rehearsed begun(ReloadPlan plan) { return new Rehearsed(Subject.of(plan), RehearsalResult.NONE, true); }
+    /// A rehearsal that has no result yet.
+    public static Rehearsed begun(ReloadPlan plan) {
+        return new Rehearsed(Subject.of(plan), RehearsalResult.NONE, true);
+    }
 
-public boolean isAbout(ReloadPlan plan) { return subject.equals(Subject.of(plan)); }
+    public boolean isAbout(ReloadPlan plan) {
+        return subject.equals(Subject.of(plan));
+    }
 
-/// Returns true if its results count for a plan, which may have only some of its versions.
-boolean countsFor(ReloadPlan plan) {
-Subject other = Subject.of(plan);
-return subject.address().equals(other.address()) && subject.cluster().equals(other.cluster()) && subject.namespace().equals(other.namespace());
-}
+    /// Returns true if its results count for a plan, which may have only some of its versions.
+    boolean countsFor(ReloadPlan plan) {
+        Subject other = Subject.of(plan);
+        return subject.address().equals(other.address())
+                && subject.cluster().equals(other.cluster())
+                && subject.namespace().equals(other.namespace());
+    }
 
-public Rehearsed with(RehearsalResult now, boolean goesOn) { return new Rehearsed(subject, now, goesOn); }
+    public Rehearsed with(RehearsalResult now, boolean goesOn) {
+        return new Rehearsed(subject, now, goesOn);
+    }
 }

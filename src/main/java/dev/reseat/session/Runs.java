@@ -14,28 +14,28 @@ import java.util.function.Consumer;
 /// Carries out what a [Session] has approved, and checks nothing itself. So only a session may start a run or a rehearsal here.
 /// All calls block, except [#connected] and [#leave].
 public interface Runs {
-/// Tells a new connection what the journal knows of its mounts, and removes what an interrupted rehearsal left there.
-void connected(Connection on);
+    /// Tells a new connection what the journal knows of its mounts, and removes what an interrupted rehearsal left there.
+    void connected(Connection on);
 
-/// Starts a run. Returns once it has started or failed to.
-///
-/// @param secrets the values that the plan's requests need and no plan contains
-/// @param publish receives each change: one call per event, in order, possibly before this returns
-Started start(Connection on, ReloadPlan plan, SecretValues secrets, Consumer<Progress> publish);
+    /// Starts a run. Returns once it has started or failed to.
+    ///
+    /// @param secrets the values that the plan's requests need and no plan contains
+    /// @param publish receives each change: one call per event, in order, possibly before this returns
+    Started start(Connection on, ReloadPlan plan, SecretValues secrets, Consumer<Progress> publish);
 
-/// Leaves a run whose user has disconnected. It sends no further request, unless the user wants it to finish.
-void leave(RunId run);
+    /// Leaves a run whose user has disconnected. It sends no further request, unless the user wants it to finish.
+    void leave(RunId run);
 
-/// Checks an ended run again.
-///
-/// @return the events to append
-List<ReloadEvent> checkAgain(Connection on, ReloadRun run);
+    /// Checks an ended run again.
+    ///
+    /// @return the events to append
+    List<ReloadEvent> checkAgain(Connection on, ReloadRun run);
 
-/// Asks each node of a plan if it has the programs of these builds. Changes nothing there.
-///
-/// @return no trials if the token may not ask
-RehearsalResult askNodes(Connection on, ReloadPlan plan, List<PluginChange> builds);
+    /// Asks each node of a plan if it has the programs of these builds. Changes nothing there.
+    ///
+    /// @return no trials if the token may not ask
+    RehearsalResult askNodes(Connection on, ReloadPlan plan, List<PluginChange> builds);
 
-/// Tries the plan's new plugin versions on every node, without touching its mounts.
-RehearsalResult rehearse(Connection on, ReloadPlan plan, Consumer<RehearsalResult> publish);
+    /// Tries the plan's new plugin versions on every node, without touching its mounts.
+    RehearsalResult rehearse(Connection on, ReloadPlan plan, Consumer<RehearsalResult> publish);
 }

@@ -20,7 +20,6 @@ import dev.reseat.vault.Cluster;
 import dev.reseat.vault.ClusterSnapshot;
 import dev.reseat.vault.MountPath;
 import dev.reseat.vault.TestRead;
-import dev.reseat.vault.signin.Environment;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -33,176 +32,287 @@ import org.jspecify.annotations.Nullable;
 /// One connection to one cluster, and the only way to change anything there. Every rule that makes a change safe is checked here,
 /// whether the window, the tour or a test asks. Thread-safe. Methods that talk to a server block, and say so.
 public final class Session {
-private final Connection connection;
-private final Shared shared;
-private final Errand errand;
-private volatile @Nullable Assessment newest;
+    private final Connection connection;
+    private final Shared shared;
+    private final Errand errand;
+    private volatile @Nullable Assessment newest;
 
-/// The parts that outlast a connection.
-///
-/// @param started the run that was started last
-private record Shared(Runs runs, InstantSource clock, TestReads testReads, KnownStarts starts, AtomicReference<Optional<RunId>> started) {}
+    /// The parts that outlast a connection.
+    ///
+    /// @param started the run that was started last
+    private record Shared(
+            Runs runs,
+            InstantSource clock,
+            TestReads testReads,
+            KnownStarts starts,
+            AtomicReference<Optional<RunId>> started) {}
 
-/// Finds the read that the user has named to test a mount.
-@FunctionalInterface
-public interface TestReads {
-Optional<TestRead> of(Connection on, MountPath mount);
-}
+    /// Finds the read that the user has named to test a mount.
+    @FunctionalInterface
+    public interface TestReads {
+        Optional<TestRead> of(Connection on, MountPath mount);
+    }
 
-private Session(Connection connection, Shared shared) {
-this.connection = connection;
-this.shared = shared;
-this.errand = new Errand(shared.clock());
-shared.runs().connected(connection);
-}
+    private Session(Connection connection, Shared shared) {
+        this.connection = connection;
+        this.shared = shared;
+        this.errand = new Errand(shared.clock());
+        shared.runs().connected(connection);
+    }
 
-public static Session open(Connection connection, Runs runs, InstantSource clock, TestReads testReads) {
-return new Session(connection, new Shared(runs, clock, testReads, new KnownStarts(), new AtomicReference<>(Optional.empty())));
-}
+    public static Session open(
+            Connection connection, Runs runs, InstantSource clock, TestReads testReads) {
+        return new Session(
+                connection,
+                new Shared(
+                        runs,
+                        clock,
+                        testReads,
+                        new KnownStarts(),
+                        new AtomicReference<>(Optional.empty())));
+    }
 
-/// Opens the same user's next connection. What is known about the nodes still counts if it leads to the same place.
-public Session next(Connection other) { return new Session(other, shared); }
+    /// Opens the same user's next connection. What is known about the nodes still counts if it leads to the same place.
+    public Session next(Connection other) {
+        return new Session(other, shared);
+    }
 
-public Connection connection() { return connection; }
+    public Connection connection() {
+        return connection;
+    }
 
-/// Leaves the newest run, because the user has disconnected. See [Runs#leave].
-public void leave() { shared.started().get().ifPresent(shared.runs()::leave); }
+    /// Leaves the newest run, because the user has disconnected. See [Runs#leave].
+    public void leave() {
+        shared.started().get().ifPresent(shared.runs()::leave);
+    }
 
-/// Reads the whole cluster. Blocks.
-public Assessment read() {
-Cluster cluster = connection.cluster();
-AtomicReference<ClusterSnapshot> last = new AtomicReference<>(ClusterSnapshot.awaited(cluster.traits(), cluster.name(), cluster.namespace(), shared.clock().instant()));
-cluster.read(last::set);
-Assessment now = Assessment.of(last.get());
-see(now);
-return now;
-}
+    /// Reads the whole cluster. Blocks.
+    public Assessment read() {
+        Cluster cluster = connection.cluster();
+        AtomicReference<ClusterSnapshot> last =
+                new AtomicReference<>(
+                        ClusterSnapshot.awaited(
+                                cluster.traits(),
+                                cluster.name(),
+                                cluster.namespace(),
+                                shared.clock().instant()));
+        cluster.read(last::set);
+        Assessment now = Assessment.of(last.get());
+        see(now);
+        return now;
+    }
 
-/// Takes the newest snapshot from a caller that refreshes by itself. Approvals are compared with it.
-public void see(Assessment now) { newest = now; }
+    /// Takes the newest snapshot from a caller that refreshes by itself. Approvals are compared with it.
+    public void see(Assessment now) {
+        newest = now;
+    }
 
-private Assessment newest() {
-Assessment now = newest;
-return now == null ? read() : now;
-}
+    private Assessment newest() {
+        Assessment now = newest;
+        return now == null ? read() : now;
+    }
 
-/// Plans with what the nodes answer now about the programs that they would start. Blocks.
-public ReloadPlan plan(ReloadChoice choice) {
-Assessment now = newest();
-ReloadPlan draft = draft(now, choice);
-return ask(draft, now) ? draft(now, choice) : draft;
-}
+    /// Plans with what the nodes answer now about the programs that they would start. Blocks.
+    public ReloadPlan plan(ReloadChoice choice) {
+        Assessment now = newest();
+        ReloadPlan draft = draft(now, choice);
+        return ask(draft, now) ? draft(now, choice) : draft;
+    }
 
-/// Plans with what is known already. Asks nobody.
-public ReloadPlan draft(Assessment now, ReloadChoice choice) {
-Planner planner = new Planner(shared.clock(), mount -> shared.testReads().of(connection, mount), plan -> TrialWords.findings(plan, trials(plan)));
-return planner.plan(now, choice, new Planner.Destination(connection.name(), connection.address(), connection.cluster().readOnly()));
-}
+    /// Plans with what is known already. Asks nobody.
+    public ReloadPlan draft(Assessment now, ReloadChoice choice) {
+        Planner planner =
+                new Planner(
+                        shared.clock(),
+                        mount -> shared.testReads().of(connection, mount),
+                        plan -> TrialWords.findings(plan, trials(plan)));
+        return planner.plan(
+                now,
+                choice,
+                new Planner.Destination(
+                        connection.name(), connection.address(), connection.cluster().readOnly()));
+    }
 
-/// Asks the nodes of a draft for its programs. Changes nothing there. Blocks.
-///
-/// @param again false to ask only once for each snapshot
-/// @return true if they were asked, so that another draft may differ
-public boolean askNodes(ReloadPlan draft, boolean again) {
-Assessment now = newest();
-return (again || shared.starts().outdated(draft, now)) && ask(draft, now);
-}
+    /// Asks the nodes of a draft for its programs. Changes nothing there. Blocks.
+    ///
+    /// @param again false to ask only once for each snapshot
+    /// @return true if they were asked, so that another draft may differ
+    public boolean askNodes(ReloadPlan draft, boolean again) {
+        Assessment now = newest();
+        return (again || shared.starts().outdated(draft, now)) && ask(draft, now);
+    }
 
-private boolean ask(ReloadPlan draft, Assessment now) {
-if (PluginChange.startedBy(draft).isEmpty() || !connection.reaches(draft)) { return false; }
-List<PluginChange> builds = PluginChange.neededFor(draft, now.snapshot().programs());
-shared.starts().answered(draft, now, shared.runs().askNodes(connection, draft, builds));
-return true;
-}
+    private boolean ask(ReloadPlan draft, Assessment now) {
+        if (PluginChange.startedBy(draft).isEmpty() || !connection.reaches(draft)) {
+            return false;
+        }
+        List<PluginChange> builds = PluginChange.neededFor(draft, now.snapshot().programs());
+        shared.starts().answered(draft, now, shared.runs().askNodes(connection, draft, builds));
+        return true;
+    }
 
-/// Returns on which nodes the versions of a plan are known to start or to fail.
-public List<Trial> trials(ReloadPlan plan) { return shared.starts().trials(plan); }
+    /// Returns on which nodes the versions of a plan are known to start or to fail.
+    public List<Trial> trials(ReloadPlan plan) {
+        return shared.starts().trials(plan);
+    }
 
-/// Returns true if the plan has something to rehearse here, and the token may do it.
-public boolean mayRehearse(ReloadPlan plan) {
-List<PluginChange> changes = PluginChange.of(plan);
-return plan.sendable() && !changes.isEmpty() && Rehearsal.objection(plan.traits()).isEmpty()
- && Optional.ofNullable(newest).flatMap(now -> now.snapshot().rights().known()).filter(r -> changes.stream().allMatch(c -> r.mayRehearse(c.type()))).isPresent();
-}
+    /// Returns true if the plan has something to rehearse here, and the token may do it.
+    public boolean mayRehearse(ReloadPlan plan) {
+        List<PluginChange> changes = PluginChange.of(plan);
+        return plan.sendable()
+                && !changes.isEmpty()
+                && Rehearsal.objection(plan.traits()).isEmpty()
+                && Optional.ofNullable(newest)
+                        .flatMap(now -> now.snapshot().rights().known())
+                        .filter(r -> changes.stream().allMatch(c -> r.mayRehearse(c.type())))
+                        .isPresent();
+    }
 
-/// Returns true if an approval of this plan has to carry the connection's name.
-public boolean needsName(ReloadPlan plan) { return connection.production() && !errand.includes(plan); }
+    /// Returns true if an approval of this plan has to carry the connection's name.
+    public boolean needsName(ReloadPlan plan) {
+        return connection.production() && !errand.includes(plan);
+    }
 
-/// Returns why a rehearsal would be refused, as far as that is known without asking a server.
-public Optional<Refusal> objectionToRehearsal(Approval approval) {
-ReloadPlan plan = approval.plan();
-if (connection.cluster().readOnly()) { return refusal(Refusal.Code.READ_ONLY, "This connection is read-only."); }
-if (!connection.reaches(plan)) {
-return refusal(Refusal.Code.OTHER_CLUSTER, "Nothing was sent, because this plan is for %s. Make a new plan on this connection.".formatted(plan.origin().address()));
-}
-if (shared.starts().rehearsing()) { return refusal(Refusal.Code.REHEARSAL_RUNS, "Wait for the rehearsal to finish."); }
-if (!plan.sendable()) { return refusal(Refusal.Code.STOPPED, stops(plan)); }
-// A connection without a name is never approved, because an empty text would match it.
-String name = connection.name().strip();
-return needsName(plan) && (name.isEmpty() || !approval.name().strip().equals(name))
- ? refusal(Refusal.Code.NAME_MISSING, "This is a production connection. Confirm with its name, " + name + ".") : Optional.empty();
-}
+    /// Returns why a rehearsal would be refused, as far as that is known without asking a server.
+    public Optional<Refusal> objectionToRehearsal(Approval approval) {
+        ReloadPlan plan = approval.plan();
+        if (connection.cluster().readOnly()) {
+            return refusal(Refusal.Code.READ_ONLY, "This connection is read-only.");
+        }
+        if (!connection.reaches(plan)) {
+            return refusal(
+                    Refusal.Code.OTHER_CLUSTER,
+                    "Nothing was sent, because this plan is for %s. Make a new plan on this connection."
+                            .formatted(plan.origin().address()));
+        }
+        if (shared.starts().rehearsing()) {
+            return refusal(Refusal.Code.REHEARSAL_RUNS, "Wait for the rehearsal to finish.");
+        }
+        if (!plan.sendable()) {
+            return refusal(Refusal.Code.STOPPED, stops(plan));
+        }
+        // A connection without a name is never approved, because an empty text would match it.
+        String name = connection.name().strip();
+        return needsName(plan) && (name.isEmpty() || !approval.name().strip().equals(name))
+                ? refusal(
+                        Refusal.Code.NAME_MISSING,
+                        "This is a production connection. Confirm with its name, " + name + ".")
+                : Optional.empty();
+    }
 
-/// Returns why a plan would be refused, as far as that is known without asking a server.
-public Optional<Refusal> objection(Approval approval) {
-List<String> open = Approval.risks(approval.plan()).stream().filter(c -> !approval.accepted().contains(c.code())).map(Check::text).toList();
-return objectionToRehearsal(approval).or(() -> open.isEmpty() ? Optional.empty() : refusal(Refusal.Code.RISK_NOT_ACCEPTED, String.join(" ", open)));
-}
+    /// Returns why a plan would be refused, as far as that is known without asking a server.
+    public Optional<Refusal> objection(Approval approval) {
+        List<String> open =
+                Approval.risks(approval.plan()).stream()
+                        .filter(c -> !approval.accepted().contains(c.code()))
+                        .map(Check::text)
+                        .toList();
+        return objectionToRehearsal(approval)
+                .or(() ->
+                        open.isEmpty()
+                                ? Optional.empty()
+                                : refusal(Refusal.Code.RISK_NOT_ACCEPTED, String.join(" ", open)));
+    }
 
-private static Optional<Refusal> refusal(Refusal.Code code, String why) { return Optional.of(new Refusal(code, why)); }
+    private static Optional<Refusal> refusal(Refusal.Code code, String why) {
+        return Optional.of(new Refusal(code, why));
+    }
 
-private static String stops(ReloadPlan plan) {
-return Stream.concat(plan.checks().stream().filter(c -> c.level() == Check.Level.STOP).map(Check::text), plan.leftOut().stream().map(l -> l.path() + ": " + l.why())).collect(Collectors.joining(" "));
-}
+    private static String stops(ReloadPlan plan) {
+        return Stream.concat(
+                        plan.checks().stream()
+                                .filter(c -> c.level() == Check.Level.STOP)
+                                .map(Check::text),
+                        plan.leftOut().stream().map(l -> l.path() + ": " + l.why()))
+                .collect(Collectors.joining(" "));
+    }
 
-/// Carries out an approved plan. First plans its choice again with what the nodes answer now, and sends only what the approval
-/// covers. Blocks until the run has begun.
-///
-/// @param secrets the values that the plan's requests need and no plan contains
-/// @param publish receives each change: one call per event, in order, possibly before this returns
-public Started apply(Approval approval, SecretValues secrets, Consumer<Progress> publish) {
-Optional<Refusal> early = approval.reviewed() ? objection(approval) : objectionToRehearsal(approval);
-if (early.isPresent()) { return early.get(); }
-// Before the nodes are asked, because the user may disconnect meanwhile.
-shared.started().set(Optional.of(approval.plan().id()));
-ReloadPlan now = plan(approval.plan().choice());
-if (approval.reviewed() && !now.doesTheSameAs(approval.plan())) {
-return new Refusal(Refusal.Code.CHANGED, "The cluster has changed since you reviewed the plan. Review the new one.");
-}
-ReloadPlan plan = approval.reviewed() ? approval.plan() : now;
-Optional<Refusal> late = objection(new Approval(plan, true, approval.accepted(), approval.name(), approval.ticket()));
-if (late.isPresent()) { return late.get(); }
-shared.started().set(Optional.of(plan.id()));
-if (plan.choice().target() instanceof ReloadTarget.CatalogEntry) { errand.prepare(plan); } else { errand.end(); }
-return shared.runs().start(connection, plan.noted(approval.ticket()), secrets, publish);
-}
+    /// Carries out an approved plan. First plans its choice again with what the nodes answer now, and sends only what the approval
+    /// covers. Blocks until the run has begun.
+    ///
+    /// @param secrets the values that the plan's requests need and no plan contains
+    /// @param publish receives each change: one call per event, in order, possibly before this returns
+    public Started apply(Approval approval, SecretValues secrets, Consumer<Progress> publish) {
+        Optional<Refusal> early =
+                approval.reviewed() ? objection(approval) : objectionToRehearsal(approval);
+        if (early.isPresent()) {
+            return early.get();
+        }
+        // Before the nodes are asked, because the user may disconnect meanwhile.
+        shared.started().set(Optional.of(approval.plan().id()));
+        ReloadPlan now = plan(approval.plan().choice());
+        if (approval.reviewed() && !now.doesTheSameAs(approval.plan())) {
+            return new Refusal(
+                    Refusal.Code.CHANGED,
+                    "The cluster has changed since you reviewed the plan. Review the new one.");
+        }
+        ReloadPlan plan = approval.reviewed() ? approval.plan() : now;
+        Optional<Refusal> late =
+                objection(
+                        new Approval(
+                                plan,
+                                true,
+                                approval.accepted(),
+                                approval.name(),
+                                approval.ticket()));
+        if (late.isPresent()) {
+            return late.get();
+        }
+        shared.started().set(Optional.of(plan.id()));
+        if (plan.choice().target() instanceof ReloadTarget.CatalogEntry) {
+            errand.prepare(plan);
+        } else {
+            errand.end();
+        }
+        return shared.runs().start(connection, plan.noted(approval.ticket()), secrets, publish);
+    }
 
-/// Tries the new versions of an approved plan on every node, without touching its mounts. Later plans have the result. Blocks.
-///
-/// @param publish receives the rehearsal after each change, and last when it has ended
-/// @return empty unless nothing was sent
-public Optional<Refusal> rehearse(Approval approval, Consumer<Rehearsed> publish) {
-ReloadPlan plan = approval.plan();
-Optional<Refusal> refusal = objectionToRehearsal(approval).or(() -> Rehearsal.objection(plan.traits()).map(why -> new Refusal(Refusal.Code.STOPPED, why)));
-if (refusal.isPresent()) { return refusal; }
-KnownStarts starts = shared.starts();
-Optional<List<Trial>> before = starts.begin(plan);
-if (before.isEmpty()) { return refusal(Refusal.Code.REHEARSAL_RUNS, "Wait for the rehearsal to finish."); }
-errand.prepare(plan);
-RehearsalResult end = RehearsalResult.NONE;
-try {
-end = shared.runs().rehearse(connection, plan, now -> publish.accept(starts.show(now, true)));
-} finally {
-// Failures that were found before stay if nothing was tried.
-publish.accept(starts.show(end.trials().isEmpty() ? new RehearsalResult(before.get(), end.left()) : end, false));
-}
-return Optional.empty();
-}
+    /// Tries the new versions of an approved plan on every node, without touching its mounts. Later plans have the result. Blocks.
+    ///
+    /// @param publish receives the rehearsal after each change, and last when it has ended
+    /// @return empty unless nothing was sent
+    public Optional<Refusal> rehearse(Approval approval, Consumer<Rehearsed> publish) {
+        ReloadPlan plan = approval.plan();
+        Optional<Refusal> refusal =
+                objectionToRehearsal(approval)
+                        .or(() ->
+                                Rehearsal.objection(plan.traits())
+                                        .map(why -> new Refusal(Refusal.Code.STOPPED, why)));
+        if (refusal.isPresent()) {
+            return refusal;
+        }
+        KnownStarts starts = shared.starts();
+        Optional<List<Trial>> before = starts.begin(plan);
+        if (before.isEmpty()) {
+            return refusal(Refusal.Code.REHEARSAL_RUNS, "Wait for the rehearsal to finish.");
+        }
+        errand.prepare(plan);
+        RehearsalResult end = RehearsalResult.NONE;
+        try {
+            end =
+                    shared.runs()
+                            .rehearse(
+                                    connection,
+                                    plan,
+                                    now -> publish.accept(starts.show(now, true)));
+        } finally {
+            // Failures that were found before stay if nothing was tried.
+            publish.accept(
+                    starts.show(
+                            end.trials().isEmpty()
+                                    ? new RehearsalResult(before.get(), end.left())
+                                    : end,
+                            false));
+        }
+        return Optional.empty();
+    }
 
-/// Checks an ended run again. Changes nothing. Blocks.
-///
-/// @return the events to append; none if the run was on another cluster
-public List<ReloadEvent> checkAgain(ReloadRun run) {
-return connection.reaches(run.plan()) ? shared.runs().checkAgain(connection, run) : List.of();
-}
+    /// Checks an ended run again. Changes nothing. Blocks.
+    ///
+    /// @return the events to append; none if the run was on another cluster
+    public List<ReloadEvent> checkAgain(ReloadRun run) {
+        return connection.reaches(run.plan())
+                ? shared.runs().checkAgain(connection, run)
+                : List.of();
+    }
 }

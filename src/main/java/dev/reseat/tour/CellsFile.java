@@ -4,18 +4,19 @@ import dev.reseat.profile.json.JsonFile;
 import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.Verdict;
 import dev.reseat.vault.PluginBuild;
-
-import org.jspecify.annotations.Nullable;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// A run's verdict and final cells as JSON, so that a script can check a tour.
-public record CellsFile(String run, String verdict, String sentence, String beside, List<Line> cells) {
+public record CellsFile(
+        String run, String verdict, String sentence, String beside, List<Line> cells) {
+    /// One cell.
+    ///
     /// @param before a [PluginBuild], or an empty object
     /// @param seen likewise
     /// @param event number of the event that is the evidence

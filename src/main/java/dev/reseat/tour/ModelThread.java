@@ -49,7 +49,8 @@ public class ModelThread {
     /// Waits until a value meets a condition, and returns it.
     ///
     /// @param what completes the sentence "waited in vain until …"
-    public <T> T await(String what, Duration limit, ObservableValue<T> value, Predicate<T> condition)
+    public <T> T await(
+            String what, Duration limit, ObservableValue<T> value, Predicate<T> condition)
             throws Stuck {
         CompletableFuture<T> met = new CompletableFuture<>();
         Subscription watching =

@@ -1,16 +1,18 @@
 package dev.reseat.tour;
 
-import dev.reseat.tour.ModelThread.Stuck;
 import dev.reseat.reload.AttentionNeeded;
 import dev.reseat.reload.Check;
 import dev.reseat.reload.Plurals;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.Verdict;
+import dev.reseat.session.Approval;
 import dev.reseat.session.Connection;
+import dev.reseat.session.JournaledRuns;
+import dev.reseat.session.Refusal;
+import dev.reseat.tour.ModelThread.Stuck;
 import dev.reseat.ui.reload.ReloadModel;
 import dev.reseat.ui.reload.ReloadState;
-import dev.reseat.ui.reload.ReloadState.Confirming;
 import dev.reseat.ui.state.RunView;
 import dev.reseat.ui.text.Notice;
 import dev.reseat.ui.window.Screen;
@@ -23,22 +25,17 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import java.util.Set;
-import java.util.EnumSet;
-import dev.reseat.session.Refusal;
-import dev.reseat.session.Approval;
-import dev.reseat.fakes.LivingCluster.Program;
-import dev.reseat.session.JournaledRuns;
-import java.util.Objects;
 
 /// Runs a complete reload unattended, with the models that the window uses too. They need no toolkit, so the reload, its
 /// verdict and the exit code don't depend on what can be drawn. In practice it reloads the mounts that need it, on a real
@@ -50,7 +47,7 @@ public final class Tour {
     private static final int NAMED = 20;
 
     private final TourRequest request;
-private final Program program;
+    private final Program program;
     private final WindowModel model;
     private final ModelThread models;
     private final Path folder;
@@ -67,12 +64,13 @@ private final Program program;
     }
 
     /// The parts of the running program that a tour uses.
-public record Program(WindowModel model, ReloadModel reload, JournaledRuns runs, EnvironmentDefaults offer) {}
+    public record Program(
+            WindowModel model, ReloadModel reload, JournaledRuns runs, EnvironmentDefaults offer) {}
 
-/// @param models a [TourStage], unless nothing can be drawn
-public Tour(TourRequest request, Program program, ModelThread models, Consumer<String> out) {
-this.request = request;
-this.program = program;
+    /// @param models a [TourStage], unless nothing can be drawn
+    public Tour(TourRequest request, Program program, ModelThread models, Consumer<String> out) {
+        this.request = request;
+        this.program = program;
         this.model = program.model();
         this.models = models;
         this.stage = models instanceof TourStage drawing ? drawing : null;
@@ -168,7 +166,9 @@ this.program = program;
     }
 
     private boolean isDemonstration() {
-        return !request.realServer() && request.practice() == null && request.badDay().equals("all-well");
+        return !request.realServer()
+                && request.practice() == null
+                && request.badDay().equals("all-well");
     }
 
     private void connect() throws Stuck {
@@ -265,10 +265,16 @@ this.program = program;
         ReloadPlan plan = choose(paths);
         draw(stage -> stage.pictureWithPanel("plan"));
         Optional<ReloadRun> run = reload(plan);
-if (run.isEmpty()) { return unsent(Verdict.Word.REFUSED, "Nothing was reloaded. " + refusal().why(), ExitCode.ATTENTION); }
-return AttentionNeeded.after(run.get()) || !run.get().finished() ? ExitCode.ATTENTION : ExitCode.DONE; }
-
-    
+        if (run.isEmpty()) {
+            return unsent(
+                    Verdict.Word.REFUSED,
+                    "Nothing was reloaded. " + refusal().why(),
+                    ExitCode.ATTENTION);
+        }
+        return AttentionNeeded.after(run.get()) || !run.get().finished()
+                ? ExitCode.ATTENTION
+                : ExitCode.DONE;
+    }
 
     /// The mounts of the first plugin that needs a reload.
     private List<MountPath> needingReload() throws Stuck {
@@ -309,8 +315,6 @@ return AttentionNeeded.after(run.get()) || !run.get().finished() ? ExitCode.ATTE
         return paths.stream().map(MountPath::value).collect(Collectors.joining(", "));
     }
 
-    
-
     private ReloadPlan choose(List<MountPath> paths) throws Stuck {
         out.accept("Choosing " + listed(paths));
         models.run(() -> model.choice().set(paths));
@@ -328,45 +332,64 @@ return AttentionNeeded.after(run.get()) || !run.get().finished() ? ExitCode.ATTE
     }
 
     /// Reloads the chosen mounts. Empty if the session refuses that, for example because a node can't start the new version.
-private Optional<ReloadRun> reload(ReloadPlan plan) throws Stuck, IOException {
-program.runs().follow(new TourLines(out));
-// On the board, the user sees the reload where it was started.
-models.run(() -> model.go(Screen.BOARD));
-if (plan.sendable()) {
-models.run(program.reload()::review);
-draw(stage -> stage.picture("confirm"));
-}
-sending = true;
-if (!send(plan, Set.of(Check.Code.UNSEEN_NODES))) { return Optional.empty(); }
-draw(this::progress);
-ReloadRun run = awaitVerdict();
-draw(stage -> {
-stage.pictureWithPanel("verdict");
-stage.press("shell-go-board");
-stage.widePicture("board-verdict");
-});
-CellsFile.of(run).write(cells());
-out.accept("Cells are in " + cells().toAbsolutePath() + ".");
-return Optional.of(run);
-}
+    private Optional<ReloadRun> reload(ReloadPlan plan) throws Stuck, IOException {
+        program.runs().follow(new TourLines(out));
+        // On the board, the user sees the reload where it was started.
+        models.run(() -> model.go(Screen.BOARD));
+        if (plan.sendable()) {
+            models.run(program.reload()::review);
+            draw(stage -> stage.picture("confirm"));
+        }
+        sending = true;
+        if (!send(plan, Set.of(Check.Code.UNSEEN_NODES))) {
+            return Optional.empty();
+        }
+        draw(this::progress);
+        ReloadRun run = awaitVerdict();
+        draw(stage -> {
+            stage.pictureWithPanel("verdict");
+            stage.press("shell-go-board");
+            stage.widePicture("board-verdict");
+        });
+        CellsFile.of(run).write(cells());
+        out.accept("Cells are in " + cells().toAbsolutePath() + ".");
+        return Optional.of(run);
+    }
 
-/// Approves the choice of a plan. Who names the mounts on the command line has typed the connection's name.
-///
-/// @return false if a rule of safety refuses it
-private boolean send(ReloadPlan plan, Set<Check.Code> accepted) throws Stuck {
-models.run(() -> program.reload().begin(Approval.of(plan).unreviewed().accepting(accepted).named(model.connectionProperty().get().map(Connection::name).orElse(""))));
-if (awaitState("the reload has begun", s -> !(s instanceof ReloadState.Starting)).run().isPresent()) { return true; }
-sending = false;
-Refusal refusal = refusal();
-if (refusal.code() == Refusal.Code.NOT_RECORDED || refusal.code() == Refusal.Code.CLOSED) { throw new Stuck(refusal.why()); }
-return false;
-}
+    /// Approves the choice of a plan. Who names the mounts on the command line has typed the connection's name.
+    ///
+    /// @return false if a rule of safety refuses it
+    private boolean send(ReloadPlan plan, Set<Check.Code> accepted) throws Stuck {
+        models.run(() ->
+                program.reload()
+                        .begin(
+                                Approval.of(plan)
+                                        .unreviewed()
+                                        .accepting(accepted)
+                                        .named(
+                                                model.connectionProperty()
+                                                        .get()
+                                                        .map(Connection::name)
+                                                        .orElse(""))));
+        if (awaitState("the reload has begun", s -> !(s instanceof ReloadState.Starting))
+                .run()
+                .isPresent()) {
+            return true;
+        }
+        sending = false;
+        Refusal refusal = refusal();
+        if (refusal.code() == Refusal.Code.NOT_RECORDED || refusal.code() == Refusal.Code.CLOSED) {
+            throw new Stuck(refusal.why());
+        }
+        return false;
+    }
 
-private Refusal refusal() throws Stuck {
-return models.call(program.reload()::refusal).orElseThrow(() -> new Stuck("the connection has ended."));
-}
+    private Refusal refusal() throws Stuck {
+        return models.call(program.reload()::refusal)
+                .orElseThrow(() -> new Stuck("the connection has ended."));
+    }
 
-private void progress(TourStage stage) throws Stuck {
+    private void progress(TourStage stage) throws Stuck {
         awaitState(
                 "something is proved or the run has ended",
                 state ->
@@ -382,7 +405,14 @@ private void progress(TourStage stage) throws Stuck {
 
     /// Waits without a time limit, because the run has its own.
     private ReloadRun awaitVerdict() throws Stuck {
-        return models.await("the verdict is said", Duration.ofDays(1), program.reload().stateProperty(), ReloadState.Ended.class::isInstance).run().orElseThrow().run();
+        return models.await(
+                        "the verdict is said",
+                        Duration.ofDays(1),
+                        program.reload().stateProperty(),
+                        ReloadState.Ended.class::isInstance)
+                .run()
+                .orElseThrow()
+                .run();
     }
 
     /// Reloads where one node lacks the new binary, and follows the button that repairs it.
@@ -390,15 +420,23 @@ private void progress(TourStage stage) throws Stuck {
         models.run(model::disconnect);
         practise("one-node-failing");
         awaitCluster();
-        ReloadPlan failing = choose(needingReload()); stage.pictureWithPanel("repair-begins"); override(failing);
+        ReloadPlan failing = choose(needingReload());
+        stage.pictureWithPanel("repair-begins");
+        override(failing);
         stage.press("shell-go-board");
         stage.pictureWithPanel("repair-verdict");
         stage.press("reload-next-go-back");
-        ReloadPlan back = awaitPlan(); stage.pictureWithPanel("repair-plan"); override(back); stage.pictureWithPanel("repaired"); }
+        ReloadPlan back = awaitPlan();
+        stage.pictureWithPanel("repair-plan");
+        override(back);
+        stage.pictureWithPanel("repaired");
+    }
 
-/// Reloads on the practice cluster whatever the risks.
-private void override(ReloadPlan plan) throws Stuck {
-if (!send(plan, EnumSet.allOf(Check.Code.class))) { throw new Stuck(refusal().why()); }
-awaitVerdict();
-}
+    /// Reloads on the practice cluster whatever the risks.
+    private void override(ReloadPlan plan) throws Stuck {
+        if (!send(plan, EnumSet.allOf(Check.Code.class))) {
+            throw new Stuck(refusal().why());
+        }
+        awaitVerdict();
+    }
 }

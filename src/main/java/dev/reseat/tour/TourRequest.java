@@ -11,6 +11,13 @@ import org.jspecify.annotations.Nullable;
 /// @param mounts what may be reloaded on a real server
 /// @param practice the practice server; null for the usual one
 /// @param folder receives the pictures and `cells.json`
-public record TourRequest(boolean realServer, List<MountPath> mounts, @Nullable String practice, String badDay, Path folder) {
-public TourRequest { mounts = List.copyOf(mounts); }
+public record TourRequest(
+        boolean realServer,
+        List<MountPath> mounts,
+        @Nullable String practice,
+        String badDay,
+        Path folder) {
+    public TourRequest {
+        mounts = List.copyOf(mounts);
+    }
 }

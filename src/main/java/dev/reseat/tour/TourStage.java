@@ -12,16 +12,15 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import javafx.animation.AnimationTimer;
-import javafx.application.Platform;
 import javafx.scene.Node;
 import javafx.scene.control.ButtonBase;
 import javafx.scene.image.Image;
 import javafx.scene.image.PixelReader;
 import javafx.scene.image.WritableImage;
 import javafx.stage.Stage;
-import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /// Controls the window for a tour from another thread: presses buttons, waits for conditions, takes screenshots.
@@ -36,8 +35,8 @@ public final class TourStage extends ModelThread {
     private final Path folder;
 
     /// @param thread runs work on the window's thread
-public TourStage(Stage window, Executor thread, WindowModel model, Path folder) {
-super(thread);
+    public TourStage(Stage window, Executor thread, WindowModel model, Path folder) {
+        super(thread);
         this.window = window;
         this.model = model;
         this.folder = folder;
@@ -46,7 +45,8 @@ super(thread);
     /// Waits until a condition is true. Checks it once per frame on the window's thread.
     public void await(String what, BooleanSupplier condition) throws Stuck {
         CompletableFuture<Boolean> holds = new CompletableFuture<>();
-        run(() -> new AnimationTimer() {
+        run(() ->
+                new AnimationTimer() {
                     @Override
                     public void handle(long now) {
                         if (holds.isDone() || condition.getAsBoolean()) {

@@ -9,7 +9,6 @@ import dev.reseat.fakes.Plans;
 import dev.reseat.practice.BadDay;
 import dev.reseat.practice.Flavour;
 import dev.reseat.practice.PracticeCluster;
-import dev.reseat.profile.json.JsonFile;
 import dev.reseat.real.Operator;
 import dev.reseat.reload.CellState;
 import dev.reseat.reload.CheckAgain;
@@ -23,7 +22,6 @@ import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.Verdict;
-import dev.reseat.reload.plan.Planner;
 import dev.reseat.reload.rehearsal.PluginChange;
 import dev.reseat.reload.rehearsal.ProgramRow;
 import dev.reseat.reload.rehearsal.RehearsalResult;
@@ -37,7 +35,6 @@ import dev.reseat.vault.Node;
 import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.TestRead;
 import java.net.URI;
-import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -49,7 +46,6 @@ import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
@@ -61,8 +57,6 @@ class BadDaysFlowTest {
 
     /// What a test has started, the last first.
     private final Deque<AutoCloseable> open = new ArrayDeque<>();
-
-    
 
     @AfterEach
     void stop() throws Exception {
@@ -114,8 +108,7 @@ class BadDaysFlowTest {
         Operator operator = operator(practice);
         ReloadPlan plan = plan(operator, ReloadScope.GLOBAL);
 
-        RehearsalResult result =
-                operator.rehearse(plan, new MemoryThrowAwayMounts());
+        RehearsalResult result = operator.rehearse(plan, new MemoryThrowAwayMounts());
 
         assertEquals(
                 List.of("bao-3"),
@@ -141,7 +134,9 @@ class BadDaysFlowTest {
     void aTestReadFindsTheNodeWhereTheNewVersionRunsButDoesNotWork() {
         Operator operator = operator(start(Flavour.OPENBAO_2_7_2, BadDay.ONE_NODE_UNABLE));
         ReloadPlan plan =
-                operator.plan(choice(ReloadScope.GLOBAL, List.of()), (_, _) -> Optional.of(new TestRead("auth/corp/config")));
+                operator.plan(
+                        choice(ReloadScope.GLOBAL, List.of()),
+                        (_, _) -> Optional.of(new TestRead("auth/corp/config")));
         assertTrue(
                 plan.checks().stream()
                         .anyMatch(c -> c.text().startsWith("Tests auth/corp/config on each")));

@@ -19,20 +19,17 @@ import dev.reseat.screen.Shown;
 import dev.reseat.screen.XClient;
 import dev.reseat.ui.window.Toolkit;
 import dev.reseat.vault.MountPath;
-
-import javafx.scene.Node;
-import javafx.scene.input.KeyCode;
-import javafx.stage.Stage;
-
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Map;
 import java.util.stream.Stream;
+import javafx.scene.Node;
+import javafx.scene.input.KeyCode;
+import javafx.stage.Stage;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /// Presses the window's close button through the X server. Uses the complete program with a journal on disk, and a server
 /// that answers a reload only when told to.

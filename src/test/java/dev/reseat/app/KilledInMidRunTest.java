@@ -14,6 +14,7 @@ import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.StepState;
 import dev.reseat.reload.Verdict;
 import dev.reseat.servers.Await;
+import dev.reseat.session.JournaledRuns;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +28,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
-import dev.reseat.session.JournaledRuns;
 
 /// Runs the complete program as its own process and kills it while its request is in flight.
 @Tag("slow")

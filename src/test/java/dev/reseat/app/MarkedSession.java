@@ -4,6 +4,8 @@ import dev.reseat.client.TestCertificate;
 import dev.reseat.history.RunReports;
 import dev.reseat.reload.Journal;
 import dev.reseat.reload.ReportFormat;
+import dev.reseat.tour.ModelThread;
+import dev.reseat.tour.TourStage;
 import dev.reseat.ui.connect.Form;
 import dev.reseat.ui.connect.Problem;
 import dev.reseat.ui.state.DetailsTarget;
@@ -14,15 +16,13 @@ import dev.reseat.vault.signin.AuthMethod;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import javafx.application.Platform;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.TextInputControl;
 import javafx.scene.input.Clipboard;
 import org.jspecify.annotations.Nullable;
-import dev.reseat.tour.TourStage;
-import dev.reseat.tour.ModelThread;
-import javafx.application.Platform;
 
 /// What a person does in a whole session, with marked secrets.
 final class MarkedSession {

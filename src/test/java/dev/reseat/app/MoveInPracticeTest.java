@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.reseat.practice.BadDay;
 import dev.reseat.practice.Flavour;
 import dev.reseat.reload.Verdict;
+import dev.reseat.tour.TourStage;
 import dev.reseat.ui.kit.FileQuestion;
 import dev.reseat.ui.reload.ReloadState;
 import dev.reseat.ui.window.Toolkit;
@@ -21,7 +22,6 @@ import org.junit.jupiter.api.parallel.ResourceAccessMode;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import dev.reseat.tour.TourStage;
 
 /// Follows *Move to a new version* of the guide on the practice cluster, by its buttons.
 @Tag("slow") // waits for what a real server would take
@@ -51,7 +51,8 @@ class MoveInPracticeTest {
                                 });
                 app.model().connect().startPractice(flavour.id(), day.id());
             });
-            TourStage stage = new TourStage(window.stage(), Platform::runLater, app.model(), folder);
+            TourStage stage =
+                    new TourStage(window.stage(), Platform::runLater, app.model(), folder);
             stage.await("the cluster is read", () -> OpenProgram.hasRead(app.model()));
             stage.run(() ->
                     app.model()

@@ -9,18 +9,16 @@ import dev.reseat.ui.window.WindowModel;
 import dev.reseat.vault.Assessment;
 import dev.reseat.vault.Part;
 import dev.reseat.vault.signin.Environment;
-
-import javafx.application.Platform;
-import javafx.stage.Stage;
-import javafx.stage.Window;
-import javafx.stage.WindowEvent;
-
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import javafx.application.Platform;
+import javafx.stage.Stage;
+import javafx.stage.Window;
+import javafx.stage.WindowEvent;
 
 /// The complete program with its window. Keeps all files in one folder.
 final class OpenProgram {

@@ -9,12 +9,6 @@ import dev.reseat.practice.Flavour;
 import dev.reseat.profile.Defaults;
 import dev.reseat.profile.Directories;
 import dev.reseat.profile.EnvironmentOffer;
-
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-
-import picocli.CommandLine;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +19,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
 
 /// `reference.md` and the man page name what the program knows, and nothing else.
 class ReferenceTest {

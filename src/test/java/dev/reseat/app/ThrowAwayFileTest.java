@@ -8,15 +8,13 @@ import dev.reseat.reload.rehearsal.ThrowAwayMount;
 import dev.reseat.vault.Namespace;
 import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.PluginType;
-
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class ThrowAwayFileTest {
     private static final NodeAddress ADDRESS = new NodeAddress("https://bao.example.com:8200");

@@ -9,22 +9,10 @@ import dev.reseat.profile.json.JsonFile;
 import dev.reseat.reload.Journal;
 import dev.reseat.reload.JournalException;
 import dev.reseat.reload.ReloadRun;
+import dev.reseat.tour.CellsFile;
+import dev.reseat.tour.Tour;
+import dev.reseat.tour.TourStage;
 import dev.reseat.ui.window.Toolkit;
-
-import javafx.application.Platform;
-import javafx.scene.image.WritableImage;
-
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.ResourceAccessMode;
-import org.junit.jupiter.api.parallel.ResourceLock;
-
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
-
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -36,9 +24,17 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import dev.reseat.tour.Tour;
-import dev.reseat.tour.TourStage;
-import dev.reseat.tour.CellsFile;
+import javafx.application.Platform;
+import javafx.scene.image.WritableImage;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceAccessMode;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /// Runs the complete program without a user: window, client, practice cluster, runner, journal.
 @Tag("slow")
@@ -66,7 +62,10 @@ class TourTest {
 
     private static Tour tour(App app, Window window, Path folder, Consumer<String> out) {
         return new Tour(
-                new Options().tourInto(folder), app.toured(), new TourStage(window.stage(), Platform::runLater, app.model(), folder), out);
+                new Options().tourInto(folder),
+                app.toured(),
+                new TourStage(window.stage(), Platform::runLater, app.model(), folder),
+                out);
     }
 
     private static List<String> states(JsonNode cells, String node) {

@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.tour.ExitCode;
+import dev.reseat.tour.ModelThread;
+import dev.reseat.tour.Tour;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,9 +21,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceAccessMode;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import tools.jackson.databind.json.JsonMapper;
-import dev.reseat.tour.Tour;
-import dev.reseat.tour.ModelThread;
-import dev.reseat.tour.ExitCode;
 
 /// Runs a reload to its exit code with the models alone, as on a machine where nothing can be drawn.
 @Tag("slow")

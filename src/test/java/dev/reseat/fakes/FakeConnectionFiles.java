@@ -2,7 +2,6 @@ package dev.reseat.fakes;
 
 import dev.reseat.profile.ConnectionFiles;
 import dev.reseat.profile.SavedConnection;
-
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

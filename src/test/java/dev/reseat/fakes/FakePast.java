@@ -7,6 +7,7 @@ import dev.reseat.reload.ReportFormat;
 import dev.reseat.reload.RunId;
 import dev.reseat.reload.Touched;
 import dev.reseat.reload.Verdict;
+import dev.reseat.session.RunHistory;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -16,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
-import dev.reseat.session.RunHistory;
 
 /// A history that a test creates.
 public final class FakePast implements RunHistory {

@@ -4,6 +4,7 @@ import dev.reseat.reload.Progress;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadRun;
+import dev.reseat.reload.RunId;
 import dev.reseat.reload.SecretValues;
 import dev.reseat.reload.Step;
 import dev.reseat.reload.StepState;
@@ -11,6 +12,10 @@ import dev.reseat.reload.Verdict;
 import dev.reseat.reload.Verdicts;
 import dev.reseat.reload.rehearsal.PluginChange;
 import dev.reseat.reload.rehearsal.RehearsalResult;
+import dev.reseat.session.Connection;
+import dev.reseat.session.Refusal;
+import dev.reseat.session.Runs;
+import dev.reseat.session.Started;
 import dev.reseat.vault.Answer;
 import dev.reseat.vault.PluginBuild;
 import dev.reseat.vault.Probe;
@@ -22,11 +27,6 @@ import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import dev.reseat.session.Runs;
-import dev.reseat.session.Connection;
-import dev.reseat.reload.RunId;
-import dev.reseat.session.Started;
-import dev.reseat.session.Refusal;
 
 /// Runs whose events a test adds one by one. Nothing is sent.
 public final class FakeRuns implements Runs {
@@ -62,13 +62,16 @@ public final class FakeRuns implements Runs {
     }
 
     @Override
-public void connected(Connection on) {}
+    public void connected(Connection on) {}
 
-@Override
-public void leave(RunId run) {}
+    @Override
+    public void leave(RunId run) {}
 
-@Override
-public Started start(Connection on, ReloadPlan plan, SecretValues secrets, Consumer<Progress> taker) { return start(plan, taker); }
+    @Override
+    public Started start(
+            Connection on, ReloadPlan plan, SecretValues secrets, Consumer<Progress> taker) {
+        return start(plan, taker);
+    }
 
     public Started start(ReloadPlan plan, Consumer<Progress> taker) {
         if (!refusal.isEmpty()) {
@@ -80,25 +83,31 @@ public Started start(Connection on, ReloadPlan plan, SecretValues secrets, Consu
             show(new Progress(ReloadRun.of(plan), ""));
         }
         return new Started.Begun() {
-@Override
-public Progress progress() { return Objects.requireNonNull(progress); }
+            @Override
+            public Progress progress() {
+                return Objects.requireNonNull(progress);
+            }
 
-@Override
-public boolean ended() { return run().verdict().isPresent(); }
+            @Override
+            public boolean ended() {
+                return run().verdict().isPresent();
+            }
 
-                    @Override
-                    public void stopAfterThisStep() {
-                        asked.add("stop");
-                    }
+            @Override
+            public void stopAfterThisStep() {
+                asked.add("stop");
+            }
 
-                    @Override
-                    public void stopWatching() {
-                        asked.add("unwatch");
-                    }
+            @Override
+            public void stopWatching() {
+                asked.add("unwatch");
+            }
 
-                    @Override
-                    public void finishInBackground() {
-                        asked.add("finish"); } };
+            @Override
+            public void finishInBackground() {
+                asked.add("finish");
+            }
+        };
     }
 
     /// Finds that everything answers.
@@ -126,7 +135,8 @@ public boolean ended() { return run().verdict().isPresent(); }
     }
 
     @Override
-    public RehearsalResult rehearse(Connection on, ReloadPlan plan, Consumer<RehearsalResult> taker) {
+    public RehearsalResult rehearse(
+            Connection on, ReloadPlan plan, Consumer<RehearsalResult> taker) {
         taker.accept(rehearsal);
         return rehearsal;
     }

@@ -24,17 +24,14 @@ import dev.reseat.vault.Answer;
 import dev.reseat.vault.CsvField;
 import dev.reseat.vault.Mount;
 import dev.reseat.vault.PluginBuild;
-
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
-
 import tools.jackson.databind.JsonNode;
-
-import java.time.ZoneOffset;
-import java.util.ArrayList;
-import java.util.List;
 
 /// Content of the reports.
 class RunReportsTest {

@@ -32,7 +32,6 @@ import dev.reseat.vault.ReloadStatus;
 import dev.reseat.vault.ServerTraits;
 import dev.reseat.vault.ServerVersion;
 import dev.reseat.vault.TestResult;
-
 import java.time.Instant;
 import java.util.List;
 

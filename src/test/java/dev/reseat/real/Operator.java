@@ -2,11 +2,12 @@ package dev.reseat.real;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+
 import dev.reseat.client.HttpSignIn;
 import dev.reseat.fakes.MemoryJournal;
-import dev.reseat.fakes.Plans;
+import dev.reseat.fakes.MemoryThrowAwayMounts;
+import dev.reseat.reload.Check;
 import dev.reseat.reload.Journal;
-import dev.reseat.reload.JournalException;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.Progress;
 import dev.reseat.reload.ReloadChoice;
@@ -14,15 +15,19 @@ import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
-import dev.reseat.session.Started;
-import dev.reseat.reload.Runner;
+import dev.reseat.reload.RunId;
 import dev.reseat.reload.SecretValues;
-import dev.reseat.reload.plan.Planner;
-import dev.reseat.reload.rehearsal.Rehearsal;
+import dev.reseat.reload.rehearsal.RehearsalResult;
 import dev.reseat.reload.rehearsal.ThrowAwayMounts;
 import dev.reseat.servers.Await;
 import dev.reseat.servers.DevServer;
 import dev.reseat.servers.RaftCluster;
+import dev.reseat.session.Approval;
+import dev.reseat.session.Connection;
+import dev.reseat.session.JournaledRuns;
+import dev.reseat.session.Refusal;
+import dev.reseat.session.Session;
+import dev.reseat.session.Started;
 import dev.reseat.vault.Assessment;
 import dev.reseat.vault.Cluster;
 import dev.reseat.vault.ClusterSnapshot;
@@ -34,31 +39,22 @@ import dev.reseat.vault.ServerAddress;
 import dev.reseat.vault.TestRead;
 import dev.reseat.vault.Token;
 import dev.reseat.vault.TokenFacts;
+import dev.reseat.vault.signin.Environment;
 import dev.reseat.vault.signin.SignIn.Outcome;
 import java.net.URI;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Arrays;
+import java.util.EnumSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.Map;
-import dev.reseat.reload.RunId;
-import dev.reseat.session.Session;
-import dev.reseat.session.Connection;
-import dev.reseat.fakes.MemoryThrowAwayMounts;
-import dev.reseat.session.JournaledRuns;
-import java.util.Objects;
-import java.util.Optional;
-import dev.reseat.vault.signin.Environment;
-import dev.reseat.reload.Check;
-import java.util.EnumSet;
-import dev.reseat.session.Refusal;
-import dev.reseat.session.Approval;
-import dev.reseat.reload.rehearsal.RehearsalResult;
 
 /// Signs in to a real server with Reseat's own code, then reads, plans and runs through a [Session], like a user who
 /// accepts every risk.
@@ -69,12 +65,12 @@ public final class Operator implements AutoCloseable {
     private final Cluster cluster;
     private final Part<TokenFacts> token;
     private final Map<RunId, Basis> bases = new ConcurrentHashMap<>();
-private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
     /// The snapshot and the test reads with which a plan was made.
-private record Basis(Assessment shown, Session.TestReads reads) {}
+    private record Basis(Assessment shown, Session.TestReads reads) {}
 
-private Operator(NodeAddress address, Outcome.SignedIn in) {
+    private Operator(NodeAddress address, Outcome.SignedIn in) {
         this.address = address;
         this.cluster = in.cluster();
         this.token = in.cluster().readToken();
@@ -142,33 +138,42 @@ private Operator(NodeAddress address, Outcome.SignedIn in) {
         return plan(new ReloadChoice(target, scope, pace));
     }
 
-    public ReloadPlan plan(ReloadChoice choice) { return plan(choice, (_, _) -> Optional.empty()); }
+    public ReloadPlan plan(ReloadChoice choice) {
+        return plan(choice, (_, _) -> Optional.empty());
+    }
 
-public ReloadPlan plan(ReloadChoice choice, Session.TestReads reads) {
-Basis basis = new Basis(Assessment.of(read()), reads);
-ReloadPlan plan = session(basis, new MemoryJournal(), new MemoryThrowAwayMounts()).plan(choice);
-bases.put(plan.id(), basis);
-return plan;
-}
+    public ReloadPlan plan(ReloadChoice choice, Session.TestReads reads) {
+        Basis basis = new Basis(Assessment.of(read()), reads);
+        ReloadPlan plan =
+                session(basis, new MemoryJournal(), new MemoryThrowAwayMounts()).plan(choice);
+        bases.put(plan.id(), basis);
+        return plan;
+    }
 
-/// Creates a careful plan that tests each mount by a read of `info`.
-ReloadPlan planWithTests(ReloadTarget target, ReloadScope scope) {
-return plan(new ReloadChoice(target, scope, Pace.CAREFUL), (_, mount) -> TestRead.of(mount, mount.value() + "info"));
-}
+    /// Creates a careful plan that tests each mount by a read of `info`.
+    ReloadPlan planWithTests(ReloadTarget target, ReloadScope scope) {
+        return plan(
+                new ReloadChoice(target, scope, Pace.CAREFUL),
+                (_, mount) -> TestRead.of(mount, mount.value() + "info"));
+    }
 
-/// Each run gets a session of its own, because tests look into its journal.
-private Session session(Basis basis, Journal journal, ThrowAwayMounts kept) {
-JournaledRuns runs = new JournaledRuns(() -> journal, new WallClock(), threads, kept);
-Session session = Session.open(connection(), runs, InstantSource.system(), basis.reads());
-session.see(basis.shown());
-return session;
-}
+    /// Each run gets a session of its own, because tests look into its journal.
+    private Session session(Basis basis, Journal journal, ThrowAwayMounts kept) {
+        JournaledRuns runs = new JournaledRuns(() -> journal, new WallClock(), threads, kept);
+        Session session = Session.open(connection(), runs, InstantSource.system(), basis.reads());
+        session.see(basis.shown());
+        return session;
+    }
 
-private Connection connection() { return new Connection(cluster, "test", Environment.LOCAL, address); }
+    private Connection connection() {
+        return new Connection(cluster, "test", Environment.LOCAL, address);
+    }
 
-private Basis basis(ReloadPlan plan) { return Objects.requireNonNull(bases.get(plan.id()), "somebody else has made this plan"); }
+    private Basis basis(ReloadPlan plan) {
+        return Objects.requireNonNull(bases.get(plan.id()), "somebody else has made this plan");
+    }
 
-/// Creates a careful plan, which is the window's default.
+    /// Creates a careful plan, which is the window's default.
     ReloadPlan plan(ReloadTarget target, ReloadScope scope) {
         return plan(target, scope, Pace.CAREFUL);
     }
@@ -184,23 +189,31 @@ private Basis basis(ReloadPlan plan) { return Objects.requireNonNull(bases.get(p
     }
 
     /// Begins a run. If the nodes have answered something new since the plan was made, goes on all the same.
-public Started.Begun start(ReloadPlan plan, Journal journal, Consumer<Progress> publish) {
-Session session = session(basis(plan), journal, new MemoryThrowAwayMounts());
-Approval approval = Approval.of(plan).accepting(EnumSet.allOf(Check.Code.class));
-Started started = session.apply(approval, SecretValues.NONE, publish);
-if (started instanceof Refusal r && r.code() == Refusal.Code.CHANGED) { started = session.apply(approval.unreviewed(), SecretValues.NONE, publish); }
-return assertInstanceOf(Started.Begun.class, started, started.toString());
-}
+    public Started.Begun start(ReloadPlan plan, Journal journal, Consumer<Progress> publish) {
+        Session session = session(basis(plan), journal, new MemoryThrowAwayMounts());
+        Approval approval = Approval.of(plan).accepting(EnumSet.allOf(Check.Code.class));
+        Started started = session.apply(approval, SecretValues.NONE, publish);
+        if (started instanceof Refusal r && r.code() == Refusal.Code.CHANGED) {
+            started = session.apply(approval.unreviewed(), SecretValues.NONE, publish);
+        }
+        return assertInstanceOf(Started.Begun.class, started, started.toString());
+    }
 
-/// Rehearses a plan, and remembers its temporary mounts here.
-public RehearsalResult rehearse(ReloadPlan plan, ThrowAwayMounts kept) {
-AtomicReference<RehearsalResult> last = new AtomicReference<>(RehearsalResult.NONE);
-assertEquals(Optional.empty(), session(basis(plan), new MemoryJournal(), kept).rehearse(Approval.of(plan), now -> last.set(now.result())));
-return last.get();
-}
+    /// Rehearses a plan, and remembers its temporary mounts here.
+    public RehearsalResult rehearse(ReloadPlan plan, ThrowAwayMounts kept) {
+        AtomicReference<RehearsalResult> last = new AtomicReference<>(RehearsalResult.NONE);
+        assertEquals(
+                Optional.empty(),
+                session(basis(plan), new MemoryJournal(), kept)
+                        .rehearse(Approval.of(plan), now -> last.set(now.result())));
+        return last.get();
+    }
 
-/// Does what a new connection does first: removes what rehearsals have left.
-void reconnect(ThrowAwayMounts kept) { new JournaledRuns(MemoryJournal::new, new WallClock(), Runnable::run, kept).connected(connection()); }
+    /// Does what a new connection does first: removes what rehearsals have left.
+    void reconnect(ThrowAwayMounts kept) {
+        new JournaledRuns(MemoryJournal::new, new WallClock(), Runnable::run, kept)
+                .connected(connection());
+    }
 
     /// Waits for the end of a run.
     static ReloadRun ended(Started.Begun running) {

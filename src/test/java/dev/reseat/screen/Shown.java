@@ -16,19 +16,17 @@ import dev.reseat.ui.window.WindowModel;
 import dev.reseat.ui.window.WindowParts;
 import dev.reseat.vault.ClusterSnapshot;
 import dev.reseat.vault.signin.Environment;
-
-import javafx.scene.Node;
-import javafx.scene.control.TableView;
-import javafx.scene.control.Tooltip;
-import javafx.stage.Stage;
-import javafx.stage.Window;
-
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
+import javafx.scene.Node;
+import javafx.scene.control.TableView;
+import javafx.scene.control.Tooltip;
+import javafx.stage.Stage;
+import javafx.stage.Window;
 
 /// The whole window on the screen, connected to a cluster that shows one snapshot, with real threads.
 public final class Shown implements AutoCloseable {

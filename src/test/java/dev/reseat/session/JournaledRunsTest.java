@@ -19,6 +19,7 @@ import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.RunExecution;
+import dev.reseat.reload.RunId;
 import dev.reseat.reload.Runner;
 import dev.reseat.reload.SecretValues;
 import dev.reseat.reload.Verdict;
@@ -42,7 +43,6 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -53,7 +53,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
-import dev.reseat.reload.RunId;
 
 class JournaledRunsTest {
     private final ReloadPlan plan =
@@ -69,7 +68,6 @@ class JournaledRunsTest {
                     new FakeClock(),
                     Runnable::run,
                     new MemoryThrowAwayMounts());
-    
 
     /// A connection to the cluster that a plan is for.
     private static Connection here(Cluster cluster, ReloadPlan plan) {
@@ -77,7 +75,8 @@ class JournaledRunsTest {
                 cluster, "here", Environment.LOCAL, new NodeAddress(plan.origin().address()));
     }
 
-    @Test void whatARehearsalLeftIsRemovedAtTheNextConnection() throws Exception {
+    @Test
+    void whatARehearsalLeftIsRemovedAtTheNextConnection() throws Exception {
         NodeAddress address = new NodeAddress(plan.origin().address());
         MemoryThrowAwayMounts left = new MemoryThrowAwayMounts();
         left.add(
@@ -121,7 +120,8 @@ class JournaledRunsTest {
         run.awaitEnd();
         ScriptedCluster later = new ScriptedCluster(stuck, clock);
 
-        new JournaledRuns(() -> journal, clock, Runnable::run, new MemoryThrowAwayMounts()).connected(here(later, stuck));
+        new JournaledRuns(() -> journal, clock, Runnable::run, new MemoryThrowAwayMounts())
+                .connected(here(later, stuck));
 
         assertEquals(List.of("docs-0/ at " + stuck.nodes().getFirst().asked()), later.unsaved());
     }
@@ -139,11 +139,11 @@ class JournaledRunsTest {
                     return RehearsalResult.NONE;
                 };
 
-        runs.rehearse(on, work);
+        runs.withRehearsal(on, work);
         assertEquals(0, cluster.holds());
         assertFalse(runs.busy());
         runs.finish();
-        runs.rehearse(on, work);
+        runs.withRehearsal(on, work);
         assertEquals(1, rehearsed.get(), "none begins while Reseat closes");
     }
 
@@ -158,7 +158,7 @@ class JournaledRunsTest {
                         silent::add,
                         new MemoryThrowAwayMounts());
 
-        patient.rehearse(here(cluster, plan), _ -> RehearsalResult.NONE);
+        patient.withRehearsal(here(cluster, plan), _ -> RehearsalResult.NONE);
         assertEquals(1, cluster.holds(), "the request isn't cut");
         assertTrue(patient.busy());
         silent.remove().run();
@@ -170,8 +170,8 @@ class JournaledRunsTest {
     @Test
     void aSecondRehearsalIsRefusedWithItsReason() {
         Connection on = here(cluster, plan);
-        
-        runs.rehearse(
+
+        runs.withRehearsal(
                 on,
                 _ -> {
                     RehearsalResult second = runs.rehearse(on, plan, _ -> {});
@@ -263,7 +263,9 @@ class JournaledRunsTest {
         AtomicInteger followed = new AtomicInteger();
         starting.followLeft(_ -> followed.incrementAndGet());
 
-        var _ = starting.start(here(slow, sent), sent, SecretValues.NONE, _ -> starting.leave(sent.id()));
+        var _ =
+                starting.start(
+                        here(slow, sent), sent, SecretValues.NONE, _ -> starting.leave(sent.id()));
 
         Await.until("it is followed", () -> followed.get() > 0);
         answer.countDown();

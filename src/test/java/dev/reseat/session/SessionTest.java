@@ -5,154 +5,229 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.reseat.session.Refusal.Code;
-import dev.reseat.vault.signin.Environment;
+import dev.reseat.fakes.Example;
+import dev.reseat.fakes.FakeCluster;
+import dev.reseat.fakes.FakeRuns;
+import dev.reseat.fakes.HandClock;
+import dev.reseat.fakes.SampleCluster;
+import dev.reseat.fakes.Trials;
+import dev.reseat.reload.Check;
+import dev.reseat.reload.Pace;
+import dev.reseat.reload.ReloadChoice;
+import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.ReloadScope;
+import dev.reseat.reload.ReloadTarget;
+import dev.reseat.reload.SecretValues;
+import dev.reseat.reload.rehearsal.RehearsalResult;
 import dev.reseat.reload.rehearsal.RehearsalResult.Missing;
 import dev.reseat.reload.rehearsal.RehearsalResult.Starts;
-import dev.reseat.reload.Check;
-import dev.reseat.vault.PluginType;
-import dev.reseat.reload.ReloadPlan;
-import dev.reseat.vault.ClusterSnapshot;
-import dev.reseat.fakes.HandClock;
+import dev.reseat.session.Refusal.Code;
 import dev.reseat.vault.Assessment;
-import dev.reseat.reload.ReloadChoice;
-import java.util.ArrayList;
-import dev.reseat.fakes.FakeRuns;
-import java.util.List;
-import dev.reseat.reload.ReloadTarget;
-import org.junit.jupiter.api.Test;
-import dev.reseat.fakes.Trials;
-import dev.reseat.reload.ReloadScope;
-import dev.reseat.reload.Pace;
-import java.time.Duration;
-import java.util.Optional;
-import org.junit.jupiter.api.BeforeEach;
-import dev.reseat.fakes.FakeCluster;
-import dev.reseat.fakes.SampleCluster;
-import dev.reseat.reload.SecretValues;
-import dev.reseat.fakes.Example;
-import dev.reseat.reload.rehearsal.RehearsalResult;
-import dev.reseat.vault.MountPath;
 import dev.reseat.vault.Catalog;
+import dev.reseat.vault.ClusterSnapshot;
+import dev.reseat.vault.MountPath;
+import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.Plugin;
+import dev.reseat.vault.PluginType;
+import dev.reseat.vault.signin.Environment;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 
 class SessionTest {
-private static final List<MountPath> CORP = List.of(MountPath.auth("corp"));
-private static final ReloadChoice RELOAD = choice(new ReloadTarget.OfMounts(CORP));
+    private static final List<MountPath> CORP = List.of(MountPath.auth("corp"));
+    private static final ReloadChoice RELOAD = choice(new ReloadTarget.OfMounts(CORP));
 
-private final HandClock clock = new HandClock(SampleCluster.READ);
-private final FakeRuns runs = FakeRuns.willing();
-private final ClusterSnapshot snapshot = SampleCluster.reachable().withRights(Example.known(Trials.all()));
-private final Connection production = new FakeCluster(snapshot).connection(Environment.PRODUCTION);
-private final Session session = Session.open(production, runs, clock, (_, _) -> Optional.empty());
+    private final HandClock clock = new HandClock(SampleCluster.READ);
+    private final FakeRuns runs = FakeRuns.willing();
+    private final ClusterSnapshot snapshot =
+            SampleCluster.reachable().withRights(Example.known(Trials.all()));
+    private final Connection production =
+            new FakeCluster(snapshot).connection(Environment.PRODUCTION);
+    private final Session session =
+            Session.open(production, runs, clock, (_, _) -> Optional.empty());
 
-private static ReloadChoice choice(ReloadTarget target) { return new ReloadChoice(target, ReloadScope.GLOBAL, Pace.CAREFUL); }
+    private static ReloadChoice choice(ReloadTarget target) {
+        return new ReloadChoice(target, ReloadScope.GLOBAL, Pace.CAREFUL);
+    }
 
-@BeforeEach
-void show() { session.see(Assessment.of(snapshot)); }
+    @BeforeEach
+    void show() {
+        session.see(Assessment.of(snapshot));
+    }
 
-private Approval named(ReloadChoice choice) { return Approval.of(session.plan(choice)).named(production.name()); }
+    private Approval named(ReloadChoice choice) {
+        return Approval.of(session.plan(choice)).named(production.name());
+    }
 
-private Started apply(Approval approval) { return session.apply(approval, SecretValues.NONE, _ -> {}); }
+    private Started apply(Approval approval) {
+        return session.apply(approval, SecretValues.NONE, _ -> {});
+    }
 
-private Code refused(Approval approval) { return assertInstanceOf(Refusal.class, apply(approval)).code(); }
+    private Code refused(Approval approval) {
+        return assertInstanceOf(Refusal.class, apply(approval)).code();
+    }
 
-@Test
-void theReviewedPlanIsSentWithItsTicket() {
-Approval approval = named(RELOAD).noted("CHG-7");
-assertInstanceOf(Started.Begun.class, apply(approval));
-assertEquals(List.of(approval.plan().noted("CHG-7")), runs.started());
-}
+    @Test
+    void theReviewedPlanIsSentWithItsTicket() {
+        Approval approval = named(RELOAD).noted("CHG-7");
+        assertInstanceOf(Started.Begun.class, apply(approval));
+        assertEquals(List.of(approval.plan().noted("CHG-7")), runs.started());
+    }
 
-@Test
-void aPlanThatTheNewestSnapshotChangesIsNotSent() {
-Approval approval = named(RELOAD);
-session.see(Assessment.of(SampleCluster.denied()));
-assertEquals(Code.CHANGED, refused(approval));
-}
+    @Test
+    void aPlanThatTheNewestSnapshotChangesIsNotSent() {
+        Approval approval = named(RELOAD);
+        session.see(Assessment.of(SampleCluster.denied()));
+        assertEquals(Code.CHANGED, refused(approval));
+    }
 
-@Test
-void aPlanForAnotherClusterIsNotSent() {
-Connection other = new Connection(production.cluster(), production.name(), Environment.LOCAL, Example.address("other"));
-assertEquals(Code.OTHER_CLUSTER, session.next(other).objection(named(RELOAD)).orElseThrow().code());
-}
+    @Test
+    void aPlanForAnotherClusterIsNotSent() {
+        Connection other =
+                new Connection(
+                        production.cluster(),
+                        production.name(),
+                        Environment.LOCAL,
+                        Example.address("other"));
+        assertEquals(
+                Code.OTHER_CLUSTER,
+                session.next(other).objection(named(RELOAD)).orElseThrow().code());
+    }
 
-@Test
-void eachRiskHasToBeAcceptedByItsOwnCode() {
-session.see(Assessment.of(SampleCluster.full()));
-runs.having(Trials.of(session.plan(RELOAD), n -> n == 1 ? new Missing(Trials.MISSING) : new Starts()));
-Approval approval = named(RELOAD);
-List<Check.Code> risks = Approval.risks(approval.plan()).stream().map(Check::code).toList();
-assertEquals(2, risks.size());
+    @Test
+    void eachRiskHasToBeAcceptedByItsOwnCode() {
+        session.see(Assessment.of(SampleCluster.full()));
+        runs.having(
+                Trials.of(
+                        session.plan(RELOAD),
+                        n -> n == 1 ? new Missing(Trials.MISSING) : new Starts()));
+        Approval approval = named(RELOAD);
+        List<Check.Code> risks = Approval.risks(approval.plan()).stream().map(Check::code).toList();
+        assertEquals(2, risks.size());
 
-risks.forEach(one -> assertEquals(Code.RISK_NOT_ACCEPTED, refused(approval.accepting(List.of(one)))));
-assertInstanceOf(Started.Begun.class, apply(approval.accepting(risks)));
-}
+        risks.forEach(one ->
+                assertEquals(Code.RISK_NOT_ACCEPTED, refused(approval.accepting(List.of(one)))));
+        assertInstanceOf(Started.Begun.class, apply(approval.accepting(risks)));
+    }
 
-@Test
-void nothingIsSentBesideARehearsal() {
-Approval approval = named(RELOAD);
-List<Code> refusals = new ArrayList<>();
-session.rehearse(approval, now -> {
-if (now.running()) {
-refusals.add(refused(approval));
-refusals.add(session.rehearse(approval, _ -> {}).orElseThrow().code());
-}
-});
-assertEquals(List.of(Code.REHEARSAL_RUNS, Code.REHEARSAL_RUNS), refusals);
-assertEquals(List.of(), runs.started());
-}
+    @Test
+    void nothingIsSentBesideARehearsal() {
+        Approval approval = named(RELOAD);
+        List<Code> refusals = new ArrayList<>();
+        session.rehearse(
+                approval,
+                now -> {
+                    if (now.running()) {
+                        refusals.add(refused(approval));
+                        refusals.add(session.rehearse(approval, _ -> {}).orElseThrow().code());
+                    }
+                });
+        assertEquals(List.of(Code.REHEARSAL_RUNS, Code.REHEARSAL_RUNS), refusals);
+        assertEquals(List.of(), runs.started());
+    }
 
-@Test
-void aFailedRehearsalCountsAfterSigningInAgainAndIfTheNextOneTriesNothing() {
-Approval approval = named(RELOAD);
-runs.rehearsing(Trials.of(approval.plan(), _ -> new RehearsalResult.WouldFail("exit status 1")));
-session.rehearse(approval, _ -> {});
-runs.rehearsing(new RehearsalResult(List.of(), "Nothing was tried."));
-session.rehearse(approval, _ -> {});
+    @Test
+    void aFailedRehearsalCountsAfterSigningInAgainAndIfTheNextOneTriesNothing() {
+        Approval approval = named(RELOAD);
+        runs.rehearsing(
+                Trials.of(approval.plan(), _ -> new RehearsalResult.WouldFail("exit status 1")));
+        session.rehearse(approval, _ -> {});
+        runs.rehearsing(new RehearsalResult(List.of(), "Nothing was tried."));
+        session.rehearse(approval, _ -> {});
 
-assertTrue(session.next(production).draft(Assessment.of(snapshot), RELOAD).fails());
-}
+        assertTrue(session.next(production).draft(Assessment.of(snapshot), RELOAD).fails());
+    }
 
-@Test
-void aRehearsalIsOfferedOnlyForANewVersionToATokenThatMayTryIt() {
-assertTrue(session.mayRehearse(session.plan(RELOAD)));
-assertFalse(session.mayRehearse(session.plan(choice(new ReloadTarget.OfMounts(List.of(MountPath.auth("corp-ci")))))));
-session.see(Assessment.of(SampleCluster.reachable()));
-assertFalse(session.mayRehearse(session.plan(RELOAD)));
-}
+    @Test
+    void aRehearsalIsOfferedOnlyForANewVersionToATokenThatMayTryIt() {
+        assertTrue(session.mayRehearse(session.plan(RELOAD)));
+        assertFalse(
+                session.mayRehearse(
+                        session.plan(
+                                choice(
+                                        new ReloadTarget.OfMounts(
+                                                List.of(MountPath.auth("corp-ci")))))));
+        session.see(Assessment.of(SampleCluster.reachable()));
+        assertFalse(session.mayRehearse(session.plan(RELOAD)));
+    }
 
-@Test
-void theNodesAreAskedOnceForEachSnapshot() {
-ReloadPlan draft = session.draft(Assessment.of(snapshot), RELOAD);
-runs.having(Trials.of(draft, _ -> new RehearsalResult.Awaited()));
-assertTrue(session.askNodes(draft, false));
-assertFalse(session.askNodes(draft, false));
-session.see(Assessment.of(snapshot));
-assertTrue(session.askNodes(draft, false));
-}
+    @Test
+    void theNodesAreAskedOnceForEachSnapshot() {
+        ReloadPlan draft = session.draft(Assessment.of(snapshot), RELOAD);
+        runs.having(Trials.of(draft, _ -> new RehearsalResult.Awaited()));
+        assertTrue(session.askNodes(draft, false));
+        assertFalse(session.askNodes(draft, false));
+        session.see(Assessment.of(snapshot));
+        assertTrue(session.askNodes(draft, false));
+    }
 
-@Test
-void oneNameLastsFromRegisteringToMovingButForNothingElse() {
-ReloadPlan move = session.plan(RELOAD);
-ReloadPlan other = session.plan(choice(new ReloadTarget.OfMounts(List.of(MountPath.auth("corp"), MountPath.secret("kv")))));
-List<Plugin> earlier = snapshot.catalog().known().orElseThrow().plugins().stream().filter(p -> !p.build().equals(SampleCluster.CORP_NEW)).toList();
-session.see(Assessment.of(snapshot.withCatalog(Example.known(new Catalog(earlier, List.of())))));
-assertInstanceOf(Started.Begun.class, apply(named(new ReloadChoice(new ReloadTarget.CatalogEntry(PluginType.AUTH, "corp-sso", SampleCluster.CORP_NEW, false, "sso", 0, List.of(), ""), ReloadScope.LOCAL, Pace.CAREFUL))));
+    @Test
+    void oneNameLastsFromRegisteringToMovingButForNothingElse() {
+        ReloadPlan move = session.plan(RELOAD);
+        ReloadPlan other =
+                session.plan(
+                        choice(
+                                new ReloadTarget.OfMounts(
+                                        List.of(MountPath.auth("corp"), MountPath.secret("kv")))));
+        List<Plugin> earlier =
+                snapshot.catalog().known().orElseThrow().plugins().stream()
+                        .filter(p -> !p.build().equals(SampleCluster.CORP_NEW))
+                        .toList();
+        session.see(
+                Assessment.of(
+                        snapshot.withCatalog(Example.known(new Catalog(earlier, List.of())))));
+        assertInstanceOf(
+                Started.Begun.class,
+                apply(
+                        named(
+                                new ReloadChoice(
+                                        new ReloadTarget.CatalogEntry(
+                                                PluginType.AUTH,
+                                                "corp-sso",
+                                                SampleCluster.CORP_NEW,
+                                                false,
+                                                "sso",
+                                                0,
+                                                List.of(),
+                                                ""),
+                                        ReloadScope.LOCAL,
+                                        Pace.CAREFUL))));
 
-show();
-assertTrue(session.needsName(other));
-assertEquals(Optional.empty(), session.rehearse(Approval.of(move), _ -> {}));
-assertInstanceOf(Started.Begun.class, apply(Approval.of(session.plan(RELOAD))));
-assertTrue(session.needsName(move), "the errand is over");
-}
+        show();
+        assertTrue(session.needsName(other));
+        assertEquals(Optional.empty(), session.rehearse(Approval.of(move), _ -> {}));
+        assertInstanceOf(Started.Begun.class, apply(Approval.of(session.plan(RELOAD))));
+        assertTrue(session.needsName(move), "the errand is over");
+    }
 
-@Test
-void theNameIsAskedAgainAfterHalfAnHour() {
-Approval approval = named(RELOAD);
-session.rehearse(approval, _ -> {});
-assertFalse(session.needsName(approval.plan()));
-clock.pass(Duration.ofMinutes(30));
-assertTrue(session.needsName(approval.plan()));
-}
+    @Test
+    void theNameIsAskedAgainAfterHalfAnHour() {
+        Approval approval = named(RELOAD);
+        session.rehearse(approval, _ -> {});
+        assertFalse(session.needsName(approval.plan()));
+        clock.pass(Duration.ofMinutes(30));
+        assertTrue(session.needsName(approval.plan()));
+    }
+
+    @Test
+    void aTunnelCountsAsProductionUntilTheUserOwnsItsNodes() {
+        FakeCluster behind = new FakeCluster(snapshot);
+        NodeAddress remote = new NodeAddress("https://bao-0.example.com:8200");
+        behind.name(remote);
+        Connection tunnel =
+                new Connection(
+                        behind,
+                        "tunnel",
+                        Environment.LOCAL,
+                        new NodeAddress("https://127.0.0.1:8200"));
+        ReloadPlan plan = session.plan(RELOAD);
+
+        assertTrue(session.next(tunnel).needsName(plan));
+        assertFalse(session.next(tunnel.owning(Set.of(remote))).needsName(plan));
+    }
 }

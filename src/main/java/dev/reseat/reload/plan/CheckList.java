@@ -3,7 +3,6 @@ package dev.reseat.reload.plan;
 import dev.reseat.reload.Check;
 import dev.reseat.reload.Check.Code;
 import dev.reseat.reload.Risk;
-
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

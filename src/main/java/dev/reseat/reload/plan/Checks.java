@@ -16,7 +16,6 @@ import dev.reseat.vault.PluginType;
 import dev.reseat.vault.Rights;
 import dev.reseat.vault.ServerTraits;
 import dev.reseat.vault.TokenFacts;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -23,7 +23,6 @@ import dev.reseat.vault.PluginBuild;
 import dev.reseat.vault.Rights;
 import dev.reseat.vault.Rights.Right;
 import dev.reseat.vault.ServerTraits;
-
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;

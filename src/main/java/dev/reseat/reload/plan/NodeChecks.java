@@ -15,7 +15,6 @@ import dev.reseat.vault.Raft;
 import dev.reseat.vault.Rights;
 import dev.reseat.vault.ServerTraits.Standbys;
 import dev.reseat.vault.VaultFailure;
-
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

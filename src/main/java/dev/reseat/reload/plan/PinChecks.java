@@ -14,7 +14,6 @@ import dev.reseat.vault.MountLocation;
 import dev.reseat.vault.Namespace;
 import dev.reseat.vault.NextStart;
 import dev.reseat.vault.Part;
-
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;

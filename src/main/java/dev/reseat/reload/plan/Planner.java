@@ -23,9 +23,6 @@ import dev.reseat.vault.PluginBuild;
 import dev.reseat.vault.ServerTraits;
 import dev.reseat.vault.TestRead;
 import dev.reseat.vault.TokenFacts;
-
-import org.jspecify.annotations.Nullable;
-
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -34,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /// Creates a plan from a choice and one snapshot. The same input gives the same plan, except for id and time.
 public final class Planner {

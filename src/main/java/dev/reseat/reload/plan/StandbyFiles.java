@@ -14,7 +14,6 @@ import dev.reseat.vault.Node;
 import dev.reseat.vault.Part;
 import dev.reseat.vault.Plugin;
 import dev.reseat.vault.Raft;
-
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;

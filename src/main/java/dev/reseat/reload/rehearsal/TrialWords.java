@@ -19,7 +19,6 @@ import dev.reseat.vault.Probe;
 import dev.reseat.vault.Product;
 import dev.reseat.vault.ServerTraits;
 import dev.reseat.vault.ServerTraits.AfterFailure;
-
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

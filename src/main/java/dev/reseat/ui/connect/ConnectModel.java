@@ -2,7 +2,6 @@ package dev.reseat.ui.connect;
 
 import dev.reseat.profile.SavedConnection;
 import dev.reseat.session.Connection;
-import dev.reseat.ui.state.Connection;
 import dev.reseat.ui.state.Practice;
 import dev.reseat.ui.state.PracticeStart;
 import dev.reseat.ui.state.UiServices;

@@ -1,9 +1,8 @@
 package dev.reseat.ui.connect;
 
-import dev.reseat.profile.ConnectionExtras;
 import javafx.beans.property.StringProperty;
 
-/// The values typed for a connection that most people leave empty, as [ConnectionExtras] explains them.
+/// The values typed for a connection that most people leave empty, as `ConnectionExtras` explains them.
 record ExtrasForm(
         StringProperty addresses,
         StringProperty proxy,

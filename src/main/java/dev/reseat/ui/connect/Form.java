@@ -5,7 +5,6 @@ import dev.reseat.profile.ConnectionMistake;
 import dev.reseat.profile.EnteredSecrets;
 import dev.reseat.profile.EnvironmentSecrets;
 import dev.reseat.profile.SavedConnection;
-import dev.reseat.ui.state.SavedConnection;
 import dev.reseat.ui.state.SavedConnections;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.vault.ExtraHeaders;

@@ -15,13 +15,13 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.property.SimpleBooleanProperty;
-import java.util.Set;
 
 /// The window's current connection, if any. Reads it on request and automatically.
 public final class LiveConnection {
@@ -78,9 +78,9 @@ public final class LiveConnection {
     }
 
     /// Shows the connection in another environment, which decides how reloads are confirmed.
-///
-/// @param ownNodes see [Connection#ownNodes()]
-public void regardAs(Environment other, Set<NodeAddress> ownNodes) {
+    ///
+    /// @param ownNodes see [Connection#ownNodes()]
+    public void regardAs(Environment other, Set<NodeAddress> ownNodes) {
         current.ifPresent(was -> {
             setCurrent(Optional.of(was.as(other).owning(ownNodes)));
             connection.set(current);

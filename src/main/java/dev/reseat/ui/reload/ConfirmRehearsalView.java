@@ -17,41 +17,60 @@ import javafx.scene.layout.VBox;
 
 /// The dialog that asks for the name of a production connection before a rehearsal, because that writes to the cluster too.
 public final class ConfirmRehearsalView extends Overlay {
-private final ReloadModel model;
-private final Label title = PanelWidgets.words("", "overlay-title");
-private final EnvironmentBadge environment = new EnvironmentBadge();
-private final Label about = PanelWidgets.words("");
-private final NameField name = new NameField("rehearsal-confirm-name");
-private final Button send;
+    private final ReloadModel model;
+    private final Label title = PanelWidgets.words("", "overlay-title");
+    private final EnvironmentBadge environment = new EnvironmentBadge();
+    private final Label about = PanelWidgets.words("");
+    private final NameField name = new NameField("rehearsal-confirm-name");
+    private final Button send;
 
-public ConfirmRehearsalView(ReloadModel model) {
-super("rehearsal-confirm", model.rehearsal()::cancel);
-this.model = model;
-RehearsalModel rehearsal = model.rehearsal();
-Button cancel = PanelWidgets.button("rehearsal-confirm-cancel", Messages.text("reload.cancel"), rehearsal::cancel);
-send = PanelWidgets.primary("rehearsal-confirm-send", Messages.text("reload.rehearse.confirm"), () -> rehearsal.confirm(name.input().getText()));
-name.input().setOnAction(_ -> send.fire());
-name.input().textProperty().subscribe(this::allow);
-HBox.setHgrow(title, Priority.ALWAYS);
-title.setMaxWidth(Double.MAX_VALUE);
-ask(new VBox(PanelWidgets.row("overlay-heading", title, environment), about, name, PanelWidgets.row("reload-buttons", PanelWidgets.space(), cancel, send)));
-rehearsal.unconfirmedProperty().subscribe(plan -> plan.ifPresentOrElse(this::show, this::close));
-}
+    public ConfirmRehearsalView(ReloadModel model) {
+        super("rehearsal-confirm", model.rehearsal()::cancel);
+        this.model = model;
+        RehearsalModel rehearsal = model.rehearsal();
+        Button cancel =
+                PanelWidgets.button(
+                        "rehearsal-confirm-cancel",
+                        Messages.text("reload.cancel"),
+                        rehearsal::cancel);
+        send =
+                PanelWidgets.primary(
+                        "rehearsal-confirm-send",
+                        Messages.text("reload.rehearse.confirm"),
+                        () -> rehearsal.confirm(name.input().getText()));
+        name.input().setOnAction(_ -> send.fire());
+        name.input().textProperty().subscribe(this::allow);
+        HBox.setHgrow(title, Priority.ALWAYS);
+        title.setMaxWidth(Double.MAX_VALUE);
+        ask(
+                new VBox(
+                        PanelWidgets.row("overlay-heading", title, environment),
+                        about,
+                        name,
+                        PanelWidgets.row("reload-buttons", PanelWidgets.space(), cancel, send)));
+        rehearsal
+                .unconfirmedProperty()
+                .subscribe(plan -> plan.ifPresentOrElse(this::show, this::close));
+    }
 
-private void allow() { send.setDisable(!model.rehearsal().confirmedBy(name.input().getText())); }
+    private void allow() {
+        send.setDisable(!model.rehearsal().confirmedBy(name.input().getText()));
+    }
 
-private void show(ReloadPlan plan) {
-String what = RehearsalCards.versions(PluginChange.of(plan));
-Optional<Connection> connection = model.connectionProperty().get();
-title.setText(Messages.text("reload.rehearse.confirm.title", what));
-about.setText(Messages.text("reload.rehearse.about", what));
-connection.ifPresent(c -> environment.show(c.environment()));
-name.askFor(connection);
-name.input().clear();
-allow();
-open();
-}
+    private void show(ReloadPlan plan) {
+        String what = RehearsalCards.versions(PluginChange.of(plan));
+        Optional<Connection> connection = model.connectionProperty().get();
+        title.setText(Messages.text("reload.rehearse.confirm.title", what));
+        about.setText(Messages.text("reload.rehearse.about", what));
+        connection.ifPresent(c -> environment.show(c.environment()));
+        name.askFor(connection);
+        name.input().clear();
+        allow();
+        open();
+    }
 
-@Override
-public Node first() { return name.input(); }
+    @Override
+    public Node first() {
+        return name.input();
+    }
 }

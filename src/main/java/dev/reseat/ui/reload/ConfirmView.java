@@ -19,8 +19,6 @@ import javafx.scene.control.TextField;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
-import javafx.scene.text.Text;
-import javafx.scene.text.TextFlow;
 
 /// The dialog that confirms a reload. On a production connection, the user must type its name.
 public final class ConfirmView extends Overlay {
@@ -29,7 +27,7 @@ public final class ConfirmView extends Overlay {
     private final EnvironmentBadge environment = new EnvironmentBadge();
     private final CardStack body = new CardStack("reload-part", () -> {});
     private final NameField guard = new NameField("reload-confirm-name");
-private final TextField typed = guard.input();
+    private final TextField typed = guard.input();
     private final CheckBox unseen = new CheckBox();
     private final Button cancel;
     private final Button send;
@@ -54,7 +52,7 @@ private final TextField typed = guard.input();
                         model.threads()
                                 .fx()
                                 .execute(() -> scroll.setPrefViewportHeight(h.doubleValue())));
-        
+
         typed.textProperty().addListener((_, _, _) -> allow());
         typed.setOnAction(_ -> {
             // Enter must not send what is known to fail.
@@ -80,7 +78,7 @@ private final TextField typed = guard.input();
     }
 
     private void allow() {
-        
+
         send.setText(model.heldProperty().get() ? Messages.text("reload.confirm.held") : action);
         send.setDisable(!model.confirmedBy(typed.getText()));
     }
@@ -110,8 +108,6 @@ private final TextField typed = guard.input();
         PanelWidgets.emphasize(send, harmless ? "primary" : "danger-button");
         allow();
     }
-
-    
 
     @Override
     public Node first() {

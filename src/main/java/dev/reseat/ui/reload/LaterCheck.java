@@ -3,15 +3,14 @@ package dev.reseat.ui.reload;
 import dev.reseat.reload.Progress;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadRun;
+import dev.reseat.session.Session;
 import dev.reseat.ui.state.EventLog;
 import dev.reseat.ui.state.RunView;
 import dev.reseat.ui.state.Threads;
+import java.util.Optional;
 import java.util.function.Consumer;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
-import dev.reseat.session.Runs;
-import java.util.Optional;
-import dev.reseat.session.Session;
 
 /// Checks an ended run again in the background, one at a time. FX thread only.
 final class LaterCheck {
@@ -21,7 +20,8 @@ final class LaterCheck {
     private final Threads threads;
     private final ReadOnlyBooleanWrapper busy = new ReadOnlyBooleanWrapper();
 
-    LaterCheck(WindowSession session, Threads threads) { this.session = session;
+    LaterCheck(WindowSession session, Threads threads) {
+        this.session = session;
         this.threads = threads;
     }
 
@@ -30,7 +30,7 @@ final class LaterCheck {
     /// @param then receives the run with the result, on the FX thread
     void of(RunView run, Consumer<RunView> then) {
         Optional<Session> on = session.get();
-if (busy.get() || on.isEmpty()) {
+        if (busy.get() || on.isEmpty()) {
             return;
         }
         busy.set(true);

@@ -1,34 +1,24 @@
 package dev.reseat.ui.reload;
 
-import dev.reseat.reload.Findings;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
-import dev.reseat.reload.plan.Planner;
-import dev.reseat.session.Connection;
-import dev.reseat.ui.state.TestReads;
+import dev.reseat.session.Session;
 import dev.reseat.vault.Assessment;
 import dev.reseat.vault.MountPath;
 import dev.reseat.vault.NodeAddress;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
-import dev.reseat.session.Session;
 
 /// All input for a plan. Planning sorts and searches thousands of mounts, so it runs in the background.
 ///
 /// @param number increases with each request
 
-record PlanInput(
-        long number,
-        Assessment assessment,
-        Wanted wanted,
-        Session session) {
+record PlanInput(long number, Assessment assessment, Wanted wanted, Session session) {
     /// The user's selection and options.
     ///
     /// @param byPlugin true to reload the whole plugin if exactly its mounts are selected
@@ -65,7 +55,7 @@ record PlanInput(
                 wanted.byPlugin() && !moves
                         ? whole.map(p -> (ReloadTarget) p).orElse(mounts)
                         : mounts;
-        
+
         return new Planned(
                 number, whole, versions, session.draft(assessment, choice(target, version)));
     }

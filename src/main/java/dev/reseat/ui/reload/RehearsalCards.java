@@ -9,6 +9,7 @@ import dev.reseat.reload.rehearsal.RehearsalResult.Awaited;
 import dev.reseat.reload.rehearsal.RehearsalResult.Fails;
 import dev.reseat.reload.rehearsal.RehearsalResult.Trial;
 import dev.reseat.reload.rehearsal.TrialWords;
+import dev.reseat.session.Rehearsed;
 import dev.reseat.ui.kit.Action;
 import dev.reseat.ui.kit.Card;
 import dev.reseat.ui.kit.Line;
@@ -21,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import dev.reseat.session.Rehearsed;
 
 /// Tells where a plan's new plugin versions don't start, and the progress and result of a rehearsal. Pure.
 final class RehearsalCards {
@@ -74,9 +74,13 @@ final class RehearsalCards {
     }
 
     /// Names the only version, or counts them.
-static String versions(List<PluginChange> changes) { return changes.size() == 1 ? changes.getFirst().label() : Messages.text("reload.rehearse.versions", changes.size()); }
+    static String versions(List<PluginChange> changes) {
+        return changes.size() == 1
+                ? changes.getFirst().label()
+                : Messages.text("reload.rehearse.versions", changes.size());
+    }
 
-List<Card> all() {
+    List<Card> all() {
         List<Card> cards = new ArrayList<>();
         known.rehearsed().flatMap(RehearsalCards::progress).ifPresent(cards::add);
         boolean fails = failures(cards);

@@ -1,5 +1,6 @@
 package dev.reseat.ui.reload;
 
+import dev.reseat.reload.Check;
 import dev.reseat.reload.NextStep;
 import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.ReloadPlan;
@@ -7,13 +8,15 @@ import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.SecretValues;
 import dev.reseat.reload.Verdict;
+import dev.reseat.session.Approval;
 import dev.reseat.session.Connection;
+import dev.reseat.session.Refusal;
+import dev.reseat.session.Started;
 import dev.reseat.ui.state.CurrentSnapshot;
 import dev.reseat.ui.state.FxValue;
 import dev.reseat.ui.state.LatestOnlyWorker;
 import dev.reseat.ui.state.RunView;
 import dev.reseat.ui.state.Selection;
-import dev.reseat.ui.state.TestReads;
 import dev.reseat.ui.state.Threads;
 import dev.reseat.ui.state.UiServices;
 import dev.reseat.vault.Assessment;
@@ -30,11 +33,6 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
-import dev.reseat.session.Runs;
-import dev.reseat.reload.Check;
-import dev.reseat.session.Approval;
-import dev.reseat.session.Started;
-import dev.reseat.session.Refusal;
 
 /// The state of a reload from selection to verdict, without a scene graph. Plans are made in the background, and only the newest
 /// counts.
@@ -56,8 +54,8 @@ public final class ReloadModel {
             new ReadOnlyObjectWrapper<>(Optional.empty());
     private final ReadOnlyObjectProperty<Optional<Connection>> connection;
     private Optional<Approval> waiting = Optional.empty();
-private Optional<Refusal> refusal = Optional.empty();
-private Optional<RunFeed> feed = Optional.empty();
+    private Optional<Refusal> refusal = Optional.empty();
+    private Optional<RunFeed> feed = Optional.empty();
     private final ReadOnlyBooleanWrapper held = new ReadOnlyBooleanWrapper();
     private final BooleanProperty unseenAccepted = new SimpleBooleanProperty();
     private final StringProperty note = new SimpleStringProperty("");
@@ -71,19 +69,20 @@ private Optional<RunFeed> feed = Optional.empty();
     private long answered;
 
     public ReloadModel(Selection choice, WindowSession session, UiServices host) {
-this.connection = session.connectionProperty(); this.choice = choice; this.snapshots = session.snapshots();
+        this.connection = session.connectionProperty();
+        this.choice = choice;
+        this.snapshots = session.snapshots();
         this.threads = host.threads();
         this.clock = host.clock();
         this.session = session;
         this.report = new ReportModel(host);
         this.later = new LaterCheck(session, threads);
-this.rehearsal = new RehearsalModel(session, threads, this::plan);
+        this.rehearsal = new RehearsalModel(session, threads, this::plan);
         this.planned = new FxValue<>(Optional.empty(), threads.fx());
-        
+
         this.latest =
                 new LatestOnlyWorker<>(
-                        threads.background(),
-                        q -> planned.publish(Optional.of(q.answer())));
+                        threads.background(), q -> planned.publish(Optional.of(q.answer())));
         planned.property().addListener((_, _, now) -> now.ifPresent(this::show));
         choice.mountsProperty()
                 .addListener((_, _, now) -> {
@@ -123,19 +122,15 @@ this.rehearsal = new RehearsalModel(session, threads, this::plan);
         Optional<Assessment> assessment = snapshots.shownProperty().get();
         if (assessment.isEmpty()
                 || (choice.mounts().isEmpty() && !options.changes())
-                || session.get().isEmpty()) { answered = asked;
+                || session.get().isEmpty()) {
+            answered = asked;
             offered = Optional.empty();
             held.set(false);
             state.set(new ReloadState.Nothing());
             return;
         }
         PlanInput.Wanted what = options.wanted(choice.mounts(), assessment.get().snapshot());
-        latest.ask(
-                new PlanInput(
-                        asked,
-                        assessment.get(),
-                        what,
-                        session.get().get()));
+        latest.ask(new PlanInput(asked, assessment.get(), what, session.get().get()));
     }
 
     private void show(PlanInput.Planned newest) {
@@ -156,7 +151,9 @@ this.rehearsal = new RehearsalModel(session, threads, this::plan);
                 if (!c.plan().doesTheSameAs(plan)) {
                     held.set(false);
                     state.set(new ReloadState.Confirming(c.plan(), Optional.of(plan)));
-                } else if (held.get()) { waiting.ifPresent(this::begin); }
+                } else if (held.get()) {
+                    waiting.ifPresent(this::begin);
+                }
             }
             case ReloadState.Starting _, ReloadState.Running _, ReloadState.Ended _ -> {
                 return;
@@ -205,25 +202,36 @@ this.rehearsal = new RehearsalModel(session, threads, this::plan);
         return state.get() instanceof ReloadState.Confirming c
                 && c.newer().isEmpty()
                 && !held.get()
-                && session.get().filter(s -> s.objection(approval(c.plan(), typed)).isEmpty()).isPresent(); }
+                && session.get()
+                        .filter(s -> s.objection(approval(c.plan(), typed)).isEmpty())
+                        .isPresent();
+    }
 
-boolean needsName(ReloadPlan plan) { return session.get().filter(s -> s.needsName(plan)).isPresent(); }
+    boolean needsName(ReloadPlan plan) {
+        return session.get().filter(s -> s.needsName(plan)).isPresent();
+    }
 
-/// A box accepts unseen nodes. The button itself overrides a known failure, and says so.
-private Approval approval(ReloadPlan plan, String typed) {
-List<Check.Code> accepted = Approval.risks(plan).stream().filter(c -> c.fails() || unseenAccepted.get()).map(Check::code).toList();
-return Approval.of(plan).accepting(accepted).named(typed).noted(note.get());
-}
+    /// A box accepts unseen nodes. The button itself overrides a known failure, and says so.
+    private Approval approval(ReloadPlan plan, String typed) {
+        List<Check.Code> accepted =
+                Approval.risks(plan).stream()
+                        .filter(c -> c.fails() || unseenAccepted.get())
+                        .map(Check::code)
+                        .toList();
+        return Approval.of(plan).accepting(accepted).named(typed).noted(note.get());
+    }
 
     /// Sends the confirmed plan if allowed. If another selection or snapshot is still being planned, first waits for that plan, and
-/// sends only if both are the same.
-public void send(String typed) {
-if (state.get() instanceof ReloadState.Confirming c && confirmedBy(typed)) {
-waiting = Optional.of(approval(c.plan(), typed));
-held.set(planning());
-if (!held.get()) { waiting.ifPresent(this::begin); }
-}
-}
+    /// sends only if both are the same.
+    public void send(String typed) {
+        if (state.get() instanceof ReloadState.Confirming c && confirmedBy(typed)) {
+            waiting = Optional.of(approval(c.plan(), typed));
+            held.set(planning());
+            if (!held.get()) {
+                waiting.ifPresent(this::begin);
+            }
+        }
+    }
 
     /// True if the user accepts that the confirmed plan reaches nodes that can't be seen. Each confirmation asks anew.
     public BooleanProperty unseenAcceptedProperty() {
@@ -236,10 +244,12 @@ if (!held.get()) { waiting.ifPresent(this::begin); }
     }
 
     /// Passes an approval to the session, and shows the run or why it was refused. Does nothing during a reload.
-public void begin(Approval approval) {
-if (state.get().underWay() || session.get().isEmpty()) { return; }
-ReloadPlan plan = approval.plan();
-refusal = Optional.empty();
+    public void begin(Approval approval) {
+        if (state.get().underWay() || session.get().isEmpty()) {
+            return;
+        }
+        ReloadPlan plan = approval.plan();
+        refusal = Optional.empty();
         held.set(false);
         state.set(new ReloadState.Starting(plan));
         shown.set(Optional.empty());
@@ -247,16 +257,22 @@ refusal = Optional.empty();
         feed.ifPresent(RunFeed::forget);
         RunFeed run = new RunFeed(threads, this::show);
         feed = Optional.of(run);
-        run.begin(session.get().orElseThrow(), approval, SecretValues.NONE, why -> {
-refusal = Optional.of(why);
-state.set(new ReloadState.Planning(plan, why.why()));
-// the nodes may have told something new
-plan();
-});
-}
+        run.begin(
+                session.get().orElseThrow(),
+                approval,
+                SecretValues.NONE,
+                why -> {
+                    refusal = Optional.of(why);
+                    state.set(new ReloadState.Planning(plan, why.why()));
+                    // the nodes may have told something new
+                    plan();
+                });
+    }
 
-/// The reason why the newest approval sent nothing. Empty if it did.
-public Optional<Refusal> refusal() { return refusal; }
+    /// The reason why the newest approval sent nothing. Empty if it did.
+    public Optional<Refusal> refusal() {
+        return refusal;
+    }
 
     /// Shows a run. After signing in again, it is the one that was shown before.
     public void show(RunView now) {

@@ -1,25 +1,23 @@
 package dev.reseat.ui.reload;
 
 import dev.reseat.reload.Progress;
-import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.SecretValues;
+import dev.reseat.session.Approval;
+import dev.reseat.session.Refusal;
+import dev.reseat.session.Session;
+import dev.reseat.session.Started;
 import dev.reseat.ui.state.EventLog;
 import dev.reseat.ui.state.FxValue;
 import dev.reseat.ui.state.LatestOnlyWorker;
 import dev.reseat.ui.state.PlanPlaces;
 import dev.reseat.ui.state.RunView;
 import dev.reseat.ui.state.Threads;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
-import dev.reseat.session.Runs;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import dev.reseat.session.Session;
-import dev.reseat.session.Refusal;
-import dev.reseat.session.Approval;
-import dev.reseat.session.Started;
 
 /// Starts a run and shows its progress. Keeps all events in order, but shows only the newest state. Panel and board get the same
 /// [RunView], so they never show different states.
@@ -44,32 +42,56 @@ public final class RunFeed {
     /// Starts a run in the background.
     ///
     /// @param refused runs on the FX thread if nothing was sent
-public void begin(Session session, Approval approval, SecretValues secrets, Consumer<Refusal> refused) {
-threads.ask(() -> start(session, approval, secrets), started -> {
-switch (started) {
-case Started.Begun _ -> {}
-case Refusal refusal -> { if (!forgotten) { refused.accept(refusal); } }
-}
-});
-}
+    public void begin(
+            Session session, Approval approval, SecretValues secrets, Consumer<Refusal> refused) {
+        threads.ask(
+                () -> start(session, approval, secrets),
+                started -> {
+                    switch (started) {
+                        case Started.Begun _ -> {}
+                        case Refusal refusal -> {
+                            if (!forgotten) {
+                                refused.accept(refusal);
+                            }
+                        }
+                    }
+                });
+    }
 
-private Started start(Session session, Approval approval, SecretValues secrets) {
-AtomicReference<@Nullable PlanPlaces> places = new AtomicReference<>();
-// a fast run has more events than the window can show
-LatestOnlyWorker<Step> latest = new LatestOnlyWorker<>(threads.background(), s -> {
-PlanPlaces found = places.updateAndGet(known -> known == null ? PlanPlaces.of(s.progress().run().plan()) : known);
-shown.publish(Optional.of(new RunView(s.progress(), s.events(), Objects.requireNonNull(found))));
-});
-try {
-Started started = session.apply(approval, secrets, progress -> latest.ask(add(progress)));
-if (started instanceof Started.Begun begun) { handle.complete(begun); }
-return started;
-} catch (RuntimeException e) {
-// after a defect, the window must not wait forever
-LOG.log(System.Logger.Level.ERROR, "a run could not be begun", e);
-return new Refusal(Refusal.Code.NOT_RECORDED, "Reseat failed before the run began, and nothing was sent: " + e.getMessage());
-}
-}
+    private Started start(Session session, Approval approval, SecretValues secrets) {
+        AtomicReference<@Nullable PlanPlaces> places = new AtomicReference<>();
+        // a fast run has more events than the window can show
+        LatestOnlyWorker<Step> latest =
+                new LatestOnlyWorker<>(
+                        threads.background(),
+                        s -> {
+                            PlanPlaces found =
+                                    places.updateAndGet(known ->
+                                            known == null
+                                                    ? PlanPlaces.of(s.progress().run().plan())
+                                                    : known);
+                            shown.publish(
+                                    Optional.of(
+                                            new RunView(
+                                                    s.progress(),
+                                                    s.events(),
+                                                    Objects.requireNonNull(found))));
+                        });
+        try {
+            Started started =
+                    session.apply(approval, secrets, progress -> latest.ask(add(progress)));
+            if (started instanceof Started.Begun begun) {
+                handle.complete(begun);
+            }
+            return started;
+        } catch (RuntimeException e) {
+            // after a defect, the window must not wait forever
+            LOG.log(System.Logger.Level.ERROR, "a run could not be begun", e);
+            return new Refusal(
+                    Refusal.Code.NOT_RECORDED,
+                    "Reseat failed before the run began, and nothing was sent: " + e.getMessage());
+        }
+    }
 
     /// Adds the newest event. Progress may come without one, for example if the journal fails.
     private Step add(Progress progress) {

@@ -1,15 +1,12 @@
 package dev.reseat.ui.reload;
 
 import dev.reseat.reload.PlannedMount;
-import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.Step;
-import dev.reseat.session.Connection;
 import dev.reseat.vault.Assessment;
 import dev.reseat.vault.Mount;
 import dev.reseat.vault.MountPath;
-import dev.reseat.vault.signin.Environment;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -41,8 +38,6 @@ final class SelectionRules {
                 ? Optional.of(new ReloadTarget.OfPlugin(one.get().path().type(), plugin))
                 : Optional.empty();
     }
-
-    
 
     /// Returns the mounts that a run has handled: those whose requests all reached a server, and those left out of the plan.
     static Set<MountPath> dealtWith(ReloadRun run) {

@@ -1,22 +1,19 @@
 package dev.reseat.ui.state;
 
-import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.RunId;
+import dev.reseat.session.LeftRun;
 import java.util.ArrayList;
 import java.util.List;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.property.ReadOnlyStringProperty;
 import javafx.beans.property.ReadOnlyStringWrapper;
-import dev.reseat.session.LeftRun;
 
 /// Reloads whose window was closed or disconnected. Every window shows them until somebody has read their end. FX thread only.
 public final class BackgroundRuns {
     private final ReadOnlyObjectWrapper<List<LeftRun>> all = new ReadOnlyObjectWrapper<>(List.of());
 
     private final ReadOnlyStringWrapper unreadable = new ReadOnlyStringWrapper("");
-
-    
 
     public void show(LeftRun now) {
         change(now.run().plan().id(), List.of(now));

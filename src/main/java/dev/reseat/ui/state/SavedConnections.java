@@ -3,7 +3,12 @@ package dev.reseat.ui.state;
 import dev.reseat.profile.ConnectionMerge;
 import dev.reseat.profile.ConnectionsFile;
 import dev.reseat.profile.SavedConnection;
-
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import javafx.beans.InvalidationListener;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
@@ -12,13 +17,6 @@ import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
 import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
-
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.Executor;
-import java.util.function.Consumer;
 
 /// The user's saved connections, in the user's order. Stores each change. FX thread only.
 public final class SavedConnections implements AutoCloseable {

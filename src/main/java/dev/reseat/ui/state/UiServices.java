@@ -2,9 +2,8 @@ package dev.reseat.ui.state;
 
 import dev.reseat.profile.ConnectionFiles;
 import dev.reseat.profile.Keychain;
-
-import java.time.Clock;
 import dev.reseat.session.RunHistory;
+import java.time.Clock;
 
 /// Services that the window's models need from the program.
 ///

@@ -11,7 +11,6 @@ import dev.reseat.vault.Assessment.Assessed;
 import dev.reseat.vault.Mount;
 import dev.reseat.vault.MountPath;
 import dev.reseat.vault.Namespace;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

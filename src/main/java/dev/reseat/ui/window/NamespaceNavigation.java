@@ -3,6 +3,7 @@ package dev.reseat.ui.window;
 import dev.reseat.session.Connection;
 import dev.reseat.ui.namespaces.AllNamespacesModel;
 import dev.reseat.ui.namespaces.NamespacesModel;
+import dev.reseat.ui.refresh.LiveConnection;
 import dev.reseat.ui.search.SearchItem;
 import dev.reseat.ui.search.Section;
 import dev.reseat.ui.state.DetailsTarget;
@@ -11,7 +12,6 @@ import dev.reseat.ui.state.UiServices;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.vault.Namespace;
 import java.util.List;
-import dev.reseat.ui.refresh.LiveConnection;
 
 /// The current namespace, and switching to another one. FX thread only.
 final class NamespaceNavigation {

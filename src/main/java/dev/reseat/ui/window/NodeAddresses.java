@@ -1,6 +1,7 @@
 package dev.reseat.ui.window;
 
 import dev.reseat.session.Connection;
+import dev.reseat.ui.refresh.LiveConnection;
 import dev.reseat.ui.state.CurrentSnapshot;
 import dev.reseat.ui.state.Preferences;
 import dev.reseat.vault.Assessment;
@@ -16,7 +17,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
-import dev.reseat.ui.refresh.LiveConnection;
 
 /// What the user says to addresses that only the cluster names: whether they may get the token, and whether a cluster behind a
 /// loopback address is local. Remembers it for each entered address. FX thread only.
@@ -45,7 +45,7 @@ public final class NodeAddresses {
 
     /// Begins a connection with the answers that the user gave earlier.
     void begin(Connection signedIn) {
-Connection made = signedIn.owning(ownNodes(signedIn));
+        Connection made = signedIn.owning(ownNodes(signedIn));
         made.cluster().accept(accepted(made.address()).collect(Collectors.toSet()));
         Optional<NodeAddress> place = made.tunnelTo();
         live.begin(place.isEmpty() ? made : made.as(Environment.PRODUCTION));
@@ -60,7 +60,9 @@ Connection made = signedIn.owning(ownNodes(signedIn));
                 .get()
                 .ifPresent(to -> {
                     asked.set(needed(now) ? open(to) : List.of());
-                    to.tunnelTo().ifPresent(place -> { live.regardAs(Environment.PRODUCTION, to.ownNodes());
+                    to.tunnelTo()
+                            .ifPresent(place -> {
+                                live.regardAs(Environment.PRODUCTION, to.ownNodes());
                                 elsewhere.set(Optional.of(place));
                             });
                 });
@@ -79,9 +81,11 @@ Connection made = signedIn.owning(ownNodes(signedIn));
                 .toList();
     }
 
-    private Set<NodeAddress> ownNodes(Connection to) { return read(local(to.address())).collect(Collectors.toSet()); }
+    private Set<NodeAddress> ownNodes(Connection to) {
+        return read(local(to.address())).collect(Collectors.toSet());
+    }
 
-private Stream<NodeAddress> accepted(NodeAddress entered) {
+    private Stream<NodeAddress> accepted(NodeAddress entered) {
         return read(nodes(entered));
     }
 
@@ -135,7 +139,12 @@ private Stream<NodeAddress> accepted(NodeAddress entered) {
 
     /// Regards the connection as local, now and whenever the same address leads to the same cluster.
     void local() {
-        live.connectionProperty().get().ifPresent(to -> { keep(local(to.address()), to.remoteNodes()); live.regardAs(Environment.LOCAL, ownNodes(to)); });
+        live.connectionProperty()
+                .get()
+                .ifPresent(to -> {
+                    keep(local(to.address()), to.remoteNodes());
+                    live.regardAs(Environment.LOCAL, ownNodes(to));
+                });
         elsewhere.set(Optional.empty());
     }
 

@@ -8,11 +8,9 @@ import dev.reseat.ui.search.Command;
 import dev.reseat.ui.search.PaletteView;
 import dev.reseat.ui.search.ShortcutsView;
 import dev.reseat.ui.text.Messages;
-
+import java.util.List;
 import javafx.scene.Node;
 import javafx.scene.control.CheckBox;
-
-import java.util.List;
 
 /// The popups over the screens: search, namespaces, changes and shortcut overview.
 final class Popovers {

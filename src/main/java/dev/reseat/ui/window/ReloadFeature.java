@@ -2,14 +2,17 @@ package dev.reseat.ui.window;
 
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.session.Connection;
+import dev.reseat.session.Runs;
 import dev.reseat.ui.kit.Lazy;
 import dev.reseat.ui.kit.Page;
 import dev.reseat.ui.practice.CopyModel;
 import dev.reseat.ui.practice.CopyView;
+import dev.reseat.ui.reload.ConfirmRehearsalView;
 import dev.reseat.ui.reload.ConfirmView;
 import dev.reseat.ui.reload.ReloadModel;
 import dev.reseat.ui.reload.ReloadPanelView;
 import dev.reseat.ui.reload.ReloadState;
+import dev.reseat.ui.reload.WindowSession;
 import dev.reseat.ui.reload.history.EvidenceView;
 import dev.reseat.ui.reload.history.PastModel;
 import dev.reseat.ui.reload.history.PastWords;
@@ -26,9 +29,6 @@ import java.util.List;
 import java.util.Optional;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.scene.Node;
-import dev.reseat.session.Runs;
-import dev.reseat.ui.reload.WindowSession;
-import dev.reseat.ui.reload.ConfirmRehearsalView;
 
 /// The window's reload views: the side panel, the Evidence screen and the dialogs. Each view is created on first use.
 public final class ReloadFeature {
@@ -48,7 +48,7 @@ public final class ReloadFeature {
         ReadOnlyObjectProperty<Optional<Connection>> connection = shell.connectionProperty();
         ZoneId zone = host.clock().getZone();
         WindowSession session = new WindowSession(connection, shell.snapshots(), host, runs);
-this.reload = new ReloadModel(shell.choice(), session, host);
+        this.reload = new ReloadModel(shell.choice(), session, host);
         this.past =
                 new PastModel(
                         host,
@@ -57,9 +57,7 @@ this.reload = new ReloadModel(shell.choice(), session, host);
                         () -> showPast(shell));
         this.leave = new LeaveModel(reload);
         this.newVersion =
-                new NewVersionModel(
-                        session, shell.practice(), host.threads(),
-                        shell::readAgain);
+                new NewVersionModel(session, shell.practice(), host.threads(), shell::readAgain);
         this.copies = shell.copies();
         this.panel = new Lazy<>(() -> panel(shell));
         this.evidence = new Lazy<>(() -> new EvidenceView(reload, past, zone));
@@ -219,7 +217,8 @@ this.reload = new ReloadModel(shell.choice(), session, host);
     /// Creates the dialogs for confirming a reload, for leaving during one, and for a new version.
     List<Node> questions() {
         return List.of(
-                new ConfirmView(reload), new ConfirmRehearsalView(reload),
+                new ConfirmView(reload),
+                new ConfirmRehearsalView(reload),
                 new LeaveView(leave),
                 new NewVersionView(newVersion),
                 new CopyView(copies));

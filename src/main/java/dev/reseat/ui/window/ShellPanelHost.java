@@ -10,12 +10,10 @@ import dev.reseat.ui.reload.version.NewVersionModel;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.vault.Namespace;
 import dev.reseat.vault.signin.Environment;
-
-import javafx.beans.value.ObservableValue;
-
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import javafx.beans.value.ObservableValue;
 
 /// Connects the Reload panel to the rest of the window.
 record ShellPanelHost(WindowModel shell, NewVersionModel newVersion) implements PanelHost {

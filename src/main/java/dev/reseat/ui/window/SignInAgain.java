@@ -1,6 +1,7 @@
 package dev.reseat.ui.window;
 
 import dev.reseat.session.Connection;
+import dev.reseat.ui.refresh.LiveConnection;
 import dev.reseat.ui.state.Selection;
 import dev.reseat.vault.MountPath;
 import dev.reseat.vault.Namespace;
@@ -9,7 +10,6 @@ import dev.reseat.vault.signin.Environment;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import dev.reseat.ui.refresh.LiveConnection;
 
 /// Signs in to the same connection again after the token has ended. Screen, namespace, selection, plan and verdict stay.
 final class SignInAgain {

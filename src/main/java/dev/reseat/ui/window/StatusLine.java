@@ -5,7 +5,6 @@ import dev.reseat.ui.kit.Visibility;
 import dev.reseat.ui.refresh.LiveText;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.MountFilter;
-
 import javafx.beans.binding.Bindings;
 import javafx.beans.value.ObservableValue;
 import javafx.css.PseudoClass;

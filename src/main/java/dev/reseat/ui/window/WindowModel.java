@@ -11,6 +11,7 @@ import dev.reseat.ui.mounts.MountsModel;
 import dev.reseat.ui.nodes.NodesModel;
 import dev.reseat.ui.plugins.PluginsModel;
 import dev.reseat.ui.practice.CopyModel;
+import dev.reseat.ui.refresh.LiveConnection;
 import dev.reseat.ui.refresh.LiveModel;
 import dev.reseat.ui.search.PaletteModel;
 import dev.reseat.ui.state.CurrentSnapshot;
@@ -24,16 +25,13 @@ import dev.reseat.ui.text.MountFilter;
 import dev.reseat.vault.signin.Environment;
 import dev.reseat.vault.signin.EnvironmentDefaults;
 import dev.reseat.vault.signin.SignIn;
-
+import java.time.Clock;
+import java.util.Optional;
+import java.util.function.Predicate;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
-import dev.reseat.ui.refresh.LiveConnection;
-
-import java.time.Clock;
-import java.util.Optional;
-import java.util.function.Predicate;
 
 /// The window's state without its scene graph: connection, current screen and the models of all screens.
 public final class WindowModel {

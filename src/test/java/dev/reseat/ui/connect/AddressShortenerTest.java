@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.profile.SavedConnection;
-import dev.reseat.ui.state.SavedConnection;
 import dev.reseat.vault.FailedRequest;
 import dev.reseat.vault.ServerAddress;
 import dev.reseat.vault.VaultFailure;

@@ -11,15 +11,12 @@ import dev.reseat.ui.kit.Theme;
 import dev.reseat.ui.state.RunView;
 import dev.reseat.ui.window.Headless;
 import dev.reseat.ui.window.Toolkit;
-
+import java.time.ZoneOffset;
 import javafx.geometry.Bounds;
 import javafx.scene.Scene;
 import javafx.scene.control.ListCell;
 import javafx.scene.layout.VBox;
-
 import org.junit.jupiter.api.Test;
-
-import java.time.ZoneOffset;
 
 @Headless
 class EventListTest {

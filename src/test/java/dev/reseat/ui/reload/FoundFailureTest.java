@@ -18,12 +18,14 @@ import dev.reseat.reload.rehearsal.RehearsalResult.Missing;
 import dev.reseat.reload.rehearsal.RehearsalResult.Outcome;
 import dev.reseat.reload.rehearsal.RehearsalResult.Starts;
 import dev.reseat.reload.rehearsal.RehearsalResult.Trial;
+import dev.reseat.session.Refusal;
 import dev.reseat.ui.window.Headless;
 import dev.reseat.ui.window.Toolkit;
 import dev.reseat.vault.PluginBuild;
 import dev.reseat.vault.PluginType;
 import dev.reseat.vault.signin.Environment;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.IntFunction;
 import javafx.event.ActionEvent;
 import javafx.scene.Node;
@@ -32,8 +34,6 @@ import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
 import org.junit.jupiter.api.Test;
-import java.util.Optional;
-import dev.reseat.session.Refusal;
 
 /// What is known about the nodes decides what a plan says and what its buttons do.
 @Headless
@@ -56,7 +56,8 @@ class FoundFailureTest {
     private void rehearse(IntFunction<Outcome> outcomes) {
         desk.runs.rehearsing(Trials.of(desk.planned(), outcomes));
         desk.model.rehearsal().check(desk.planned());
-desk.model.rehearsal().confirm("prod-eu"); }
+        desk.model.rehearsal().confirm("prod-eu");
+    }
 
     private static boolean says(ReloadPlan plan, String text) {
         return plan.checks().stream().anyMatch(c -> c.text().contains(text));
@@ -198,28 +199,31 @@ desk.model.rehearsal().confirm("prod-eu"); }
         assertFalse(desk.planned().fails(), "this plan starts something else");
     }
 
-    @Test void aNodeThatHasLostTheProgramSinceTheReviewPreventsTheReload() {
+    @Test
+    void aNodeThatHasLostTheProgramSinceTheReviewPreventsTheReload() {
         ReloadPlan before = plan(Environment.LOCAL);
         desk.runs.having(
                 Trials.of(before, n -> n == 3 ? new Missing(Trials.MISSING) : new Awaited()));
-        desk.model.review(); desk.model.send("");
+        desk.model.review();
+        desk.model.send("");
 
-assertEquals(List.of(), desk.runs.started()); assertEquals(Refusal.Code.CHANGED, desk.model.refusal().orElseThrow().code());
+        assertEquals(List.of(), desk.runs.started());
+        assertEquals(Refusal.Code.CHANGED, desk.model.refusal().orElseThrow().code());
         assertTrue(desk.planned().fails());
     }
 
     @Test
-void onProductionARehearsalWaitsForTheNameAndTheMoveNeedsItNoMore() {
-ReloadPlan plan = plan(Environment.PRODUCTION);
-desk.runs.rehearsing(Trials.of(plan, _ -> new Starts()));
-desk.model.rehearsal().check(plan);
-desk.model.rehearsal().confirm("prod");
-assertEquals(Optional.empty(), desk.model.rehearsal().newestProperty().get());
+    void onProductionARehearsalWaitsForTheNameAndTheMoveNeedsItNoMore() {
+        ReloadPlan plan = plan(Environment.PRODUCTION);
+        desk.runs.rehearsing(Trials.of(plan, _ -> new Starts()));
+        desk.model.rehearsal().check(plan);
+        desk.model.rehearsal().confirm("prod");
+        assertEquals(Optional.empty(), desk.model.rehearsal().newestProperty().get());
 
-desk.model.rehearsal().confirm("prod-eu");
-desk.model.review();
-desk.model.send("");
+        desk.model.rehearsal().confirm("prod-eu");
+        desk.model.review();
+        desk.model.send("");
 
-assertEquals(1, desk.runs.started().size());
-}
+        assertEquals(1, desk.runs.started().size());
+    }
 }

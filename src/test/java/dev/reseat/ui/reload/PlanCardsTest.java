@@ -18,6 +18,7 @@ import dev.reseat.reload.rehearsal.RehearsalResult;
 import dev.reseat.reload.rehearsal.RehearsalResult.Missing;
 import dev.reseat.reload.rehearsal.RehearsalResult.Starts;
 import dev.reseat.reload.rehearsal.TrialWords;
+import dev.reseat.session.Rehearsed;
 import dev.reseat.ui.kit.Action;
 import dev.reseat.ui.kit.Card;
 import dev.reseat.ui.kit.Line;
@@ -37,7 +38,6 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import dev.reseat.session.Rehearsed;
 
 class PlanCardsTest {
     private static final VaultFailure DENIED =
@@ -193,8 +193,7 @@ class PlanCardsTest {
         return new RehearsalModel.Known(
                 true,
                 false,
-                Optional.of(
-                        Rehearsed.begun(plan).with(result, false)),
+                Optional.of(Rehearsed.begun(plan).with(result, false)),
                 result.trials());
     }
 

@@ -9,6 +9,7 @@ import dev.reseat.fakes.QueuedTasks;
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.session.Connection;
+import dev.reseat.session.Runs;
 import dev.reseat.ui.state.CurrentSnapshot;
 import dev.reseat.ui.state.Selection;
 import dev.reseat.ui.state.Threads;
@@ -22,7 +23,6 @@ import java.util.List;
 import java.util.Optional;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
-import dev.reseat.session.Runs;
 
 /// A reload model without a toolkit. Tests can hold back its background work.
 public final class PlanningDesk {

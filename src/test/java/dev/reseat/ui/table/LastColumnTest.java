@@ -12,7 +12,8 @@ import dev.reseat.ui.table.Stones.Stone;
 import dev.reseat.ui.window.Headless;
 import dev.reseat.ui.window.Pictures;
 import dev.reseat.ui.window.Toolkit;
-
+import java.util.ArrayList;
+import java.util.List;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.geometry.Orientation;
@@ -21,11 +22,7 @@ import javafx.scene.Scene;
 import javafx.scene.control.ScrollBar;
 import javafx.scene.control.TableColumn;
 import javafx.scene.control.TableView;
-
 import org.junit.jupiter.api.Test;
-
-import java.util.ArrayList;
-import java.util.List;
 
 /// The last column takes the remaining space and stays readable.
 @Headless

@@ -10,21 +10,18 @@ import dev.reseat.fakes.Plans;
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.reload.Journal;
 import dev.reseat.reload.ReloadRun;
+import dev.reseat.session.LeftRun;
 import dev.reseat.ui.kit.Card;
 import dev.reseat.ui.state.BackgroundRuns;
 import dev.reseat.vault.FailedRequest;
 import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.Part;
 import dev.reseat.vault.VaultFailure;
-
+import java.util.List;
 import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.control.TextField;
-
 import org.junit.jupiter.api.Test;
-import dev.reseat.session.LeftRun;
-
-import java.util.List;
 
 @Headless
 class BannersTest {

@@ -18,20 +18,17 @@ import dev.reseat.vault.signin.AuthMount;
 import dev.reseat.vault.signin.EnvironmentDefaults;
 import dev.reseat.vault.signin.SignIn;
 import dev.reseat.vault.signin.SignInQuestion;
-
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.control.Labeled;
-
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
-
-import java.util.List;
-import java.util.Map;
-import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /// Whether the Connect screen has room for its words in the smallest window, at the normal and the largest text size.
 @Tag("pictures")

@@ -14,19 +14,16 @@ import dev.reseat.ui.state.SavedConnections;
 import dev.reseat.ui.state.Threads;
 import dev.reseat.vault.FailedRequest;
 import dev.reseat.vault.VaultFailure;
-
-import javafx.application.Platform;
-import javafx.scene.control.MenuButton;
-import javafx.scene.input.KeyCode;
-
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import javafx.application.Platform;
+import javafx.scene.control.MenuButton;
+import javafx.scene.input.KeyCode;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 
 /// Finding a saved connection and filling in what few need, by keyboard.
 @Headless

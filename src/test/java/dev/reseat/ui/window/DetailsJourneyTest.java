@@ -2,7 +2,6 @@ package dev.reseat.ui.window;
 
 import static dev.reseat.ui.window.QuickRobot.fire;
 import static dev.reseat.ui.window.QuickRobot.until;
-
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -21,16 +20,13 @@ import dev.reseat.vault.Part;
 import dev.reseat.vault.PluginType;
 import dev.reseat.vault.RawJson;
 import dev.reseat.vault.signin.Environment;
-
+import java.util.List;
+import java.util.Set;
 import javafx.scene.Node;
 import javafx.scene.control.TextArea;
 import javafx.scene.input.Clipboard;
 import javafx.scene.input.KeyCode;
-
 import org.junit.jupiter.api.Test;
-
-import java.util.List;
-import java.util.Set;
 
 /// Using the details, in the real window with real threads.
 @Headless

@@ -7,13 +7,10 @@ import dev.reseat.fakes.FakeCluster;
 import dev.reseat.fakes.FakeSignIn;
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.vault.signin.AuthMethod;
-
+import java.util.List;
 import javafx.scene.control.Labeled;
 import javafx.scene.input.KeyCode;
-
 import org.junit.jupiter.api.Test;
-
-import java.util.List;
 
 /// What the form says about single fields.
 @Headless

@@ -10,7 +10,7 @@ import dev.reseat.ui.connect.FirstPicture;
 import dev.reseat.ui.kit.Appearance;
 import dev.reseat.ui.kit.Theme;
 import dev.reseat.vault.signin.EnvironmentDefaults;
-
+import java.util.List;
 import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.control.TextField;
@@ -18,12 +18,9 @@ import javafx.scene.image.WritableImage;
 import javafx.scene.input.KeyCode;
 import javafx.scene.paint.Color;
 import javafx.stage.Stage;
-
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
-
-import java.util.List;
 
 /// The first frame has the positions and colors of the Connect screen, and keeps typed keys.
 @Headless

@@ -1,7 +1,6 @@
 package dev.reseat.ui.window;
 
 import static dev.reseat.ui.window.QuickRobot.until;
-
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -11,10 +10,8 @@ import dev.reseat.fakes.FakeSignIn;
 import dev.reseat.fakes.QueuedTasks;
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.ui.state.Threads;
-
 import javafx.application.Platform;
 import javafx.scene.input.KeyCode;
-
 import org.junit.jupiter.api.Test;
 
 /// The parts of the window that exist before signing in, and those that don't yet.

@@ -9,15 +9,12 @@ import dev.reseat.fakes.FakeSignIn;
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.profile.SavedConnection;
 import dev.reseat.vault.signin.EnvironmentDefaults;
-
+import java.util.List;
+import java.util.Map;
 import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.control.Label;
-
 import org.junit.jupiter.api.Test;
-
-import java.util.List;
-import java.util.Map;
 
 /// What the Connect screen puts first.
 @Headless

@@ -6,12 +6,10 @@ import static dev.reseat.ui.window.Gallery.small;
 import dev.reseat.fakes.FakePast;
 import dev.reseat.fakes.PastRun;
 import dev.reseat.reload.RunId;
-
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
-
-import java.util.stream.Stream;
 
 @Tag("pictures")
 class HistoryPicturesTest {

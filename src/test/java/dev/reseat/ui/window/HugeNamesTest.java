@@ -10,22 +10,18 @@ import dev.reseat.vault.MountPath;
 import dev.reseat.vault.Token;
 import dev.reseat.vault.signin.EnvironmentDefaults;
 import dev.reseat.vault.signin.EnvironmentDefaults.Sourced;
-
-import javafx.scene.Scene;
-import javafx.scene.text.Text;
-
-import mockwebserver3.Dispatcher;
-import mockwebserver3.MockResponse;
-import mockwebserver3.MockWebServer;
-import mockwebserver3.RecordedRequest;
-
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-
 import java.io.IOException;
 import java.net.InetAddress;
 import java.time.InstantSource;
 import java.util.Map;
+import javafx.scene.Scene;
+import javafx.scene.text.Text;
+import mockwebserver3.Dispatcher;
+import mockwebserver3.MockResponse;
+import mockwebserver3.MockWebServer;
+import mockwebserver3.RecordedRequest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /// The window lays out little text, however much a server sends. Megabytes would block it for many seconds.
 @Tag("pictures")

@@ -1,7 +1,6 @@
 package dev.reseat.ui.window;
 
 import static dev.reseat.ui.window.QuickRobot.until;
-
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -13,16 +12,13 @@ import dev.reseat.fakes.SampleCluster;
 import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.vault.MountPath;
 import dev.reseat.vault.signin.Environment;
-
+import java.util.Set;
 import javafx.scene.Node;
 import javafx.scene.control.TableView;
 import javafx.scene.input.Clipboard;
 import javafx.scene.input.KeyCode;
-
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-
-import java.util.Set;
 
 /// Using the window by keyboard and mouse, with real threads.
 @Headless

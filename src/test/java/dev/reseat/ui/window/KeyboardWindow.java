@@ -8,7 +8,6 @@ import dev.reseat.screen.Eyes;
 import dev.reseat.ui.state.Threads;
 import dev.reseat.vault.signin.Environment;
 import dev.reseat.vault.signin.SignIn;
-
 import javafx.application.Platform;
 import javafx.scene.Node;
 import javafx.scene.Scene;

@@ -1,7 +1,6 @@
 package dev.reseat.ui.window;
 
 import static dev.reseat.ui.window.SampleWindow.THREE;
-
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -11,12 +10,10 @@ import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.vault.Answer;
 import dev.reseat.vault.EntrySource;
 import dev.reseat.vault.PluginType;
-
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Every screen and dialog can be used on a screen of 1920 x 1080 at 200 %, also below a title bar and above a task bar.
 @Headless

@@ -13,16 +13,13 @@ import dev.reseat.vault.ClusterSnapshot;
 import dev.reseat.vault.EntrySource;
 import dev.reseat.vault.Plugin;
 import dev.reseat.vault.PluginType;
-
-import javafx.scene.control.ChoiceBox;
-
-import org.junit.jupiter.api.DynamicTest;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.TestFactory;
-
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import javafx.scene.control.ChoiceBox;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestFactory;
 
 /// The choice of another version, the dialog that registers one, and the copy of a cluster to practise on.
 @Tag("pictures")

@@ -9,12 +9,10 @@ import dev.reseat.fakes.Example;
 import dev.reseat.fakes.FakeRuns;
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.reload.ReloadEvent.Cause;
-
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
-
-import java.util.stream.Stream;
 
 /// A plan that reloads one node after the other, on its way and stopped by a failure.
 @Tag("pictures")

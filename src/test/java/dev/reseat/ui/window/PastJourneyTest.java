@@ -1,7 +1,6 @@
 package dev.reseat.ui.window;
 
 import static dev.reseat.ui.window.QuickRobot.until;
-
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -17,15 +16,12 @@ import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.vault.Answer;
 import dev.reseat.vault.MountPath;
 import dev.reseat.vault.signin.Environment;
-
+import java.util.List;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.TableView;
 import javafx.scene.input.Clipboard;
 import javafx.scene.input.KeyCode;
-
 import org.junit.jupiter.api.Test;
-
-import java.util.List;
 
 /// Looking up yesterday's reload by keyboard.
 @Headless

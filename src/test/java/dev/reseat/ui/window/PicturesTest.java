@@ -2,7 +2,6 @@ package dev.reseat.ui.window;
 
 import static dev.reseat.ui.window.Gallery.picture;
 import static dev.reseat.ui.window.Gallery.small;
-
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.reseat.fakes.SampleCluster;
@@ -19,18 +18,15 @@ import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.Part;
 import dev.reseat.vault.VaultFailure;
 import dev.reseat.vault.signin.Environment;
-
+import java.util.List;
+import java.util.stream.Stream;
 import javafx.scene.Scene;
 import javafx.scene.control.MenuButton;
 import javafx.stage.Stage;
-
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
-
-import java.util.List;
-import java.util.stream.Stream;
 
 /// Every screen in every situation that matters, apart from details, reloads and the board.
 @Tag("pictures")

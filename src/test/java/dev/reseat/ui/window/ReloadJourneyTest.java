@@ -1,7 +1,6 @@
 package dev.reseat.ui.window;
 
 import static dev.reseat.ui.window.QuickRobot.until;
-
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -15,15 +14,12 @@ import dev.reseat.ui.reload.ReloadState;
 import dev.reseat.vault.Answer;
 import dev.reseat.vault.MountPath;
 import dev.reseat.vault.signin.Environment;
-
-import javafx.scene.input.KeyCode;
-
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Test;
-
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import javafx.scene.input.KeyCode;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 
 /// From two selected mounts to a verdict, by keyboard.
 @Headless

@@ -11,8 +11,8 @@ import dev.reseat.fakes.SampleCluster;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadEvent.Cause;
 import dev.reseat.reload.ReloadRun;
+import dev.reseat.session.LeftRun;
 import dev.reseat.ui.board.content.Grouping;
-import dev.reseat.ui.state.BackgroundRuns;
 import dev.reseat.ui.text.MountFilter;
 import dev.reseat.vault.Answer;
 import dev.reseat.vault.ClusterSnapshot;
@@ -33,7 +33,6 @@ import javafx.scene.input.MouseEvent;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
-import dev.reseat.session.LeftRun;
 
 /// Plans, questions, runs and their verdicts, and the board before, during and after them.
 @Tag("pictures")
@@ -150,11 +149,7 @@ class ReloadPicturesTest {
 
     private static void leave(SampleWindow window, ReloadRun run, boolean over) {
         window.shell.disconnectNow();
-        window.shell
-                .services()
-                .windows()
-                .background()
-                .show(new LeftRun(run, over, () -> {}));
+        window.shell.services().windows().background().show(new LeftRun(run, over, () -> {}));
     }
 
     private static DynamicTest run(String name, Consumer<FakeRuns> events, String... words) {

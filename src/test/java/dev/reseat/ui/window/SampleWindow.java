@@ -25,15 +25,13 @@ import dev.reseat.vault.Namespace;
 import dev.reseat.vault.signin.Environment;
 import dev.reseat.vault.signin.EnvironmentDefaults;
 import dev.reseat.vault.signin.SignIn;
-
+import java.time.Duration;
+import java.util.List;
 import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.control.ButtonBase;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.control.TextField;
-
-import java.time.Duration;
-import java.util.List;
 
 /// The whole window on fakes that answer at once, and short ways to bring it into a situation.
 final class SampleWindow {

@@ -1,7 +1,6 @@
 package dev.reseat.ui.window;
 
 import static dev.reseat.ui.window.QuickRobot.until;
-
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.SampleCluster;
@@ -13,14 +12,11 @@ import dev.reseat.vault.signin.ConnectionStep.Stage;
 import dev.reseat.vault.signin.Login;
 import dev.reseat.vault.signin.SignIn;
 import dev.reseat.vault.signin.SignInQuestion;
-
-import javafx.scene.control.Labeled;
-
-import org.junit.jupiter.api.Test;
-
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import javafx.scene.control.Labeled;
+import org.junit.jupiter.api.Test;
 
 /// What the Connect screen says of a server that answers when a test wants it.
 @Headless

@@ -1,7 +1,6 @@
 package dev.reseat.ui.window;
 
 import static dev.reseat.ui.window.QuickRobot.until;
-
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -16,15 +15,12 @@ import dev.reseat.ui.refresh.LiveState;
 import dev.reseat.ui.search.PaletteRow.Entry;
 import dev.reseat.vault.MountPath;
 import dev.reseat.vault.signin.Environment;
-
-import javafx.scene.control.Button;
-import javafx.scene.input.KeyCode;
-
-import org.junit.jupiter.api.Test;
-
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import javafx.scene.control.Button;
+import javafx.scene.input.KeyCode;
+import org.junit.jupiter.api.Test;
 
 /// Searching, pausing and reading changes by keyboard, in the real window with real threads.
 @Headless

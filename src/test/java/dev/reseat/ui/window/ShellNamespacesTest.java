@@ -27,12 +27,10 @@ import dev.reseat.vault.Product;
 import dev.reseat.vault.ServerTraits;
 import dev.reseat.vault.ServerVersion;
 import dev.reseat.vault.TraitsTable;
-
-import org.junit.jupiter.api.Test;
-
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Test;
 
 /// Switching between namespaces.
 class ShellNamespacesTest {

@@ -2,7 +2,6 @@ package dev.reseat.ui.window;
 
 import static dev.reseat.ui.window.Gallery.picture;
 import static dev.reseat.ui.window.Gallery.small;
-
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.reseat.fakes.Example;
@@ -22,17 +21,14 @@ import dev.reseat.vault.MountPath;
 import dev.reseat.vault.ServerTraits;
 import dev.reseat.vault.TestRead;
 import dev.reseat.vault.TestResult;
-
-import javafx.scene.control.CheckBox;
-
-import org.junit.jupiter.api.DynamicTest;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.TestFactory;
-
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import javafx.scene.control.CheckBox;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestFactory;
 
 /// Moves in which Reseat sees less than everything, or that are cut off.
 @Tag("pictures")

@@ -14,20 +14,17 @@ import dev.reseat.ui.window.TabWalk.Stop;
 import dev.reseat.vault.MountPath;
 import dev.reseat.vault.PluginType;
 import dev.reseat.vault.signin.Environment;
-
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
 import javafx.geometry.Bounds;
 import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.input.KeyCode;
-
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.List;
-import java.util.Optional;
 
 /// The tab order. It contains every control exactly once, in reading order, and only visible ones.
 @Tag("pictures")

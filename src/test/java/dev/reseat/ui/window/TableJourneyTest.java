@@ -1,7 +1,6 @@
 package dev.reseat.ui.window;
 
 import static dev.reseat.ui.window.QuickRobot.until;
-
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -11,7 +10,7 @@ import dev.reseat.fakes.SampleCluster;
 import dev.reseat.ui.table.Row;
 import dev.reseat.vault.ClusterSnapshot;
 import dev.reseat.vault.signin.Environment;
-
+import java.util.List;
 import javafx.scene.Node;
 import javafx.scene.control.ContextMenu;
 import javafx.scene.control.MenuButton;
@@ -20,11 +19,8 @@ import javafx.scene.control.TableView;
 import javafx.scene.input.KeyCode;
 import javafx.scene.text.Text;
 import javafx.stage.Window;
-
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-
-import java.util.List;
 
 /// Using a table by keyboard only.
 @Headless

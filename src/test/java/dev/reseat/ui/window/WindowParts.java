@@ -9,7 +9,6 @@ import dev.reseat.ui.reload.ReloadModel;
 import dev.reseat.ui.reload.history.PastModel;
 import dev.reseat.ui.state.UiServices;
 import dev.reseat.vault.signin.Environment;
-
 import javafx.stage.Stage;
 
 /// The complete window with its reload views, on fakes. Used for screenshots and journeys.

@@ -5,9 +5,11 @@ import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.ReloadScope;
-import dev.reseat.reload.plan.Planner;
+import dev.reseat.session.Approval;
 import dev.reseat.session.Connection;
+import dev.reseat.session.Session;
 import dev.reseat.ui.reload.RunFeed;
+import dev.reseat.ui.reload.WindowSession;
 import dev.reseat.ui.state.CurrentSnapshot;
 import dev.reseat.ui.state.Practice;
 import dev.reseat.ui.state.Threads;
@@ -21,15 +23,10 @@ import dev.reseat.vault.ProgramFile;
 import dev.reseat.vault.signin.Environment;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.InstantSource;
 import java.util.Optional;
 import java.util.function.Consumer;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
-import dev.reseat.session.Runs;
-import dev.reseat.session.Session;
-import dev.reseat.session.Approval;
-import dev.reseat.ui.reload.WindowSession;
 
 /// Registers a new version of a plugin, so that mounts can move to it. Plans and sends it like a reload. If the
 /// server's configuration declares the plugin, sends nothing and waits for the version.
@@ -39,7 +36,7 @@ public final class NewVersionModel {
     private final WindowSession session;
     private final Practice practice;
     private final Threads threads;
-    
+
     private final Runnable readAgain;
     private final ReadOnlyObjectWrapper<Optional<Subject>> subject =
             new ReadOnlyObjectWrapper<>(Optional.empty());
@@ -67,10 +64,13 @@ public final class NewVersionModel {
 
     /// @param readAgain reads the cluster without cached data
     public NewVersionModel(
-            WindowSession session, Practice practice, Threads threads, Runnable readAgain) { this.snapshots = session.snapshots(); this.connection = session.connectionProperty(); this.session = session;
+            WindowSession session, Practice practice, Threads threads, Runnable readAgain) {
+        this.snapshots = session.snapshots();
+        this.connection = session.connectionProperty();
+        this.session = session;
         this.practice = practice;
         this.threads = threads;
-        
+
         this.readAgain = readAgain;
         connection.addListener((_, _, now) -> {
             if (now.isEmpty()) {
@@ -175,17 +175,39 @@ public final class NewVersionModel {
 
     /// Plans the registration that a form describes. Empty if that isn't complete.
     Optional<ReloadPlan> plan(VersionForm form) {
-        return session.get().filter(_ -> form.problem().isEmpty()).flatMap(on -> shownProperty().get().map(now -> on.draft(now, new ReloadChoice(form.entry(), ReloadScope.LOCAL, Pace.CAREFUL)))); }
+        return session.get()
+                .filter(_ -> form.problem().isEmpty())
+                .flatMap(on ->
+                        shownProperty()
+                                .get()
+                                .map(now ->
+                                        on.draft(
+                                                now,
+                                                new ReloadChoice(
+                                                        form.entry(),
+                                                        ReloadScope.LOCAL,
+                                                        Pace.CAREFUL))));
+    }
 
-/// Returns the connection whose name the user has to type. Empty if there is none, or nothing is sent.
-Optional<Connection> guarded(VersionForm form) {
-return session.get().filter(on -> !way().declared() && plan(form).map(on::needsName).orElse(on.connection().environment() == Environment.PRODUCTION)).map(Session::connection);
-}
+    /// Returns the connection whose name the user has to type. Empty if there is none, or nothing is sent.
+    Optional<Connection> guarded(VersionForm form) {
+        return session.get()
+                .filter(on ->
+                        !way().declared()
+                                && plan(form)
+                                        .map(on::needsName)
+                                        .orElse(
+                                                on.connection().environment()
+                                                        == Environment.PRODUCTION))
+                .map(Session::connection);
+    }
 
-/// Returns the approval for a form, if the session has no objection to it.
-Optional<Approval> approval(VersionForm form, String typed) {
-return plan(form).map(plan -> Approval.of(plan).named(typed)).filter(a -> session.get().filter(on -> on.objection(a).isEmpty()).isPresent());
-}
+    /// Returns the approval for a form, if the session has no objection to it.
+    Optional<Approval> approval(VersionForm form, String typed) {
+        return plan(form)
+                .map(plan -> Approval.of(plan).named(typed))
+                .filter(a -> session.get().filter(on -> on.objection(a).isEmpty()).isPresent());
+    }
 
     /// Returns true if the nodes are simulated. Nobody can copy a program there, so registering does it.
     boolean simulated() {
@@ -197,20 +219,26 @@ return plan(form).map(plan -> Approval.of(plan).named(typed)).filter(a -> sessio
     }
 
     /// @param typed the connection's name, where it is asked for
-void register(VersionForm form, String typed) { Optional<Approval> approval = approval(form, typed); if (approval.isEmpty() || registering()) {
+    void register(VersionForm form, String typed) {
+        Optional<Approval> approval = approval(form, typed);
+        if (approval.isEmpty() || registering()) {
             return;
         }
         step.set(new Step.Registering());
         Optional<Subject> asked = subject.get();
         boolean copies = simulated();
-Session on = session.get().orElseThrow();
+        Session on = session.get().orElseThrow();
         RunFeed run = new RunFeed(threads, now -> follow(now.run(), form, asked));
         threads.background()
                 .execute(() -> {
                     if (copies) {
                         practice.copyProgram(form.entry().command(), form.entry().build().sha256());
                     }
-                    run.begin(on, approval.get(), form.secrets(), refusal -> fail(refusal.why(), asked));
+                    run.begin(
+                            on,
+                            approval.get(),
+                            form.secrets(),
+                            refusal -> fail(refusal.why(), asked));
                 });
     }
 

@@ -49,7 +49,7 @@ public final class NewVersionView extends Overlay {
     private final TextArea arguments = area("version-arguments");
     private final TextArea variables = area("version-variables");
     private final NameField name = new NameField("version-confirm-name");
-private final Button choose;
+    private final Button choose;
     private final Button register;
     private final Button check;
     private final TextField source = field("version-source");
@@ -101,7 +101,10 @@ private final Button choose;
                                 cards));
         VBox card =
                 new VBox(
-                        title, body, name, PanelWidgets.row(
+                        title,
+                        body,
+                        name,
+                        PanelWidgets.row(
                                 "reload-buttons", check, PanelWidgets.space(), cancel, register));
         ask(card);
         card.setOnDragOver(e -> {
@@ -128,7 +131,8 @@ private final Button choose;
     }
 
     private Stream<TextInputControl> inputs() {
-        return Stream.of(version, sum, command, image, source, arguments, variables, name.input()); }
+        return Stream.of(version, sum, command, image, source, arguments, variables, name.input());
+    }
 
     private static TextField field(String id) {
         TextField field = SteadyCaret.in(new TextField());
@@ -232,8 +236,8 @@ private final Button choose;
     private void showState(VersionForm form) {
         EntrySource way = model.way();
         showFields(way);
-name.askFor(model.guarded(form));
-NewVersionModel.Step step = model.stepProperty().get();
+        name.askFor(model.guarded(form));
+        NewVersionModel.Step step = model.stepProperty().get();
         reading.setText(
                 step instanceof NewVersionModel.Step.Reading(var read)
                         ? Messages.text("version.reading", String.valueOf(read.getFileName()))
@@ -248,7 +252,8 @@ NewVersionModel.Step step = model.stepProperty().get();
         String registers = model.simulated() ? "version.about.simulated" : "version.about";
         about.setText(Messages.text(way.declared() ? "version.about.declared" : registers));
         String label = Messages.text(downloads ? "version.binary" : "version.command");
-((Label) file.getChildren().getFirst()).setText(label); command.setAccessibleText(label);
+        ((Label) file.getChildren().getFirst()).setText(label);
+        command.setAccessibleText(label);
         boolean containers = model.takesImage() && !downloads;
         options.title(Messages.text(containers ? "version.more" : "version.more.program"), "");
         Visibility.show(container, containers);

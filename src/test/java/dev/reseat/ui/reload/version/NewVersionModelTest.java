@@ -5,15 +5,16 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.Example;
-import dev.reseat.fakes.FakeClock;
 import dev.reseat.fakes.FakeCluster;
 import dev.reseat.fakes.FakePractice;
 import dev.reseat.fakes.FakeRuns;
+import dev.reseat.fakes.FakeServices;
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadTarget.CatalogEntry;
 import dev.reseat.session.Connection;
+import dev.reseat.ui.reload.WindowSession;
 import dev.reseat.ui.state.CurrentSnapshot;
 import dev.reseat.ui.state.Threads;
 import dev.reseat.vault.Answer;
@@ -27,6 +28,8 @@ import dev.reseat.vault.signin.Environment;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -38,10 +41,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import java.time.ZoneOffset;
-import dev.reseat.fakes.FakeServices;
-import java.time.Clock;
-import dev.reseat.ui.reload.WindowSession;
 
 class NewVersionModelTest {
     private static final String SUM = "ab".repeat(32);
@@ -57,7 +56,14 @@ class NewVersionModelTest {
     private final AtomicInteger refreshes = new AtomicInteger();
     private final NewVersionModel model =
             new NewVersionModel(
-                    new WindowSession(connection.getReadOnlyProperty(), snapshots, FakeServices.of(threads, Clock.fixed(SampleCluster.READ, ZoneOffset.UTC)), runs), new FakePractice(), threads,
+                    new WindowSession(
+                            connection.getReadOnlyProperty(),
+                            snapshots,
+                            FakeServices.of(
+                                    threads, Clock.fixed(SampleCluster.READ, ZoneOffset.UTC)),
+                            runs),
+                    new FakePractice(),
+                    threads,
                     refreshes::incrementAndGet);
 
     @BeforeEach
@@ -93,18 +99,19 @@ class NewVersionModelTest {
     }
 
     @Test
-void productionAsksForItsName() {
-connection.set(connection.get().map(c -> c.as(Environment.PRODUCTION)));
-VersionForm form = form("v1.0.0", SUM, "sso");
-String name = model.guarded(form).orElseThrow().name();
+    void productionAsksForItsName() {
+        connection.set(connection.get().map(c -> c.as(Environment.PRODUCTION)));
+        VersionForm form = form("v1.0.0", SUM, "sso");
+        String name = model.guarded(form).orElseThrow().name();
 
-model.register(form, "");
-assertEquals(List.of(), runs.started());
-model.register(form, name);
-assertEquals(1, runs.started().size());
-}
+        model.register(form, "");
+        assertEquals(List.of(), runs.started());
+        model.register(form, name);
+        assertEquals(1, runs.started().size());
+    }
 
-@Test void aRegisteredVersionClosesTheDialogAndIsPassedOn() {
+    @Test
+    void aRegisteredVersionClosesTheDialogAndIsPassedOn() {
         VersionForm form = form("v1.0.0", SUM, "sso");
         model.register(form, "");
 
