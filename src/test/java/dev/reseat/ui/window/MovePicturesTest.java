@@ -41,6 +41,15 @@ class MovePicturesTest {
                 .write("#version-command", "corp-sso_v0.9.3");
     }
 
+    private static void newVersion(SampleWindow window) {
+        window.choose(THREE).arrange();
+        window.press("#reload-change")
+                .press("#reload-version-new")
+                .write("#version-number", "v0.9.3")
+                .write("#version-sum", "4f".repeat(32))
+                .write("#version-command", "corp-sso_v0.9.3");
+    }
+
     @TestFactory
     Stream<DynamicTest> moves() {
         return Stream.of(
@@ -58,17 +67,8 @@ class MovePicturesTest {
                             w.parts.reload().move(THREE.subList(0, 1), "v0.9.1");
                         },
                         "The pin also changes what"),
-                small(
-                        "move-new-version",
-                        w -> {
-                            w.choose(THREE).arrange();
-                            w.press("#reload-change")
-                                    .press("#reload-version-new")
-                                    .write("#version-number", "v0.9.3")
-                                    .write("#version-sum", "4f".repeat(32))
-                                    .write("#version-command", "corp-sso_v0.9.3");
-                        },
-                        "Register v0.9.3"),
+                small("move-new-version", MovePicturesTest::newVersion, "Register v0.9.3"),
+                picture("register-on-production", MovePicturesTest::newVersion, "Register v0.9.3"),
                 small(
                         "declared-details",
                         w ->

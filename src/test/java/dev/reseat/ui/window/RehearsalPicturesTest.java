@@ -14,6 +14,7 @@ import dev.reseat.reload.rehearsal.RehearsalResult.Outcome;
 import dev.reseat.reload.rehearsal.RehearsalResult.Starts;
 import dev.reseat.vault.MountPath;
 import dev.reseat.vault.ServerTraits;
+import dev.reseat.vault.signin.Environment;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
@@ -32,6 +33,30 @@ class RehearsalPicturesTest {
                         RehearsalPicturesTest::allowed,
                         w -> w.choose(THREE),
                         "Rehearse v0.9.2"),
+                small(
+                        "rehearsal-on-production",
+                        RehearsalPicturesTest::production,
+                        w -> rehearse(w, _ -> new Starts()),
+                        "Rehearse v0.9.2?"),
+                picture(
+                        "rehearsal-on-production",
+                        RehearsalPicturesTest::production,
+                        w -> rehearse(w, _ -> new Starts()),
+                        "Rehearse v0.9.2?"),
+                small(
+                        "rehearsal-named",
+                        RehearsalPicturesTest::production,
+                        w ->
+                                rehearse(w, _ -> new Starts())
+                                        .write(
+                                                "#rehearsal-confirm-name",
+                                                w.shell
+                                                        .connectionProperty()
+                                                        .get()
+                                                        .orElseThrow()
+                                                        .name())
+                                        .press("#rehearsal-confirm-send"),
+                        "v0.9.2 starts on all 5 nodes."),
                 small(
                         "rehearsal-refused",
                         () -> allowed(Example.BAO_2_6),
@@ -97,6 +122,13 @@ class RehearsalPicturesTest {
 
     private static SampleWindow fail(SampleWindow window) {
         return rehearse(window, n -> n == 4 ? new Missing(Trials.MISSING) : new Starts());
+    }
+
+    private static SampleWindow production() {
+        return SampleWindow.connected(
+                SampleCluster.full().withRights(Example.known(Trials.all())),
+                Environment.PRODUCTION,
+                SampleWindow.past());
     }
 
     /// A window whose token may do everything.
