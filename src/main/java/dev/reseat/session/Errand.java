@@ -28,10 +28,12 @@ final class Errand {
         this.clock = clock;
     }
 
-    /// Returns true if a plan does nothing but bring these versions.
+    /// Returns true if a plan does nothing but bring these versions. A registration never does, because it may give the same
+    /// version another program.
     synchronized boolean includes(ReloadPlan plan) {
         Duration since = Duration.between(named, clock.instant());
-        return !since.isNegative()
+        return !(plan.choice().target() instanceof ReloadTarget.CatalogEntry)
+                && !since.isNegative()
                 && since.compareTo(LONGEST) < 0
                 && versions(plan).filter(v -> !v.isEmpty() && versions.containsAll(v)).isPresent();
     }

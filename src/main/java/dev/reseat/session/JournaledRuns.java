@@ -255,9 +255,7 @@ public final class JournaledRuns implements Runs, RunHistory, AutoCloseable {
             }
             Optional<Cluster.Hold> hold = cluster.hold();
             if (hold.isEmpty()) {
-                return new Refusal(
-                        Refusal.Code.CLOSED,
-                        "Nothing was sent, because the connection has ended. Sign in again.");
+                return Refusal.ENDED;
             }
             Begun now;
             try {

@@ -27,8 +27,17 @@ final class KnownStarts {
                         .isEmpty();
     }
 
-    synchronized void answered(ReloadPlan plan, Assessment shown, RehearsalResult result) {
-        asked = Optional.of(new Asked(Rehearsed.Subject.of(plan), shown, result));
+    /// Notes the nodes' answer. A failure stays until its node says otherwise.
+    ///
+    /// @return a copy with this answer, which questions about other plans don't replace
+    synchronized KnownStarts answered(ReloadPlan plan, Assessment shown, RehearsalResult result) {
+        RehearsalResult kept =
+                about(plan).map(before -> result.after(before.result())).orElse(result);
+        asked = Optional.of(new Asked(Rehearsed.Subject.of(plan), shown, kept));
+        KnownStarts copy = new KnownStarts();
+        copy.asked = asked;
+        copy.rehearsed = rehearsed;
+        return copy;
     }
 
     private Optional<Asked> about(ReloadPlan plan) {

@@ -4,6 +4,11 @@ package dev.reseat.session;
 ///
 /// @param why sentences for the user
 public record Refusal(Code code, String why) implements Started {
+    static final Refusal ENDED =
+            new Refusal(
+                    Code.CLOSED,
+                    "Nothing was sent, because the connection has ended. Sign in again.");
+
     public enum Code {
         READ_ONLY,
         /// The plan was made for another cluster or namespace.
@@ -17,6 +22,8 @@ public record Refusal(Code code, String why) implements Started {
         /// The same choice gives another plan than the reviewed one.
         CHANGED,
         REHEARSAL_RUNS,
+        /// The user canceled while the plan was checked.
+        WITHDRAWN,
         /// The connection or the program has ended.
         CLOSED,
         /// The run can't be written to the journal.

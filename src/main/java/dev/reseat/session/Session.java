@@ -24,6 +24,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -36,6 +37,7 @@ public final class Session {
     private final Shared shared;
     private final Errand errand;
     private volatile @Nullable Assessment newest;
+    private volatile boolean left;
 
     /// The parts that outlast a connection.
     ///
@@ -81,8 +83,9 @@ public final class Session {
         return connection;
     }
 
-    /// Leaves the newest run, because the user has disconnected. See [Runs#leave].
+    /// Leaves the newest run and begins no other, because the user has disconnected. See [Runs#leave].
     public void leave() {
+        left = true;
         shared.started().get().ifPresent(shared.runs()::leave);
     }
 
@@ -116,16 +119,20 @@ public final class Session {
     public ReloadPlan plan(ReloadChoice choice) {
         Assessment now = newest();
         ReloadPlan draft = draft(now, choice);
-        return ask(draft, now) ? draft(now, choice) : draft;
+        return ask(draft, now).map(known -> draft(now, choice, known)).orElse(draft);
     }
 
     /// Plans with what is known already. Asks nobody.
     public ReloadPlan draft(Assessment now, ReloadChoice choice) {
+        return draft(now, choice, shared.starts());
+    }
+
+    private ReloadPlan draft(Assessment now, ReloadChoice choice, KnownStarts known) {
         Planner planner =
                 new Planner(
                         shared.clock(),
                         mount -> shared.testReads().of(connection, mount),
-                        plan -> TrialWords.findings(plan, trials(plan)));
+                        plan -> TrialWords.findings(plan, known.trials(plan)));
         return planner.plan(
                 now,
                 choice,
@@ -139,16 +146,18 @@ public final class Session {
     /// @return true if they were asked, so that another draft may differ
     public boolean askNodes(ReloadPlan draft, boolean again) {
         Assessment now = newest();
-        return (again || shared.starts().outdated(draft, now)) && ask(draft, now);
+        return (again || shared.starts().outdated(draft, now)) && ask(draft, now).isPresent();
     }
 
-    private boolean ask(ReloadPlan draft, Assessment now) {
+    /// Returns what is known after the answer. Empty if there is nothing to ask.
+    private Optional<KnownStarts> ask(ReloadPlan draft, Assessment now) {
         if (PluginChange.startedBy(draft).isEmpty() || !connection.reaches(draft)) {
-            return false;
+            return Optional.empty();
         }
         List<PluginChange> builds = PluginChange.neededFor(draft, now.snapshot().programs());
-        shared.starts().answered(draft, now, shared.runs().askNodes(connection, draft, builds));
-        return true;
+        return Optional.of(
+                shared.starts()
+                        .answered(draft, now, shared.runs().askNodes(connection, draft, builds)));
     }
 
     /// Returns on which nodes the versions of a plan are known to start or to fail.
@@ -176,6 +185,9 @@ public final class Session {
     /// Returns why a rehearsal would be refused, as far as that is known without asking a server.
     public Optional<Refusal> objectionToRehearsal(Approval approval) {
         ReloadPlan plan = approval.plan();
+        if (left) {
+            return Optional.of(Refusal.ENDED);
+        }
         if (connection.cluster().readOnly()) {
             return refusal(Refusal.Code.READ_ONLY, "This connection is read-only.");
         }
@@ -233,13 +245,23 @@ public final class Session {
     /// @param secrets the values that the plan's requests need and no plan contains
     /// @param publish receives each change: one call per event, in order, possibly before this returns
     public Started apply(Approval approval, SecretValues secrets, Consumer<Progress> publish) {
+        return apply(approval, secrets, publish, () -> true);
+    }
+
+    /// Carries out a plan that the user can still withdraw, because a silent node delays the check by seconds.
+    ///
+    /// @param stillWanted asked once, after the checks and right before the run begins
+    public Started apply(
+            Approval approval,
+            SecretValues secrets,
+            Consumer<Progress> publish,
+            BooleanSupplier stillWanted) {
         Optional<Refusal> early =
                 approval.reviewed() ? objection(approval) : objectionToRehearsal(approval);
         if (early.isPresent()) {
             return early.get();
         }
-        // Before the nodes are asked, because the user may disconnect meanwhile.
-        shared.started().set(Optional.of(approval.plan().id()));
+
         ReloadPlan now = plan(approval.plan().choice());
         if (approval.reviewed() && !now.doesTheSameAs(approval.plan())) {
             return new Refusal(
@@ -247,6 +269,8 @@ public final class Session {
                     "The cluster has changed since you reviewed the plan. Review the new one.");
         }
         ReloadPlan plan = approval.reviewed() ? approval.plan() : now;
+        // Before the last check, so that a disconnect is either seen by it or finds the run.
+        shared.started().set(Optional.of(plan.id()));
         Optional<Refusal> late =
                 objection(
                         new Approval(
@@ -258,7 +282,9 @@ public final class Session {
         if (late.isPresent()) {
             return late.get();
         }
-        shared.started().set(Optional.of(plan.id()));
+        if (!stillWanted.getAsBoolean()) {
+            return new Refusal(Refusal.Code.WITHDRAWN, "Nothing was sent, because you canceled.");
+        }
         if (plan.choice().target() instanceof ReloadTarget.CatalogEntry) {
             errand.prepare(plan);
         } else {

@@ -198,6 +198,7 @@ class SessionTest {
                                         ReloadScope.LOCAL,
                                         Pace.CAREFUL))));
 
+        assertTrue(session.needsName(runs.started().getFirst()), "it could be another program");
         show();
         assertTrue(session.needsName(other));
         assertEquals(Optional.empty(), session.rehearse(Approval.of(move), _ -> {}));
@@ -229,5 +230,27 @@ class SessionTest {
 
         assertTrue(session.next(tunnel).needsName(plan));
         assertFalse(session.next(tunnel.owning(Set.of(remote))).needsName(plan));
+    }
+
+    @Test
+    void aFailureStaysWhileItsNodeIsSilent() {
+        ReloadPlan plan = session.plan(RELOAD);
+        runs.having(Trials.of(plan, _ -> new RehearsalResult.Missing(Trials.MISSING)));
+        Approval unattended = named(RELOAD).unreviewed();
+
+        runs.having(Trials.of(plan, _ -> new RehearsalResult.CannotTell("no answer")));
+        assertEquals(Code.RISK_NOT_ACCEPTED, refused(unattended));
+
+        runs.having(Trials.of(plan, _ -> new RehearsalResult.Awaited()));
+        assertInstanceOf(Started.Begun.class, apply(unattended));
+    }
+
+    @Test
+    void nothingBeginsAfterTheUserHasLeft() {
+        Approval approval = named(RELOAD);
+        session.leave();
+        assertEquals(Code.CLOSED, refused(approval));
+        assertEquals(
+                Optional.of(Code.CLOSED), session.rehearse(approval, _ -> {}).map(Refusal::code));
     }
 }

@@ -73,6 +73,22 @@ public record RehearsalResult(List<Trial> trials, String left) {
         return new RehearsalResult(all, left);
     }
 
+    /// Returns a copy that keeps the earlier failures of nodes that can't tell now.
+    public RehearsalResult after(RehearsalResult earlier) {
+        List<Trial> failed = earlier.trials.stream().filter(Trial::fails).toList();
+        return new RehearsalResult(
+                trials.stream()
+                        .map(now ->
+                                failed.stream()
+                                        .filter(f ->
+                                                now.outcome() instanceof CannotTell
+                                                        && f.isAbout(now.change(), now.node()))
+                                        .findFirst()
+                                        .orElse(now))
+                        .toList(),
+                left);
+    }
+
     RehearsalResult leaving(String why) {
         return new RehearsalResult(trials, why);
     }

@@ -39,7 +39,7 @@ public final class ConfirmView extends Overlay {
         this.model = model;
         String back = Messages.text("reload.cancel");
         cancel = PanelWidgets.button("reload-confirm-cancel", back, model::cancel);
-        send = PanelWidgets.primary("reload-confirm-send", "", () -> model.send(typed.getText()));
+        send = PanelWidgets.primary("reload-confirm-send", "", this::send);
         title.setId("reload-confirm-title");
         HBox.setHgrow(title, Priority.ALWAYS);
         title.setMaxWidth(Double.MAX_VALUE);
@@ -75,6 +75,15 @@ public final class ConfirmView extends Overlay {
         VBox card = new VBox(heading, scroll, unseen, noted, guard, buttons);
         ask(card);
         model.stateProperty().subscribe((ReloadState now) -> show(now));
+    }
+
+    private void send() {
+        if (model.confirmedBy(typed.getText())) {
+            model.send(typed.getText());
+        } else {
+            // A name that was typed for the rehearsal has expired since the dialog opened.
+            show(model.stateProperty().get());
+        }
     }
 
     private void allow() {

@@ -155,12 +155,12 @@ final class PlanView extends VBox {
         passed.fill(() -> passedCards.show(List.of(evidence)));
         Visibility.show(passed, !evidence.empty() && !plan.steps().isEmpty());
         passed.title(PlanCards.count(evidence), "");
-        offer(tried.isEmpty() ? rehearsal.button() : Optional.empty());
+        offer(busy ? Optional.of(cancel()) : rehearsal.button().filter(_ -> tried.isEmpty()));
         if (held && !tried.isEmpty()) {
             first.getChildren().getFirst().requestFocus();
         }
         boolean refused = tokenRefused.getValue();
-        rehearse.setDisable(refused);
+        rehearse.setDisable(refused && !busy);
         // then the next step is another token
         String look = refused || !denied.isEmpty() ? "" : "primary";
         PanelWidgets.emphasize(send, plan.fails() ? "danger-button" : look);
@@ -178,6 +178,15 @@ final class PlanView extends VBox {
                 : Messages.text(
                         "reload.review",
                         plan.fails() ? PlanWords.anyway(plan) : PlanWords.action(plan));
+    }
+
+    private Action cancel() {
+        return new Action(
+                "reload-cancel",
+                Messages.text("reload.cancel"),
+                Action.Kind.PLAIN,
+                Messages.text("reload.starting.cancel"),
+                model::cancel);
     }
 
     private void offer(Optional<Action> button) {

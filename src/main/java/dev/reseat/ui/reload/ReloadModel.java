@@ -188,11 +188,15 @@ public final class ReloadModel {
         }
     }
 
-    /// Closes the confirmation and returns to the plan, or to a newer one if there is one.
+    /// Returns to the plan, or to a newer one if there is one: from the confirmation, or from the last check before the run.
     public void cancel() {
         if (state.get() instanceof ReloadState.Confirming c) {
             held.set(false);
             state.set(new ReloadState.Planning(c.newer().orElse(c.plan()), ""));
+        } else if (state.get() instanceof ReloadState.Starting s
+                && feed.filter(RunFeed::withdraw).isPresent()) {
+            state.set(new ReloadState.Planning(s.plan(), ""));
+            plan();
         }
     }
 

@@ -15,6 +15,7 @@ import dev.reseat.ui.state.Threads;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +29,10 @@ public final class RunFeed {
     private final FxValue<Optional<RunView>> shown;
     private final CompletableFuture<Started.Begun> handle = new CompletableFuture<>();
     private boolean forgotten;
+
+    /// Set by whichever comes first: the begin of the run, or the user who withdraws it.
+    private final AtomicBoolean decided = new AtomicBoolean();
+
     // the run publishes one change at a time
     private EventLog events = EventLog.EMPTY;
 
@@ -79,7 +84,8 @@ public final class RunFeed {
                         });
         try {
             Started started =
-                    session.apply(approval, secrets, progress -> latest.ask(add(progress)));
+                    session.apply(
+                            approval, secrets, progress -> latest.ask(add(progress)), this::decide);
             if (started instanceof Started.Begun begun) {
                 handle.complete(begun);
             }
@@ -102,8 +108,22 @@ public final class RunFeed {
         return new Step(progress, events);
     }
 
-    /// Shows nothing more of the run, which goes on. Call it on the FX thread.
+    private boolean decide() {
+        return decided.compareAndSet(false, true);
+    }
+
+    /// Prevents the run, and shows nothing more of it. Call it on the FX thread.
+    ///
+    /// @return false if the run has begun already
+    boolean withdraw() {
+        boolean early = decide();
+        forgotten |= early;
+        return early;
+    }
+
+    /// Shows nothing more of the run, which goes on if it has begun. Call it on the FX thread.
     void forget() {
+        decided.set(true);
         forgotten = true;
     }
 

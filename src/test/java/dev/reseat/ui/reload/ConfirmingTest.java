@@ -159,4 +159,17 @@ class ConfirmingTest {
         desk.disconnect();
         assertEquals("", desk.model.noteProperty().get());
     }
+
+    @Test
+    void aReloadCanBeCanceledWhileTheNodesAreAsked() {
+        desk.review(Environment.LOCAL, CORP);
+        desk.hold();
+        desk.model.send("");
+        assertInstanceOf(ReloadState.Starting.class, desk.model.stateProperty().get());
+
+        desk.model.cancel();
+        assertEquals(1, desk.planned().mounts().size());
+        desk.letGo();
+        assertEquals(List.of(), desk.runs.started());
+    }
 }

@@ -63,17 +63,20 @@ public final class LeaveModel {
     /// Leaves, and sends the rest in the background.
     public void finish() {
         reload.finishInBackground();
-        leave();
+        leave(question.get());
     }
 
     /// Leaves, and sends nothing more.
     public void stop() {
+        Optional<Question> asked = question.get();
+        // A run that is still being checked needn't begin at all.
+        reload.cancel();
         reload.stopAfterThisStep();
-        leave();
+        leave(asked);
     }
 
-    private void leave() {
-        Optional<Runnable> agreed = question.get().map(Question::leave);
+    private void leave(Optional<Question> asked) {
+        Optional<Runnable> agreed = asked.map(Question::leave);
         question.set(Optional.empty());
         if (reload.stateProperty().get() instanceof ReloadState.Starting) {
             onceStarted = agreed;

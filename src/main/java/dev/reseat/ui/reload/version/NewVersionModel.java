@@ -7,6 +7,7 @@ import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.session.Approval;
 import dev.reseat.session.Connection;
+import dev.reseat.session.Refusal;
 import dev.reseat.session.Session;
 import dev.reseat.ui.reload.RunFeed;
 import dev.reseat.ui.reload.WindowSession;
@@ -196,17 +197,22 @@ public final class NewVersionModel {
                         !way().declared()
                                 && plan(form)
                                         .map(on::needsName)
-                                        .orElse(
-                                                on.connection().environment()
-                                                        == Environment.PRODUCTION))
+                                        .orElse(on.connection().production()))
                 .map(Session::connection);
     }
 
-    /// Returns the approval for a form, if the session has no objection to it.
+    /// Returns the approval for a form, unless the session objects to it. A running rehearsal is only told when the user sends.
     Optional<Approval> approval(VersionForm form, String typed) {
         return plan(form)
                 .map(plan -> Approval.of(plan).named(typed))
-                .filter(a -> session.get().filter(on -> on.objection(a).isEmpty()).isPresent());
+                .filter(a ->
+                        session.get()
+                                .filter(on ->
+                                        on.objection(a)
+                                                .filter(r ->
+                                                        r.code() != Refusal.Code.REHEARSAL_RUNS)
+                                                .isEmpty())
+                                .isPresent());
     }
 
     /// Returns true if the nodes are simulated. Nobody can copy a program there, so registering does it.
