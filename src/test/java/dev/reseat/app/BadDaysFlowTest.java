@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.fakes.MemoryJournal;
 import dev.reseat.fakes.MemoryThrowAwayMounts;
 import dev.reseat.fakes.Plans;
 import dev.reseat.practice.BadDay;
@@ -27,6 +28,7 @@ import dev.reseat.reload.rehearsal.ProgramRow;
 import dev.reseat.reload.rehearsal.RehearsalResult;
 import dev.reseat.reload.rehearsal.TrialWords;
 import dev.reseat.servers.Await;
+import dev.reseat.session.Started;
 import dev.reseat.vault.Answer;
 import dev.reseat.vault.Assessment;
 import dev.reseat.vault.ClusterSnapshot;
@@ -218,13 +220,17 @@ class BadDaysFlowTest {
                         .anyMatch(c -> c.text().contains("aren’t in its list of nodes")));
     }
 
-    /// The other nodes are listed 3 s later, so a busy machine can miss that moment.
+    /// The other nodes are listed 3 s later, so this reads without waiting for the run, and a busy machine can still be too late.
     private ClusterSnapshot readAfterAChangeOfLeaders() {
         PracticeCluster practice = start(Flavour.OPENBAO_2_7_2, BadDay.ACTIVE_STEPS_DOWN);
         Operator before = operator(practice);
-        before.run(plan(before, ReloadScope.LOCAL));
-        Await.until("another node leads", () -> leads(before));
-        return operator(practice, practice.addresses().get(1)).read();
+        Started.Begun run =
+                before.start(plan(before, ReloadScope.LOCAL), new MemoryJournal(), _ -> {});
+        URI next = practice.addresses().get(1);
+        Await.until("another node leads", () -> practice.activeAddress().equals(next));
+        ClusterSnapshot snapshot = operator(practice, next).read();
+        Await.until("the run ends", run::ended);
+        return snapshot;
     }
 
     @Test
