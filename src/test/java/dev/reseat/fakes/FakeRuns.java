@@ -23,6 +23,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.stream.IntStream;
@@ -31,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 /// Runs whose events a test adds one by one. Nothing is sent.
 public final class FakeRuns implements Runs {
     private final String refusal;
-    private final List<ReloadPlan> started = new ArrayList<>();
+    private final List<ReloadPlan> started = new CopyOnWriteArrayList<>();
     private final List<String> asked = new ArrayList<>();
     private Consumer<Progress> publish = _ -> {};
     private @Nullable Progress progress;
@@ -77,11 +78,12 @@ public final class FakeRuns implements Runs {
         if (!refusal.isEmpty()) {
             return new Refusal(Refusal.Code.NOT_RECORDED, refusal);
         }
-        started.add(plan);
         publish = taker;
         if (!recording) {
             show(new Progress(ReloadRun.of(plan), ""));
         }
+        // Last, because tests on another thread wait for this and then add events.
+        started.add(plan);
         return new Started.Begun() {
             @Override
             public Progress progress() {
