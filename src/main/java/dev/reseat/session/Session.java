@@ -23,6 +23,8 @@ import dev.reseat.vault.TestRead;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -41,13 +43,13 @@ public final class Session {
 
     /// The parts that outlast a connection.
     ///
-    /// @param started the run that was started last
+    /// @param started the runs that may have begun and that the user hasn't left, oldest first
     private record Shared(
             Runs runs,
             InstantSource clock,
             TestReads testReads,
             KnownStarts starts,
-            AtomicReference<Optional<RunId>> started) {}
+            Queue<RunId> started) {}
 
     /// Finds the read that the user has named to test a mount.
     @FunctionalInterface
@@ -67,11 +69,7 @@ public final class Session {
         return new Session(
                 connection,
                 new Shared(
-                        runs,
-                        clock,
-                        testReads,
-                        new KnownStarts(),
-                        new AtomicReference<>(Optional.empty())));
+                        runs, clock, testReads, new KnownStarts(), new ConcurrentLinkedQueue<>()));
     }
 
     /// Opens the same user's next connection. What is known about the nodes still counts if it leads to the same place.
@@ -83,10 +81,12 @@ public final class Session {
         return connection;
     }
 
-    /// Leaves the newest run and begins no other, because the user has disconnected. See [Runs#leave].
+    /// Leaves every run and begins no other, because the user has disconnected. See [Runs#leave].
     public void leave() {
         left = true;
-        shared.started().get().ifPresent(shared.runs()::leave);
+        for (RunId run = shared.started().poll(); run != null; run = shared.started().poll()) {
+            shared.runs().leave(run);
+        }
     }
 
     /// Reads the whole cluster. Blocks.
@@ -270,7 +270,7 @@ public final class Session {
         }
         ReloadPlan plan = approval.reviewed() ? approval.plan() : now;
         // Before the last check, so that a disconnect is either seen by it or finds the run.
-        shared.started().set(Optional.of(plan.id()));
+        shared.started().add(plan.id());
         Optional<Refusal> late =
                 objection(
                         new Approval(
