@@ -9,11 +9,24 @@ import org.jspecify.annotations.Nullable;
 /// @param others more addresses of the same cluster, to try in this order
 /// @param proxy null for the environment's choice, [Proxy#NO_PROXY] for none; never used for this computer
 /// @param headers what a proxy before the server wants with each request to an entered address
-public record Route(List<NodeAddress> others, @Nullable Proxy proxy, ExtraHeaders headers) {
+/// @param tunnel null to reach the cluster directly
+public record Route(
+        List<NodeAddress> others,
+        @Nullable Proxy proxy,
+        ExtraHeaders headers,
+        @Nullable Tunnel tunnel) {
     public static final Route USUAL = new Route(List.of(), null, ExtraHeaders.NONE);
 
+    public Route(List<NodeAddress> others, @Nullable Proxy proxy, ExtraHeaders headers) {
+        this(others, proxy, headers, null);
+    }
+
     public Route with(ExtraHeaders other) {
-        return new Route(others, proxy, other);
+        return new Route(others, proxy, other, tunnel);
+    }
+
+    public Route through(@Nullable Tunnel other) {
+        return new Route(others, proxy, headers, other);
     }
 
     public Route {
