@@ -204,7 +204,7 @@ final class ReadClient {
         if (Thread.currentThread().isInterrupted()) {
             throw new CancellationException("the user has canceled");
         }
-        try (Response response = client.newCall(request).execute()) {
+        try (Response response = Replicated.execute(client, request)) {
             status = response.code();
             return use.of(response);
         } catch (InterruptedException e) {
