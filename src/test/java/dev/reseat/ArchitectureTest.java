@@ -26,6 +26,7 @@ import dev.reseat.reload.plan.Planner;
 import dev.reseat.reload.rehearsal.Rehearsal;
 import dev.reseat.session.Runs;
 import dev.reseat.session.Session;
+import dev.reseat.tunnel.AskPassProgram;
 import dev.reseat.vault.Cluster;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
@@ -111,8 +112,16 @@ class ArchitectureTest {
     }
 
     @Test
-    void clientKnowsVaultOnly() {
-        mayKnow("client", List.of("vault"), "the wire carries what it is told and judges nothing");
+    void tunnelKnowsVaultOnly() {
+        mayKnow("tunnel", List.of("vault"), "it opens ports and knows nothing of what they carry");
+    }
+
+    @Test
+    void clientKnowsVaultAndTunnel() {
+        mayKnow(
+                "client",
+                List.of("vault", "tunnel"),
+                "the wire carries what it is told and judges nothing");
     }
 
     @Test
@@ -132,7 +141,7 @@ class ArchitectureTest {
     void profileKnowsNoWindow() {
         mayKnow(
                 "profile",
-                List.of("vault", "client"),
+                List.of("vault", "tunnel", "client"),
                 "a program without a window finds the same folders and connections");
     }
 
@@ -148,7 +157,7 @@ class ArchitectureTest {
     void windowKnowsNeitherWireNorJournal() {
         mayKnow(
                 "ui",
-                List.of("vault", "reload", "profile", "session"),
+                List.of("vault", "tunnel", "reload", "profile", "session"),
                 "views show snapshots and runs, wherever these come from");
     }
 
@@ -262,7 +271,7 @@ class ArchitectureTest {
         onlyIn("okhttp3..", List.of("client"), "one room talks to servers");
         onlyIn(
                 "tools.jackson..",
-                List.of("client", "practice", "history", "profile.json", "app"),
+                List.of("client", "tunnel", "practice", "history", "profile.json", "app"),
                 "records and nouns do not know how they are written down");
         onlyIn("java.sql..", List.of("history", "app"), "one room knows the disk's language");
         onlyIn(
@@ -303,6 +312,8 @@ class ArchitectureTest {
                 noClasses()
                         .that()
                         .resideOutsideOfPackage("dev.reseat.app..")
+                        .and()
+                        .doNotBelongToAnyOf(AskPassProgram.class)
                         .should()
                         .callMethodWhere(
                                 target(owner(name("java.lang.System"))).and(target(name("exit"))))

@@ -1,6 +1,7 @@
 package dev.reseat.app;
 
 import dev.reseat.tour.ExitCode;
+import dev.reseat.tunnel.AskPassProgram;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +19,10 @@ public final class Main {
     private Main() {}
 
     public static void main(String[] args) {
+        if (AskPassProgram.called()) {
+            AskPassProgram.main(args);
+            return;
+        }
         String[] all = all(args);
         try {
             Options options = all.length == 0 ? new Options() : read(all);

@@ -1,0 +1,85 @@
+package dev.reseat.tunnel;
+
+import dev.reseat.vault.Tunnel;
+import java.net.InetSocketAddress;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/// Keeps one `kubectl port-forward` for each pod. A forward to a replaced pod ends at its next connection, and is restarted.
+final class KubectlForwards implements PodForwards {
+    private final Kubectl kubectl;
+    private final Tunnel.Kubernetes tunnel;
+    private final List<Pod> pods;
+    private final LoginGate gate = new LoginGate(System::nanoTime);
+    private final Map<String, SharedLine> shared = new HashMap<>();
+    private boolean closed;
+
+    private KubectlForwards(Kubectl kubectl, Tunnel.Kubernetes tunnel, List<Pod> pods) {
+        this.kubectl = kubectl;
+        this.tunnel = tunnel;
+        this.pods = pods;
+    }
+
+    /// Finds the pods, which also lets a credential helper log in, and then starts all forwards without waiting for them.
+    static KubectlForwards open(Kubectl kubectl, Tunnel.Kubernetes tunnel) throws TunnelFailure {
+        var forwards = new KubectlForwards(kubectl, tunnel, kubectl.installation(tunnel).pods());
+        forwards.gate.loggedIn();
+        for (Pod pod : forwards.pods) {
+            if (pod.running()) {
+                var _ = forwards.line(pod.name()).begin();
+            }
+        }
+        return forwards;
+    }
+
+    @Override
+    public List<String> pods() {
+        return pods.stream().map(Pod::name).toList();
+    }
+
+    @Override
+    public InetSocketAddress shared(String pod) throws TunnelFailure {
+        TunnelFailure.refuse(Tunnel.Kubernetes.podProblem(pod));
+        return line(pod).local();
+    }
+
+    @Override
+    public Line own(String pod) throws TunnelFailure {
+        return gate.forChange(() -> forward(pod));
+    }
+
+    private synchronized SharedLine line(String pod) throws TunnelFailure {
+        if (closed) {
+            throw TunnelFailure.canceled();
+        }
+        return shared.computeIfAbsent(
+                pod,
+                _ ->
+                        new SharedLine(
+                                "The forward to " + pod,
+                                () -> gate.forReads(() -> forward(pod)),
+                                System::nanoTime));
+    }
+
+    /// A pod that wasn't listed is taken to have the port of its siblings.
+    private Line forward(String pod) throws TunnelFailure {
+        Pod like =
+                pods.stream()
+                        .filter(each -> each.name().equals(pod))
+                        .findFirst()
+                        .orElse(pods.getFirst());
+        return kubectl.forward(
+                new Tunnel.Kubernetes(tunnel.context(), tunnel.namespace(), pod), like.port());
+    }
+
+    @Override
+    public void close() {
+        List<SharedLine> lines;
+        synchronized (this) {
+            closed = true;
+            lines = List.copyOf(shared.values());
+        }
+        lines.forEach(SharedLine::close);
+    }
+}

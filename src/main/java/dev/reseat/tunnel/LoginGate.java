@@ -1,0 +1,93 @@
+package dev.reseat.tunnel;
+
+import java.time.Duration;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/// Keeps starts from asking the user twice at once, or again and again. Each kubectl and ssh logs in by itself.
+///
+/// Starts run one at a time, and in parallel only just after one has succeeded. After a failed login, starts for reads pause
+/// for a minute. After three they stop, until a start for a change succeeds or the user connects again.
+final class LoginGate {
+    static final Duration FRESH = Duration.ofSeconds(10);
+    static final Duration PAUSE = Duration.ofMinutes(1);
+    static final int ATTEMPTS = 3;
+
+    private final ReentrantLock alone = new ReentrantLock();
+    private final LongSupplier nanos;
+    private @Nullable TunnelFailure refusal;
+    private int refusals;
+    private boolean succeeded;
+    private long since;
+
+    LoginGate(LongSupplier nanos) {
+        this.nanos = nanos;
+    }
+
+    Line forReads(SharedLine.Start start) throws TunnelFailure {
+        return pass(() -> {
+            refuseWhilePaused();
+            return noted(start);
+        });
+    }
+
+    /// Never pauses, because the user has asked for the change.
+    Line forChange(SharedLine.Start start) throws TunnelFailure {
+        return pass(() -> noted(start));
+    }
+
+    synchronized void loggedIn() {
+        refusal = null;
+        refusals = 0;
+        succeeded = true;
+        since = nanos.getAsLong();
+    }
+
+    private Line pass(SharedLine.Start start) throws TunnelFailure {
+        try {
+            alone.lockInterruptibly();
+        } catch (InterruptedException _) {
+            throw TunnelFailure.interrupted();
+        }
+        try {
+            if (!fresh()) {
+                return start.start();
+            }
+        } finally {
+            alone.unlock();
+        }
+        return start.start();
+    }
+
+    private Line noted(SharedLine.Start start) throws TunnelFailure {
+        try {
+            Line line = start.start();
+            loggedIn();
+            return line;
+        } catch (TunnelFailure e) {
+            if (e.needsUser() && !Thread.currentThread().isInterrupted()) {
+                refused(e);
+            }
+            throw e;
+        }
+    }
+
+    private synchronized void refused(TunnelFailure failure) {
+        refusal = failure;
+        refusals++;
+        succeeded = false;
+        since = nanos.getAsLong();
+    }
+
+    private synchronized boolean fresh() {
+        return succeeded && nanos.getAsLong() - since < FRESH.toNanos();
+    }
+
+    private synchronized void refuseWhilePaused() throws TunnelFailure {
+        if (refusal != null
+                && (refusals >= ATTEMPTS || nanos.getAsLong() - since < PAUSE.toNanos())) {
+            throw refusal;
+        }
+    }
+}

@@ -1,0 +1,104 @@
+package dev.reseat.tunnel;
+
+import dev.reseat.tunnel.TunnelFailure.Kind;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/// A line for reads, which is restarted on demand: three times at once, then once in five seconds.
+///
+/// A start has its own thread, so that a canceled read doesn't cancel it for the others.
+final class SharedLine implements AutoCloseable {
+    static final int BURST = 3;
+    static final Duration PAUSE = Duration.ofSeconds(5);
+
+    interface Start {
+        Line start() throws TunnelFailure;
+    }
+
+    private final String name;
+    private final Start start;
+    private final LongSupplier nanos;
+    private @Nullable CompletableFuture<Line> current;
+    private @Nullable Thread starter;
+    private long nextStart;
+    private boolean closed;
+
+    /// @param name such as "The forward to vault-0"
+    SharedLine(String name, Start start, LongSupplier nanos) {
+        this.name = name;
+        this.start = start;
+        this.nanos = nanos;
+        nextStart = nanos.getAsLong() - BURST * PAUSE.toNanos();
+    }
+
+    InetSocketAddress local() throws TunnelFailure {
+        try {
+            return begin().get().local();
+        } catch (InterruptedException _) {
+            throw TunnelFailure.interrupted();
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof TunnelFailure failure) {
+                throw new TunnelFailure(failure.kind(), failure.sentence(), failure.output());
+            }
+            throw new IllegalStateException(e);
+        }
+    }
+
+    /// Starts the line unless it runs, is starting or must pause. Doesn't wait.
+    synchronized CompletableFuture<Line> begin() {
+        if (closed) {
+            return CompletableFuture.failedFuture(TunnelFailure.canceled());
+        }
+        CompletableFuture<Line> last = current;
+        if (last != null) {
+            if (!last.isDone() || (!last.isCompletedExceptionally() && last.resultNow().alive())) {
+                return last;
+            }
+            if (nanos.getAsLong() - nextStart < 0) {
+                return last.isCompletedExceptionally() ? last : paused();
+            }
+        }
+        long earliest = nanos.getAsLong() - (BURST - 1) * PAUSE.toNanos();
+        nextStart = Math.max(nextStart, earliest) + PAUSE.toNanos();
+        CompletableFuture<Line> next = new CompletableFuture<>();
+        current = next;
+        starter = Thread.ofPlatform().daemon().name("tunnel-start").start(() -> run(next));
+        return next;
+    }
+
+    private CompletableFuture<Line> paused() {
+        return CompletableFuture.failedFuture(
+                new TunnelFailure(
+                        Kind.OTHER,
+                        name
+                                + " keeps ending, so Reseat waits a few seconds before the next try."));
+    }
+
+    private void run(CompletableFuture<Line> result) {
+        try {
+            result.complete(start.start());
+        } catch (TunnelFailure | RuntimeException e) {
+            result.completeExceptionally(e);
+        }
+    }
+
+    /// Ends the line, also one that is starting, and waits for that.
+    @Override
+    public void close() {
+        CompletableFuture<Line> last;
+        synchronized (this) {
+            closed = true;
+            last = current;
+            if (starter != null) {
+                starter.interrupt();
+            }
+        }
+        if (last != null) {
+            var _ = last.thenAccept(Line::close).exceptionally(_ -> null).join();
+        }
+    }
+}

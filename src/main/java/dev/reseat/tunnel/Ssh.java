@@ -1,0 +1,137 @@
+package dev.reseat.tunnel;
+
+import dev.reseat.tunnel.TunnelFailure.Kind;
+import dev.reseat.vault.Tunnel;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/// Runs the user's ssh as a SOCKS proxy. Their configuration decides about keys, host keys and jumps.
+final class Ssh {
+    private static final Duration LIMIT = Duration.ofSeconds(45);
+
+    /// Overrides only the settings that would share, detach, silence or end the process.
+    private static final List<String> OPTIONS =
+            List.of(
+                    "ControlPath=none",
+                    "ControlMaster=no",
+                    "ControlPersist=no",
+                    "ClearAllForwardings=no",
+                    // The forwards of the user's configuration fail in every ssh but the first.
+                    "ExitOnForwardFailure=no",
+                    "RemoteCommand=none",
+                    "LogLevel=INFO",
+                    "PermitLocalCommand=yes",
+                    // Gives up after two minutes of silence, which is longer than a server works on
+                    // a request.
+                    "ServerAliveInterval=15",
+                    "ServerAliveCountMax=8");
+
+    private final Programs programs;
+    private final Tunnel.Ssh tunnel;
+    private final Prompts prompts;
+    private final SshAnswers answers;
+
+    Ssh(Programs programs, Tunnel.Ssh tunnel, Prompts prompts) {
+        this.programs = programs;
+        this.tunnel = tunnel;
+        this.prompts = prompts;
+        answers = new SshAnswers(prompts);
+    }
+
+    Line start() throws TunnelFailure {
+        List<String> options = new ArrayList<>(OPTIONS);
+        if (wouldDetach()) {
+            options.add("ForkAfterAuthentication=no");
+        }
+        try (AskPass askPass = AskPass.open(programs)) {
+            return start(options, askPass, freePort());
+        } catch (TunnelFailure e) {
+            throw e;
+        } catch (IOException e) {
+            throw new TunnelFailure(
+                    Kind.OTHER,
+                    "Reseat couldn’t prepare a local port and a temporary file for ssh.",
+                    String.valueOf(e.getMessage()));
+        }
+    }
+
+    private Line start(List<String> options, AskPass askPass, int port) throws TunnelFailure {
+        // ssh runs this command after it has logged in and opened its ports.
+        String ready = UUID.randomUUID().toString();
+        options.add("LocalCommand=echo " + ready);
+        List<String> arguments =
+                new ArrayList<>(List.of("-N", "-T", "-D", ChildLine.HOST + ":" + port));
+        options.forEach(option -> arguments.addAll(List.of("-o", option)));
+        Process process = programs.start("ssh", to(arguments), askPass.variables(), true);
+        Child child = new Child(process);
+        CompletableFuture<Boolean> listening = new CompletableFuture<>();
+        child.drain(
+                process.getInputStream(),
+                line -> {
+                    if (line.endsWith(ready)) {
+                        listening.complete(true);
+                    } else if (line.endsWith("cannot listen to port: " + port)) {
+                        listening.complete(false);
+                    } else if (!listening.isDone()) {
+                        // A ProxyCommand or the bastion may ask for a login in the browser.
+                        child.involveUser();
+                        prompts.tell(line);
+                    }
+                });
+        SshAnswers.Login login = answers.login(child::involveUser, child::close);
+        askPass.serve(login);
+        SshErrors errors = new SshErrors(tunnel.bastion());
+        try {
+            if (!child.await(listening, LIMIT, errors.late()).orElse(false)) {
+                throw login.canceled().orElseGet(() -> errors.explain(child.messages()));
+            }
+            login.succeeded();
+            Programs.endWithJvm(process);
+            return new ChildLine(child, port);
+        } catch (TunnelFailure e) {
+            child.close();
+            throw e;
+        }
+    }
+
+    /// Asks ssh for its settings, because versions before 8.7 refuse the option that prevents detaching.
+    private boolean wouldDetach() throws TunnelFailure {
+        Process process = programs.start("ssh", to(List.of("-G")), Map.of(), true);
+        AtomicBoolean detaches = new AtomicBoolean();
+        try (Child child = new Child(process)) {
+            child.drain(
+                    process.getInputStream(),
+                    line ->
+                            detaches.compareAndSet(
+                                    false, line.equals("forkafterauthentication yes")));
+            var _ =
+                    child.await(
+                            new CompletableFuture<>(),
+                            LIMIT,
+                            new SshErrors(tunnel.bastion()).late());
+        }
+        return detaches.get();
+    }
+
+    private List<String> to(List<String> options) {
+        List<String> arguments = new ArrayList<>(options);
+        tunnel.port().ifPresent(port -> arguments.addAll(List.of("-p", port.toString())));
+        arguments.addAll(List.of("--", tunnel.destination()));
+        return arguments;
+    }
+
+    /// ssh can't choose a port for `-D` itself.
+    private static int freePort() throws IOException {
+        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.ofLiteral(ChildLine.HOST))) {
+            return socket.getLocalPort();
+        }
+    }
+}
