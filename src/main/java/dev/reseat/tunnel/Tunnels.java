@@ -48,6 +48,8 @@ public class Tunnels {
                 .orElse("default");
     }
 
+    /// Returns the namespaces of a context, by name.
+    ///
     /// @throws TunnelFailure of kind `FORBIDDEN` without the right to list them
     public List<String> namespaces(String context, Prompts prompts) throws TunnelFailure {
         return new Kubectl(programs, prompts).namespaces(context);
