@@ -8,6 +8,7 @@ import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.DigestInputStream;
@@ -33,6 +34,36 @@ final class Folders {
     /// Makes a file executable for all users and writable for its owner.
     static void makeExecutable(Path file) throws IOException {
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
+    }
+
+    /// Replaces a file at once, so that no reader sees half of it.
+    static Path write(Path file, String text) {
+        try {
+            Files.createDirectories(parent(file));
+            Path fresh =
+                    Files.writeString(Files.createTempFile(parent(file), "writing-", ""), text);
+            return Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /// Writes a program for `sh`.
+    static Path script(Path file, String lines) {
+        try {
+            makeExecutable(write(file, "#!/bin/sh\n" + lines + "\n"));
+            return file;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    static String read(Path file) {
+        try {
+            return Files.exists(file) ? Files.readString(file) : "";
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /// The SHA-256 of a file in lower-case hex.

@@ -1,13 +1,6 @@
 package dev.reseat.servers;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 
@@ -49,7 +42,7 @@ public final class LabPlugins {
         Path file =
                 PersonCache.ofThisPerson()
                         .executable(
-                                "lab-plugin/" + hash(source) + "/" + command,
+                                "lab-plugin/" + GoBuild.hash(source, SOURCES) + "/" + command,
                                 folder -> {
                                     Path made = folder.resolve(command);
                                     GoBuild.run(
@@ -67,20 +60,5 @@ public final class LabPlugins {
                                     return made;
                                 });
         return new PluginFile(type, name, version, file);
-    }
-
-    private static String hash(Path source) {
-        try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            for (String name : SOURCES) {
-                digest.update(name.getBytes(StandardCharsets.UTF_8));
-                digest.update(Files.readAllBytes(source.resolve(name)));
-            }
-            return HexFormat.of().formatHex(digest.digest(), 0, 8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
     }
 }

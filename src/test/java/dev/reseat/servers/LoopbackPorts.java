@@ -30,7 +30,11 @@ final class LoopbackPorts {
                 .toList();
     }
 
-    private static boolean isFree(int port) {
+    static int one() {
+        return free(1).getFirst();
+    }
+
+    static boolean isFree(int port) {
         try (ServerSocket _ = new ServerSocket(port, 1, InetAddress.getByAddress(LOOPBACK))) {
             return true;
         } catch (IOException e) {

@@ -1,5 +1,6 @@
 package dev.reseat.servers;
 
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -52,14 +53,14 @@ final class NodeConfiguration {
                 .formatted(port, clusterPort, certificate.certificate(), certificate.key());
     }
 
-    /// Configures a node of a raft cluster. `ports` has two for each node: listener, then cluster. `announced` is the port
+    /// Configures a node of a raft cluster. `ports` has two for each node: listener, then cluster. `announced` is the address
     /// that clients should use. The autopilot gives a new node its vote; by default it checks only every ten seconds.
     static String raft(
             Product product,
             Path directory,
             int index,
             List<Integer> ports,
-            int announced,
+            URI announced,
             String extra) {
         String others =
                 IntStream.range(0, ports.size() / 2)
@@ -82,7 +83,7 @@ final class NodeConfiguration {
           cluster_address = "127.0.0.1:%5$d"
           tls_disable = true
         }
-        api_addr = "http://127.0.0.1:%6$d"
+        api_addr = "%6$s"
         cluster_addr = "https://127.0.0.1:%5$d"
         enable_response_header_raft_node_id = true
         """

@@ -1,5 +1,6 @@
 package dev.reseat.servers;
 
+import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -40,19 +41,38 @@ public final class RaftCluster implements AutoCloseable {
     /// Starts a cluster of this version. Adds the lines in `extra` to each node's configuration, such as
     /// `disable_standby_reads = true`.
     public static RaftCluster start(String name, ServerBinary binary, String extra) {
-        return start(name, binary, extra, false);
+        return start(name, binary, extra, Layout.DIRECT);
     }
 
     /// Starts a cluster whose nodes announce the addresses of relays, which can damage answers.
     public static RaftCluster relayed(String name, ServerBinary binary) {
-        return start(name, binary, "", true);
+        return start(name, binary, "", Layout.RELAYED);
     }
 
-    private static RaftCluster start(
-            String name, ServerBinary binary, String extra, boolean relayed) {
+    /// The way by which clients reach the nodes. A test's own requests always go to a plain listener.
+    enum Layout {
+        DIRECT,
+        RELAYED,
+        /// Pods with TLS that announce closed ports.
+        PODS,
+        /// Pods without TLS, behind relays, that announce closed ports.
+        RELAYED_PODS,
+        /// Machines with TLS that announce names which only a bastion knows.
+        MACHINES;
+
+        boolean relayed() {
+            return this == RELAYED || this == RELAYED_PODS;
+        }
+
+        boolean tls() {
+            return this == PODS || this == MACHINES;
+        }
+    }
+
+    static RaftCluster start(String name, ServerBinary binary, String extra, Layout layout) {
         for (int tries = 1; ; tries++) {
             ServerFolder folder = ServerFolder.fresh(name);
-            List<ServerNode> nodes = prepared(folder, binary, extra, relayed);
+            List<ServerNode> nodes = prepared(folder, binary, extra, layout);
             try {
                 return started(folder, nodes);
             } catch (IllegalStateException | AssertionError failed) {
@@ -66,30 +86,59 @@ public final class RaftCluster implements AutoCloseable {
     }
 
     private static List<ServerNode> prepared(
-            ServerFolder folder, ServerBinary binary, String extra, boolean relayed) {
-        List<Integer> free = LoopbackPorts.free(3 * NODES);
-        List<Integer> ports = free.subList(0, 2 * NODES);
+            ServerFolder folder, ServerBinary binary, String extra, Layout layout) {
+        List<Integer> ports = LoopbackPorts.free(2 * NODES);
         return IntStream.range(0, NODES)
-                .mapToObj(i -> {
-                    String name = "node-" + (i + 1);
-                    int port = ports.get(2 * i);
-                    TcpRelay relay = relayed ? new TcpRelay(free.get(2 * NODES + i), port) : null;
-                    String configuration =
-                            NodeConfiguration.raft(
-                                    binary.product(),
-                                    folder.path().resolve(name),
-                                    i,
-                                    ports,
-                                    relay == null ? port : relay.port(),
-                                    extra);
-                    return new ServerNode(
-                            binary,
-                            folder.node(name, configuration),
-                            port,
-                            List.of("-config=server.hcl"),
-                            relay);
-                })
+                .mapToObj(i -> prepared(folder, binary, extra, layout, ports, i))
                 .toList();
+    }
+
+    private static ServerNode prepared(
+            ServerFolder folder,
+            ServerBinary binary,
+            String extra,
+            Layout layout,
+            List<Integer> ports,
+            int index) {
+        String name = "node-" + (index + 1);
+        String hostName = "vault-" + index;
+        int port = ports.get(2 * index);
+        int entry = layout == Layout.DIRECT ? port : LoopbackPorts.one();
+        URI announced =
+                URI.create(
+                        switch (layout) {
+                            case DIRECT, RELAYED -> "http://127.0.0.1:" + entry;
+                            case PODS -> "https://127.0.0.1:" + LoopbackPorts.one();
+                            case RELAYED_PODS -> "http://127.0.0.1:" + LoopbackPorts.one();
+                            case MACHINES ->
+                                    "https://" + hostName + NodeCertificate.DOMAIN + ":" + entry;
+                        });
+        String listener =
+                layout.tls()
+                        ? NodeConfiguration.tlsListener(
+                                NodeCertificate.pair(), entry, LoopbackPorts.one())
+                        : "";
+        String configuration =
+                NodeConfiguration.raft(
+                        binary.product(),
+                        folder.path().resolve(name),
+                        index,
+                        ports,
+                        announced,
+                        listener + extra);
+        boolean here = layout == Layout.DIRECT || layout == Layout.RELAYED;
+        if (!here) {
+            // The charts leave this header off. The one with the raft ID stays, because the tests'
+            // own requests need it.
+            configuration = configuration.replace("enable_response_header_hostname = true\n", "");
+        }
+        return new ServerNode(
+                binary,
+                folder.node(name, configuration),
+                port,
+                List.of("-config=server.hcl"),
+                layout.relayed() ? new TcpRelay(entry, port) : null,
+                here ? null : new ServerNode.Host(hostName, announced, entry));
     }
 
     private static RaftCluster started(ServerFolder folder, List<ServerNode> nodes) {

@@ -25,19 +25,28 @@ public final class ServerNode {
     private final Path directory;
     private final List<String> arguments;
     private final @Nullable TcpRelay relay;
+    private final @Nullable Host host;
     private @Nullable ServerProcess process;
 
+    /// A machine or pod of its own, which clients can't dial.
+    ///
+    /// @param port the loopback port at which a tunnel ends
+    record Host(String name, URI announced, int port) {}
+
     ServerNode(ServerBinary binary, Path directory, int port, List<String> arguments) {
-        this(binary, directory, port, arguments, null);
+        this(binary, directory, port, arguments, null, null);
     }
 
     /// @param relay the relay that clients should use; null for the node itself
+    /// @param host null for this machine
     ServerNode(
             ServerBinary binary,
             Path directory,
             int port,
             List<String> arguments,
-            @Nullable TcpRelay relay) {
+            @Nullable TcpRelay relay,
+            @Nullable Host host) {
+        this.host = host;
         this.relay = relay;
         this.binary = binary;
         this.name = String.valueOf(directory.getFileName());
@@ -56,9 +65,21 @@ public final class ServerNode {
         return URI.create("http://127.0.0.1:" + port);
     }
 
-    /// Address that it announces to clients: its relay's, if it has one.
+    /// Address that it announces to clients: its host's or its relay's, if it has one.
     public URI announced() {
+        if (host != null) {
+            return host.announced();
+        }
         return relay == null ? address() : URI.create("http://127.0.0.1:" + relay.port());
+    }
+
+    /// Name of its pod or machine, in clusters that can't be dialed: `vault-0`.
+    public String hostName() {
+        return host().name();
+    }
+
+    Host host() {
+        return Objects.requireNonNull(host, "this cluster runs on this machine");
     }
 
     /// Its relay, in clusters that were started with relays.
@@ -164,7 +185,12 @@ public final class ServerNode {
             throw new IllegalStateException(name + " runs already");
         }
         endPlugins();
-        ServerProcess started = ServerProcess.start(binary, directory, arguments);
+        ServerProcess started =
+                ServerProcess.start(
+                        host == null ? List.of() : Unshare.hostName(host.name()),
+                        binary,
+                        directory,
+                        arguments);
         process = started;
         Await.until(
                 name + " answers; see " + log(),

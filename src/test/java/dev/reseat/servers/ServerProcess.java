@@ -25,8 +25,12 @@ final class ServerProcess {
 
     /// Starts the server with `arguments` in `directory` and appends its output to `server.log` there. Hides the user's
     /// own server settings from it.
-    static ServerProcess start(ServerBinary binary, Path directory, List<String> arguments) {
-        List<String> command = new ArrayList<>(List.of(binary.path().toString(), "server"));
+    ///
+    /// @param before a command that becomes the server, or nothing
+    static ServerProcess start(
+            List<String> before, ServerBinary binary, Path directory, List<String> arguments) {
+        List<String> command = new ArrayList<>(before);
+        command.addAll(List.of(binary.path().toString(), "server"));
         command.addAll(arguments);
         ProcessBuilder builder = new ProcessBuilder(command).directory(directory.toFile());
         ToolRun.cleanEnvironment(builder);

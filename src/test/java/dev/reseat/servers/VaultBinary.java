@@ -1,13 +1,9 @@
 package dev.reseat.servers;
 
 import java.io.File;
-import java.io.UncheckedIOException;
 import java.lang.module.ModuleDescriptor.Version;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -21,8 +17,6 @@ public final class VaultBinary {
 
     /// The oldest version that the tests' expectations fit.
     private static final Version OLDEST = Version.parse("1.19.0");
-
-    private static final Duration FETCH = Duration.ofMinutes(10);
 
     private VaultBinary() {}
 
@@ -39,7 +33,8 @@ public final class VaultBinary {
         Path kept =
                 PersonCache.ofThisPerson()
                         .executable(
-                                "vault/" + version + "/vault", folder -> fetch(version, folder));
+                                "vault/" + version + "/vault",
+                                folder -> CondaForge.fetch("vault=" + version, "vault", folder));
         return new ServerBinary(Product.VAULT, kept, version);
     }
 
@@ -53,43 +48,5 @@ public final class VaultBinary {
                 .findFirst()
                 .map(program -> ServerBinary.at(Product.VAULT, program))
                 .filter(binary -> Version.parse(binary.version()).compareTo(OLDEST) >= 0);
-    }
-
-    private static Path fetch(String version, Path folder) {
-        Path made = folder.resolve("made");
-        for (String tool : List.of("micromamba", "conda")) {
-            List<String> command =
-                    List.of(
-                            tool,
-                            "create",
-                            "--yes",
-                            "--quiet",
-                            "--prefix",
-                            made.toString(),
-                            "--override-channels",
-                            "--channel",
-                            "conda-forge",
-                            "vault=" + version);
-            ToolRun run;
-            try {
-                run =
-                        ToolRun.of(
-                                command,
-                                Map.of("CONDA_PKGS_DIRS", folder.resolve("packages").toString()),
-                                FETCH);
-            } catch (UncheckedIOException notInstalled) {
-                continue;
-            }
-            if (run.exit() != 0) {
-                throw Missing.because(
-                        tool + " can't fetch vault " + version + ": " + run.lastWords());
-            }
-            return made.resolve("bin").resolve("vault");
-        }
-        throw Missing.because(
-                "no vault "
-                        + version
-                        + "; install micromamba or conda, which fetch it, or name a program with"
-                        + " -Dvault=/path/to/vault");
     }
 }

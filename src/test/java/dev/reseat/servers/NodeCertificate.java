@@ -1,0 +1,25 @@
+package dev.reseat.servers;
+
+import java.nio.file.Path;
+
+/// The one certificate of all pods and machines. As in the charts' examples, it names neither `localhost` nor a pod's IP.
+public final class NodeCertificate {
+    static final String DOMAIN = ".vault-internal.test";
+
+    private static final TestAuthority AUTHORITY =
+            TestAuthority.in(
+                    ServerFolder.fresh("node-certificate-" + ProcessHandle.current().pid()).path());
+    private static final TestAuthority.Pair PAIR =
+            AUTHORITY.sign("nodes", "-1d", 30, "ip:127.0.0.1,dns:vault.vault.svc,dns:*" + DOMAIN);
+
+    private NodeCertificate() {}
+
+    /// The file that a client has to trust.
+    public static Path authority() {
+        return AUTHORITY.certificate();
+    }
+
+    static TestAuthority.Pair pair() {
+        return PAIR;
+    }
+}

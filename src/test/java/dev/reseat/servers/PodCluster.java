@@ -1,0 +1,56 @@
+package dev.reseat.servers;
+
+import dev.reseat.servers.RaftCluster.Layout;
+import dev.reseat.vault.NodeAddress;
+
+/// Three real nodes as the pods `vault-0` to `vault-2`. They announce closed ports, so only forwards of kubectl reach them.
+///
+/// @param raft for the test's own requests, which need no forward
+public record PodCluster(RaftCluster raft, KubeStandIn api) implements AutoCloseable {
+
+    /// Starts pods with TLS; see [NodeCertificate]. Aborts the test if a tool is missing, or fails it under `CI=true`.
+    public static PodCluster start(String name, ServerBinary binary) {
+        return start(name, binary, Layout.PODS);
+    }
+
+    /// Starts pods without TLS, as the charts do by default. Forwards end at relays, which can damage answers.
+    public static PodCluster relayed(String name, ServerBinary binary) {
+        return start(name, binary, Layout.RELAYED_PODS);
+    }
+
+    private static PodCluster start(String name, ServerBinary binary, Layout layout) {
+        Unshare.require();
+        KubeStandIn api = KubeStandIn.start(name + "-kubernetes");
+        try {
+            PodCluster pods = new PodCluster(RaftCluster.start(name, binary, "", layout), api);
+            pods.raft.nodes().forEach(pods::put);
+            return pods;
+        } catch (RuntimeException | AssertionError e) {
+            api.close();
+            throw e;
+        }
+    }
+
+    /// The address that stands for the cluster in a connection.
+    public NodeAddress address() {
+        return new NodeAddress(raft.node(1).announced().getScheme() + "://vault.vault.svc:8200");
+    }
+
+    /// Deletes a node's pod, and starts the node in a new pod of the same name.
+    public void replace(ServerNode node) {
+        raft.stop(node);
+        api.delete(node.hostName());
+        put(node);
+        raft.start(node);
+    }
+
+    private void put(ServerNode node) {
+        api.put(node.hostName(), raft.product(), node.announced().getScheme(), node.host().port());
+    }
+
+    @Override
+    public void close() {
+        api.close();
+        raft.close();
+    }
+}
