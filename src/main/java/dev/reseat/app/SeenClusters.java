@@ -2,6 +2,7 @@ package dev.reseat.app;
 
 import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
 import com.fasterxml.jackson.annotation.PropertyAccessor;
+import dev.reseat.profile.ClusterIdentity;
 import dev.reseat.profile.Directories;
 import dev.reseat.profile.json.JsonFile;
 import dev.reseat.ui.state.LastSeen;
@@ -58,16 +59,20 @@ final class SeenClusters implements LastSeen, AutoCloseable {
     }
 
     /// Returns a name that every file system allows, unlike those of clusters and namespaces.
-    private Path file(ClusterSnapshot of) {
-        String key = of.clusterName() + "\n" + of.namespace().path();
+    private Path file(ClusterIdentity cluster, ClusterSnapshot of) {
+        String key =
+                (cluster.known() ? cluster.key() : of.clusterName()) + "\n" + of.namespace().path();
         UUID name = UUID.nameUUIDFromBytes(key.getBytes(StandardCharsets.UTF_8));
         return folder.resolve(name + ".json");
     }
 
     @Override
-    public synchronized Optional<ClusterSnapshot> before(ClusterSnapshot now) {
-        Path file = file(now);
-        if (now.clusterName().isEmpty() || !Files.exists(file)) {
+    public synchronized Optional<ClusterSnapshot> before(
+            ClusterIdentity cluster, ClusterSnapshot now) {
+        Path own = file(cluster, now);
+        // Earlier releases knew a cluster by its name.
+        Path file = Files.exists(own) ? own : file(ClusterIdentity.UNKNOWN, now);
+        if (!Files.exists(file)) {
             return Optional.empty();
         }
         try {
@@ -82,15 +87,16 @@ final class SeenClusters implements LastSeen, AutoCloseable {
     }
 
     @Override
-    public void keep(ClusterSnapshot now) {
-        if (!now.clusterName().isEmpty()) {
-            writers.computeIfAbsent(file(now), _ -> new LatestOnlyWorker<>(background, this::write))
+    public void keep(ClusterIdentity cluster, ClusterSnapshot now) {
+        if (cluster.known() || !now.clusterName().isEmpty()) {
+            writers.computeIfAbsent(
+                            file(cluster, now),
+                            file -> new LatestOnlyWorker<>(background, seen -> write(file, seen)))
                     .ask(now);
         }
     }
 
-    private synchronized void write(ClusterSnapshot now) {
-        Path file = file(now);
+    private synchronized void write(Path file, ClusterSnapshot now) {
         SeenCluster facts = SeenCluster.of(now);
         SeenCluster before = written.get(file);
         if (before != null && before.says(facts) && facts.at().isBefore(before.at().plus(EVERY))) {

@@ -149,6 +149,11 @@ public final class HttpSignIn implements SignIn {
         if (met.seal().closed()) {
             throw new RequestFailedException(new VaultFailure.Sealed(tried, met.seal()));
         }
+        String expected = server.route().clusterId();
+        if (!expected.isEmpty() && !expected.equals(met.clusterId())) {
+            throw new RequestFailedException(
+                    new VaultFailure.OtherCluster(tried, met.clusterId(), met.clusterName()));
+        }
         if (!server.namespace().root() && !met.traits().namespaces()) {
             throw new RequestFailedException(
                     new VaultFailure.NamespaceIgnored(
@@ -194,7 +199,8 @@ public final class HttpSignIn implements SignIn {
                 && !(u.why() instanceof VaultFailure.Denied)) {
             throw new RequestFailedException(explained(u.why(), login));
         }
-        return new Outcome.SignedIn(new HttpCluster(connection, met.traits(), clock));
+        return new Outcome.SignedIn(
+                new HttpCluster(connection, met.traits(), clock), met.clusterId());
     }
 
     /// Adds what the login tells about a token that the server doesn't accept. Vault has an internal error for a JWT.

@@ -57,7 +57,8 @@ record ServerProbe(ReadClient client, ConnectionAttempt attempt) {
                 TlsFacts.version(reply.handshake()),
                 certificates(at, reply),
                 attempt.latency(),
-                at);
+                at,
+                seal.path("cluster_id").asString(health.path("cluster_id").asString("")));
     }
 
     /// Returns the verified chain. A pinned certificate has none.

@@ -1,12 +1,16 @@
 package dev.reseat.profile;
 
 import dev.reseat.vault.ClientCertificate;
+import dev.reseat.vault.ExtraHeaders;
 import dev.reseat.vault.Namespace;
 import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.Route;
 import dev.reseat.vault.ServerAddress;
 import dev.reseat.vault.TlsSettings;
+import dev.reseat.vault.Token;
 import dev.reseat.vault.signin.AuthMethod;
+import dev.reseat.vault.signin.EnvironmentDefaults;
+import dev.reseat.vault.signin.EnvironmentDefaults.Sourced;
 import dev.reseat.vault.signin.Login;
 import dev.reseat.vault.signin.ProxyAddress;
 import java.nio.file.Path;
@@ -47,7 +51,9 @@ public record ConnectionAccess(
                 new Route(
                         connection.extras().others(),
                         ProxyAddress.of(connection.extras().proxy()),
-                        environment.headers(address()).with(headers)));
+                        offered().headers(address()).with(headers),
+                        connection.route().tunnel().orElse(null),
+                        connection.cluster().id()));
     }
 
     /// Returns null if there is none, or if its passphrase is missing.
@@ -68,7 +74,7 @@ public record ConnectionAccess(
         AuthMethod method = connection.method();
         String secret =
                 method == AuthMethod.TOKEN && entered.secret().isBlank() && !connection.keepSecret()
-                        ? environment.token(address()).map(t -> t.value().reveal()).orElse("")
+                        ? offeredToken().map(t -> t.value().reveal()).orElse("")
                         : entered.secret();
         String elsewhere = connection.extras().signInNamespace();
         return new Login(
@@ -76,8 +82,61 @@ public record ConnectionAccess(
                 connection.mount().isBlank() ? method.id() : connection.mount().strip(),
                 connection.user().strip(),
                 secret,
-                environment.factor(address()),
+                offered().factor(address()),
                 elsewhere.isEmpty() ? null : new Namespace(elsewhere));
+    }
+
+    /// Returns the environment's token with its source, if it may be used for this connection.
+    public Optional<Sourced<Token>> offeredToken() {
+        return offered().token(address());
+    }
+
+    /// Keeps the environment's secrets from a loopback address behind a tunnel, which is another computer's.
+    private EnvironmentSecrets offered() {
+        return address().local() && !connection.route().direct()
+                ? new EnvironmentSecrets(EnvironmentDefaults.NOTHING)
+                : environment;
+    }
+
+    /// Finds the first field without which no server accepts the sign-in. The keychain may have a secret, which only reading shows.
+    /// Call it only without a [#mistake()].
+    public Optional<MissingField> missing() {
+        SavedTls tls = connection.tls();
+        if (connection.method() == AuthMethod.CERT && tls.certificate().isEmpty()) {
+            return Optional.of(new MissingField(MissingField.Kind.CLIENT_CERTIFICATE));
+        }
+        if (lacksName()) {
+            return Optional.of(new MissingField(MissingField.Kind.NAME));
+        }
+        if (lacksSecret()) {
+            return Optional.of(new MissingField(MissingField.Kind.SECRET));
+        }
+        ExtraHeaders values = server().route().headers();
+        boolean locked =
+                SavedTls.needsPassphrase(tls.certificate()) && entered.passphrase().isEmpty();
+        return connection.extras().headerNames().stream()
+                .filter(name -> !connection.keepSecret() && !values.has(name))
+                .findFirst()
+                .map(name -> new MissingField(MissingField.Kind.HEADER, name))
+                .or(() ->
+                        locked
+                                ? Optional.of(new MissingField(MissingField.Kind.PASSPHRASE))
+                                : Optional.empty());
+    }
+
+    public boolean lacksName() {
+        return switch (connection.method()) {
+            case USERPASS, LDAP, RADIUS, OKTA, APPROLE -> connection.user().isBlank();
+            case TOKEN, WRAPPED, AGENT, OIDC, CERT, JWT, KUBERNETES -> false;
+        };
+    }
+
+    public boolean lacksSecret() {
+        return switch (connection.method()) {
+            case TOKEN, WRAPPED, USERPASS, LDAP, RADIUS, OKTA, JWT, KUBERNETES ->
+                    !connection.keepsLogin() && login().secret().isBlank();
+            case AGENT, OIDC, CERT, APPROLE -> false;
+        };
     }
 
     private NodeAddress address() {

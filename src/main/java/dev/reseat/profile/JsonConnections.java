@@ -22,6 +22,9 @@ import java.util.stream.Collectors;
 public final class JsonConnections implements ConnectionFiles {
     private static final String READ_ONLY = "readOnly";
 
+    /// Holds the address of a connection with a tunnel. Releases without tunnels find no address, so they can't dial it directly.
+    private static final String TUNNELED = "addressInTunnel";
+
     /// Each one is a card in every window. More would freeze the windows for seconds.
     private static final int MOST_IMPORTED = 500;
 
@@ -38,10 +41,19 @@ public final class JsonConnections implements ConnectionFiles {
                                     JsonConnections::bare,
                                     Function.identity(),
                                     (a, _) -> a,
-                                    () -> new HashMap<>(Map.of("url", "address"))));
+                                    () ->
+                                            new HashMap<>(
+                                                    Map.of(
+                                                            "url",
+                                                            "address",
+                                                            bare(TUNNELED),
+                                                            "address"))));
 
     static Map<String, Object> fields(SavedConnection connection, JsonFields unknown) {
         Map<String, String> texts = connection.texts();
+        if (!connection.route().direct() && texts.remove("address") != null) {
+            texts.put(TUNNELED, connection.address());
+        }
         unknown.texts().forEach(texts::putIfAbsent);
         return unknown.with(texts);
     }
@@ -88,9 +100,18 @@ public final class JsonConnections implements ConnectionFiles {
         return names;
     }
 
+    /// Leaves out the cluster's identity. A file must not vouch for a cluster, and earlier releases don't know these fields.
+    private static SavedConnection shared(SavedConnection connection) {
+        return connection.knowing(ClusterIdentity.UNKNOWN);
+    }
+
     @Override
     public byte[] content(List<SavedConnection> connections) {
-        return JsonFile.bytes(connections.stream().map(c -> fields(c, JsonFields.NONE)).toList());
+        return JsonFile.bytes(
+                connections.stream()
+                        .map(JsonConnections::shared)
+                        .map(c -> fields(c, JsonFields.NONE))
+                        .toList());
     }
 
     @Override
@@ -124,6 +145,7 @@ public final class JsonConnections implements ConnectionFiles {
                 read.stream()
                         .map(JsonConnections::texts)
                         .map(SavedConnection::typed)
+                        .map(JsonConnections::shared)
                         .filter(c -> !c.address().isEmpty())
                         .toList();
         if (found.isEmpty()) {

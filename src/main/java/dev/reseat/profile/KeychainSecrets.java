@@ -35,13 +35,19 @@ public final class KeychainSecrets {
         String namespace = at.isEmpty() ? "" : at + "/";
         String mount = of.mount().isEmpty() ? of.method().id() : of.mount();
         return "Reseat: %s/v1/%sauth/%s %s"
-                .formatted(of.address(), namespace, mount, of.user())
+                .formatted(server(of), namespace, mount, of.user())
                 .strip();
     }
 
     /// Names the value of a header. All connections to the same address share it.
     private static String entry(SavedConnection of, String header) {
-        return "Reseat: %s %s".formatted(of.address(), header.toLowerCase(Locale.ROOT));
+        return "Reseat: %s %s".formatted(server(of), header.toLowerCase(Locale.ROOT));
+    }
+
+    /// Adds the bastion, because the same address is another server behind each.
+    private static String server(SavedConnection of) {
+        String bastion = of.route().bastion();
+        return bastion.isEmpty() ? of.address() : "ssh " + bastion + " " + of.address();
     }
 
     /// Names all secrets that a connection can keep.

@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 /// @param user the user name, role or role ID; may be empty
 /// @param readOnly true to send nothing that changes the server
 /// @param keepSecret true to keep the password or token in the system's keychain
+/// @param cluster the one that answered last time, or that the user has accepted
 public record SavedConnection(
         String name,
         String address,
@@ -32,7 +33,9 @@ public record SavedConnection(
         String user,
         boolean readOnly,
         boolean keepSecret,
-        ConnectionExtras extras) {
+        ConnectionExtras extras,
+        SavedRoute route,
+        ClusterIdentity cluster) {
     /// Ways to write *no* in tools and spreadsheets, which translate it.
     private static final Set<String> NO =
             Set.of("", "false", "no", "n", "f", "off", "0", "0.0", "falsch", "nein", "faux", "non");
@@ -73,7 +76,14 @@ public record SavedConnection(
                         text.apply("proxy"),
                         text.apply("note"),
                         text.apply("signInNamespace"),
-                        text.apply("headers")));
+                        text.apply("headers")),
+                new SavedRoute(
+                        text.apply("reachedThrough"),
+                        text.apply("kubernetesContext"),
+                        text.apply("kubernetesNamespace"),
+                        text.apply("kubernetesPod"),
+                        text.apply("sshBastion")),
+                new ClusterIdentity(text.apply("knownClusterId"), text.apply("knownClusterPlace")));
     }
 
     /// Parses texts that a user has typed or imported. Leaves out what was copied along with the addresses.
@@ -133,6 +143,13 @@ public record SavedConnection(
         texts.put("note", extras.note());
         texts.put("signInNamespace", extras.signInNamespace());
         texts.put("headers", extras.headers());
+        texts.put("reachedThrough", route.through());
+        texts.put("kubernetesContext", route.context());
+        texts.put("kubernetesNamespace", route.namespace());
+        texts.put("kubernetesPod", route.pod());
+        texts.put("sshBastion", route.bastion());
+        texts.put("knownClusterId", cluster.id());
+        texts.put("knownClusterPlace", cluster.place());
         return texts;
     }
 
@@ -152,7 +169,24 @@ public record SavedConnection(
 
     /// Returns what all connections have in common that are alike.
     public SavedConnection likeness() {
-        return named("").keepingSecret(false);
+        return named("").keepingSecret(false).knowing(ClusterIdentity.UNKNOWN);
+    }
+
+    /// Returns true if two connections begin at the same address, seen from the same place.
+    public boolean sharesEntry(SavedConnection other) {
+        return address.equals(other.address) && route.bastion().equals(other.route.bastion());
+    }
+
+    public SavedConnection knowing(ClusterIdentity other) {
+        return with("knownClusterId", other.id()).with("knownClusterPlace", other.place());
+    }
+
+    SavedConnection in(Environment other) {
+        return with("environment", other.label());
+    }
+
+    SavedConnection onlyReading() {
+        return with("readOnly", "true");
     }
 
     public SavedConnection pinned(String fingerprint) {

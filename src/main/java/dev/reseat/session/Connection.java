@@ -1,5 +1,8 @@
 package dev.reseat.session;
 
+import dev.reseat.profile.ClusterIdentity;
+import dev.reseat.profile.ClusterMemory;
+import dev.reseat.profile.Remembered;
 import dev.reseat.profile.SavedConnection;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.vault.Cluster;
@@ -23,7 +26,8 @@ public record Connection(
         Environment environment,
         NodeAddress address,
         String note,
-        Set<NodeAddress> ownNodes) {
+        Set<NodeAddress> ownNodes,
+        ClusterIdentity identity) {
     public Connection {
         ownNodes = Set.copyOf(ownNodes);
     }
@@ -34,7 +38,7 @@ public record Connection(
             Environment environment,
             NodeAddress address,
             String note) {
-        this(cluster, name, environment, address, note, Set.of());
+        this(cluster, name, environment, address, note, Set.of(), ClusterIdentity.UNKNOWN);
     }
 
     public Connection(Cluster cluster, String name, Environment environment, NodeAddress address) {
@@ -44,19 +48,31 @@ public record Connection(
     /// Creates the connection for which a saved one was used.
     public static Connection of(SavedConnection used, Cluster cluster, NodeAddress address) {
         return new Connection(
-                cluster, used.name(), used.environment(), address, used.extras().note());
+                cluster,
+                used.name(),
+                used.environment(),
+                address,
+                used.extras().note(),
+                Set.of(),
+                used.cluster());
     }
 
     public Connection in(Namespace other) {
-        return new Connection(cluster.in(other), name, environment, address, note, ownNodes);
+        return new Connection(
+                cluster.in(other), name, environment, address, note, ownNodes, identity);
     }
 
     public Connection as(Environment other) {
-        return new Connection(cluster, name, other, address, note, ownNodes);
+        return new Connection(cluster, name, other, address, note, ownNodes, identity);
     }
 
     public Connection owning(Set<NodeAddress> nodes) {
-        return new Connection(cluster, name, environment, address, note, nodes);
+        return new Connection(cluster, name, environment, address, note, nodes, identity);
+    }
+
+    /// Returns what the user has said about this cluster.
+    public ClusterMemory memory(Remembered store) {
+        return ClusterMemory.met(store, identity, address);
     }
 
     /// Returns true if changes need the connection's name: it is production, or a tunnel that may lead there.

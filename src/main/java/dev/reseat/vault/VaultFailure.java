@@ -97,6 +97,12 @@ public sealed interface VaultFailure {
     /// The node wasn't asked, because the cluster names one address for several nodes.
     record AddressShared(FailedRequest tried) implements VaultFailure {}
 
+    /// Another cluster answers than the one that was expected.
+    ///
+    /// @param id its `cluster_id`; empty if it tells none
+    /// @param name its own name; may be empty
+    record OtherCluster(FailedRequest tried, String id, String name) implements VaultFailure {}
+
     /// The answer exceeds a limit.
     ///
     /// @param limit with its unit, such as `4 MiB`
@@ -149,6 +155,7 @@ public sealed interface VaultFailure {
             case AddressShared f ->
                     "several nodes share the address %s, so any of them may respond"
                             .formatted(f.tried().address());
+            case OtherCluster f -> "another cluster answers at " + f.tried().address();
             case TooLarge f -> "the answer has more than " + f.limit();
             case NoToken f -> f.clause();
         };
@@ -196,6 +203,7 @@ public sealed interface VaultFailure {
                     "Accept it if it belongs to your cluster, so that Reseat can send your token there.";
             case TokenWithheld _ -> "Connect to that node by its own address.";
             case AddressShared _ -> "To see each node, add their own addresses to the connection.";
+            case OtherCluster _ -> "Check where this address leads, then sign in again.";
             case TooLarge _ -> "Select a namespace with fewer mounts.";
             case NoToken f -> f.cure();
         };
@@ -213,6 +221,7 @@ public sealed interface VaultFailure {
                     Sealed _,
                     Standby _,
                     Elsewhere _,
+                    OtherCluster _,
                     ProxyRefused _,
                     RateLimited _,
                     NotVault _ ->

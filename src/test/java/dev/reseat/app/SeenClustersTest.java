@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.fakes.TroubledCluster;
+import dev.reseat.profile.ClusterIdentity;
 import dev.reseat.vault.Assessment;
 import dev.reseat.vault.ClusterSnapshot;
 import dev.reseat.vault.Mount;
@@ -22,6 +23,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class SeenClustersTest {
+    private static final ClusterIdentity CLUSTER = new ClusterIdentity("7f3a", "");
+
     @TempDir Path data;
 
     private SeenClusters open() {
@@ -37,9 +40,9 @@ class SeenClustersTest {
     @Test
     void theNextSessionFindsMountsCatalogAndWhatWasDown() throws IOException {
         ClusterSnapshot before = TroubledCluster.snapshot();
-        open().keep(before);
+        open().keep(CLUSTER, before);
 
-        ClusterSnapshot found = open().before(SampleCluster.full()).orElseThrow();
+        ClusterSnapshot found = open().before(CLUSTER, SampleCluster.full()).orElseThrow();
 
         assertEquals(before.begunAt(), found.begunAt());
         assertEquals(
@@ -73,7 +76,7 @@ class SeenClustersTest {
                                         m.running(),
                                         m.deprecation()))
                         .toList();
-        open().keep(full.withAuths(new Part.Known<>(described, SampleCluster.READ)));
+        open().keep(CLUSTER, full.withAuths(new Part.Known<>(described, SampleCluster.READ)));
         String stored = Files.readString(files().getFirst());
         assertTrue(stored.contains("auth/corp-ci/"));
         assertFalse(stored.contains("hunter2"));
@@ -82,7 +85,7 @@ class SeenClustersTest {
 
     @Test
     void anotherClusterOfTheSameNameIsNotCompared() {
-        open().keep(SampleCluster.full());
+        open().keep(CLUSTER, SampleCluster.full());
         List<Mount> others =
                 SampleCluster.full().auths().known().orElseThrow().stream()
                         .map(m ->
@@ -98,28 +101,38 @@ class SeenClustersTest {
         assertEquals(
                 Optional.empty(),
                 open().before(
+                                CLUSTER,
                                 SampleCluster.full()
                                         .withAuths(new Part.Known<>(others, SampleCluster.READ))));
     }
 
     @Test
+    void aRestoredCopyElsewhereInKubernetesIsNotCompared() {
+        open().keep(new ClusterIdentity("7f3a", "eu/vault"), SampleCluster.full());
+
+        assertEquals(
+                Optional.empty(),
+                open().before(new ClusterIdentity("7f3a", "eu/copy"), SampleCluster.full()));
+    }
+
+    @Test
     void aFileThatIsDamagedOrOfANewerVersionIsReplaced() throws IOException {
-        open().keep(SampleCluster.full());
+        open().keep(CLUSTER, SampleCluster.full());
         Path file = files().getFirst();
         Files.writeString(file, "{\"format\":1,\"at\":\"yesterday\"");
-        assertEquals(Optional.empty(), open().before(SampleCluster.full()));
+        assertEquals(Optional.empty(), open().before(CLUSTER, SampleCluster.full()));
         Files.writeString(file, "{\"format\":2}");
-        assertEquals(Optional.empty(), open().before(SampleCluster.full()));
+        assertEquals(Optional.empty(), open().before(CLUSTER, SampleCluster.full()));
 
-        open().keep(SampleCluster.full());
-        assertTrue(open().before(SampleCluster.full()).isPresent());
+        open().keep(CLUSTER, SampleCluster.full());
+        assertTrue(open().before(CLUSTER, SampleCluster.full()).isPresent());
     }
 
     @Test
     void theClustersOfTwoWindowsAreBothStoredAtTheEnd() throws IOException {
         SeenClusters busy = new SeenClusters(data.resolve("seen"), _ -> {});
-        busy.keep(SampleCluster.full());
-        busy.keep(another("staging"));
+        busy.keep(CLUSTER, SampleCluster.full());
+        busy.keep(new ClusterIdentity("other", ""), SampleCluster.full());
         busy.close();
         assertEquals(2, files().size());
     }
@@ -133,7 +146,7 @@ class SeenClustersTest {
     void theOldestFilesAreDeleted() throws IOException {
         SeenClusters seen = open();
         for (int i = 0; i < 60; i++) {
-            seen.keep(another("cluster-" + i));
+            seen.keep(new ClusterIdentity("id-" + i, ""), another("cluster-" + i));
         }
         assertEquals(50, files().size());
     }

@@ -13,6 +13,7 @@ import dev.reseat.fakes.MemoryThrowAwayMounts;
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.history.RunReports;
 import dev.reseat.history.SqliteJournal;
+import dev.reseat.profile.ClusterIdentity;
 import dev.reseat.profile.Directories;
 import dev.reseat.profile.SavedConnection;
 import dev.reseat.profile.json.JsonFile;
@@ -61,6 +62,8 @@ import tools.jackson.databind.json.JsonMapper;
 /// Opens files that earlier versions have written, each in a folder named after its commit. Every later version must do so.
 /// The last runs in the journals were in flight when their process was killed.
 class StoredByReleasesTest {
+    private static final ClusterIdentity CLUSTER = new ClusterIdentity("7f3a", "");
+
     private final Threads threads = new Threads(Runnable::run, Runnable::run);
     private final List<String> troubles = new ArrayList<>();
 
@@ -195,7 +198,7 @@ class StoredByReleasesTest {
                         SampleCluster.TRAITS, "practice", Namespace.ROOT, SampleCluster.READ);
         ClusterSnapshot then =
                 new SeenClusters(written("72581530").seenClusters(), Runnable::run)
-                        .before(now)
+                        .before(CLUSTER, now)
                         .orElseThrow();
         assertEquals(Instant.parse("2026-12-25T20:35:45.244380601Z"), then.begunAt());
         assertEquals(34, then.mounts().size());

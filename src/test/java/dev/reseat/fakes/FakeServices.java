@@ -1,5 +1,6 @@
 package dev.reseat.fakes;
 
+import dev.reseat.profile.ClusterIdentity;
 import dev.reseat.profile.ConnectionFiles;
 import dev.reseat.session.RunHistory;
 import dev.reseat.ui.state.LastSeen;
@@ -100,12 +101,13 @@ public final class FakeServices {
                 new Notifications(threads),
                 new LastSeen() {
                     @Override
-                    public Optional<ClusterSnapshot> before(ClusterSnapshot now) {
+                    public Optional<ClusterSnapshot> before(
+                            ClusterIdentity cluster, ClusterSnapshot now) {
                         return Optional.empty();
                     }
 
                     @Override
-                    public void keep(ClusterSnapshot now) {}
+                    public void keep(ClusterIdentity cluster, ClusterSnapshot now) {}
                 });
     }
 

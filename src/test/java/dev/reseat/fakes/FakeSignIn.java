@@ -42,8 +42,9 @@ public final class FakeSignIn implements SignIn {
                         "TLS 1.3",
                         List.of(),
                         Duration.ofMillis(12),
-                        cluster.entry()),
-                new Outcome.SignedIn(cluster));
+                        cluster.entry(),
+                        ""),
+                new Outcome.SignedIn(cluster, ""));
     }
 
     /// Every server refuses both probing and sign-in.
@@ -78,7 +79,8 @@ public final class FakeSignIn implements SignIn {
                         met.tls(),
                         met.certificates(),
                         met.latency(),
-                        server.address())
+                        server.address(),
+                        met.clusterId())
                 : greeting;
     }
 

@@ -1,5 +1,6 @@
 package dev.reseat.ui.changes;
 
+import dev.reseat.profile.ClusterIdentity;
 import dev.reseat.ui.state.CurrentSnapshot;
 import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.ui.state.FxValue;
@@ -44,6 +45,7 @@ public final class ChangesModel {
     private ChangeLog log = ChangeLog.NONE;
     private volatile Optional<Assessment> compared = Optional.empty();
     private volatile boolean remembers = true;
+    private volatile ClusterIdentity cluster = ClusterIdentity.UNKNOWN;
 
     private record Shown(ChangeLog log, List<ChangeLine> lines) {}
 
@@ -60,7 +62,8 @@ public final class ChangesModel {
     }
 
     /// Sets whether the next sessions are told what has changed since this one. A practice cluster ends with its session.
-    public void remember(boolean wanted) {
+    public void remember(boolean wanted, ClusterIdentity of) {
+        cluster = of;
         remembers = wanted;
     }
 
@@ -75,7 +78,10 @@ public final class ChangesModel {
             Optional<Assessment> earlier = before;
             if (before.isEmpty()) {
                 Instant back = clock.instant();
-                earlier = remembers ? lastSeen.before(now).map(Assessment::of) : Optional.empty();
+                earlier =
+                        remembers
+                                ? lastSeen.before(cluster, now).map(Assessment::of)
+                                : Optional.empty();
                 Instant since = earlier.map(e -> e.snapshot().begunAt()).orElse(back);
                 update(_ -> ChangeLog.from(since, back));
             }
@@ -85,7 +91,7 @@ public final class ChangesModel {
                 update(l -> l.plus(more));
             }
             if (remembers) {
-                lastSeen.keep(now);
+                lastSeen.keep(cluster, now);
             }
         }
     }

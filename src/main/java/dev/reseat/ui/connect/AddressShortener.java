@@ -4,16 +4,16 @@ import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.Route;
 import dev.reseat.vault.ServerAddress;
 import dev.reseat.vault.VaultFailure;
-import dev.reseat.vault.signin.SignIn;
 import dev.reseat.vault.signin.SignIn.Greeting;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /// Cuts a pasted page such as `/ui/vault/secrets` off an address. A gateway's path can look the same, so the server decides:
 /// an address is shortened only if no server answers at the whole one, and one does at the shorter. Blocks, and sends no token.
 ///
 /// @param stored the addresses of the selected connection, which only the user changes
-record AddressShortener(SignIn signIn, List<NodeAddress> stored) {
+record AddressShortener(Function<ServerAddress, Greeting> greeter, List<NodeAddress> stored) {
     /// Returns the server with each new address shortened as far as needed.
     ServerAddress shorten(ServerAddress server) {
         Route route = server.route();
@@ -22,10 +22,8 @@ record AddressShortener(SignIn signIn, List<NodeAddress> stored) {
                 server.namespace(),
                 server.tls(),
                 server.readOnly(),
-                new Route(
-                        route.others().stream().map(other -> shorten(server, other)).toList(),
-                        route.proxy(),
-                        route.headers()));
+                route.withOthers(
+                        route.others().stream().map(other -> shorten(server, other)).toList()));
     }
 
     private NodeAddress shorten(ServerAddress server, NodeAddress whole) {
@@ -76,8 +74,8 @@ record AddressShortener(SignIn signIn, List<NodeAddress> stored) {
     }
 
     private Greeting greet(ServerAddress server, NodeAddress only) {
-        Route direct = new Route(List.of(), server.route().proxy(), server.route().headers());
-        return signIn.greet(
+        Route direct = server.route().withOthers(List.of());
+        return greeter.apply(
                 new ServerAddress(
                         only, server.namespace(), server.tls(), server.readOnly(), direct));
     }

@@ -1,5 +1,8 @@
 package dev.reseat.ui.connect;
 
+import dev.reseat.profile.ClusterIdentity;
+import dev.reseat.profile.Entrance;
+import dev.reseat.profile.KnownClusters;
 import dev.reseat.profile.SavedConnection;
 import dev.reseat.session.Connection;
 import dev.reseat.ui.state.Practice;
@@ -104,7 +107,8 @@ public final class ConnectModel {
         } else if (mistake.isPresent()) {
             preview.show(ServerDescription.hint(mistake.get()));
         } else if (form.typed().extras().headers().isEmpty()) {
-            preview.look(form.server(), shortener());
+            Entrance entrance = entrance();
+            preview.look(form.server(), shortener(entrance), entrance);
         } else {
             // Secrets must not reach an address that isn't typed completely.
             preview.show(ServerDescription.hint(Messages.text("connect.headers.unasked")));
@@ -124,15 +128,21 @@ public final class ConnectModel {
             return;
         }
         ServerAddress server = form.server();
-        SavedConnection typed = form.typed();
+        Entrance entrance = entrance();
         Optional<SavedConnection> before = saved.selectedProperty().get();
         practising.set(false);
-        AddressShortener shortener = shortener();
+        AddressShortener shortener = shortener(entrance);
         attempt.begin(() ->
-                signIn(server, login, typed, shortener, used -> saved.remember(before, used)));
+                signIn(server, login, entrance, shortener, used -> saved.remember(before, used)));
     }
 
-    private AddressShortener shortener() {
+    private Entrance entrance() {
+        KnownClusters known = new KnownClusters(saved.all().all(), services.remembered());
+        return new Entrance(
+                signIn, known, form.typed(), saved.selectedProperty().get().isPresent());
+    }
+
+    private AddressShortener shortener(Entrance entrance) {
         List<NodeAddress> stored = new ArrayList<>();
         saved.selectedProperty()
                 .get()
@@ -140,7 +150,7 @@ public final class ConnectModel {
                     stored.add(new NodeAddress(s.address()));
                     stored.addAll(s.extras().others());
                 });
-        return new AddressShortener(signIn, stored);
+        return new AddressShortener(server -> entrance.greet(server, _ -> {}), stored);
     }
 
     /// Gives up a sign-in that takes too long, or whose window has been closed.
@@ -182,14 +192,20 @@ public final class ConnectModel {
         SavedConnection unsaved =
                 SavedConnection.of(
                         Map.of("name", name, "environment", Environment.PRACTICE.name()));
+        Entrance entrance =
+                new Entrance(
+                        signIn,
+                        new KnownClusters(List.of(), services.remembered()),
+                        unsaved,
+                        false);
         attempt.begin(() ->
                 switch (starter.get()) {
                     case Practice.Started.At at ->
                             signIn(
                                     at.server(),
                                     new Login(AuthMethod.TOKEN, "", "", at.token().reveal()),
-                                    unsaved,
-                                    new AddressShortener(signIn, List.of()),
+                                    entrance,
+                                    new AddressShortener(signIn::greet, List.of()),
                                     used -> {
                                         started.run();
                                         return used.name();
@@ -229,9 +245,10 @@ public final class ConnectModel {
     private Attempt.Result signIn(
             ServerAddress entered,
             Login typed,
-            SavedConnection shown,
+            Entrance entrance,
             AddressShortener shortener,
             Function<SavedConnection, String> remember) {
+        SavedConnection shown = entrance.connection();
         Login login;
         ServerAddress server;
         SavedConnection used;
@@ -242,29 +259,44 @@ public final class ConnectModel {
         } catch (IOException e) {
             return attempt.failed(Problem.typed(String.valueOf(e.getMessage())));
         }
-        return switch (signIn.signIn(server, login, asked)) {
-            case SignIn.Outcome.SignedIn in ->
+        return switch (entrance.with(used).signIn(server, login, asked)) {
+            case Entrance.Entered in ->
                     new Attempt.Result(
                             () -> {
-                                form.shorten(shown, used);
+                                form.follow(shown, in.connection());
                                 form.secret().set("");
                                 form.tls().passphrase().set("");
-                                String name = remember.apply(used);
+                                String name = remember.apply(in.connection());
                                 saved.secrets().keep(used, typed.secret(), server);
-                                if (used.environment() != Environment.PRACTICE) {
-                                    saved.used(name);
-                                }
-                                connected.accept(
-                                        Connection.of(
-                                                used.named(name), in.cluster(), server.address()));
+                                enter(in, name, server.address());
                             },
                             in.cluster()::close);
-            case SignIn.Outcome.Failed failed ->
+            case Entrance.OtherCluster other -> attempt.failed(Problem.of(other));
+            case Entrance.Failed failed ->
                     attempt.failed(
                             Problem.of(shortener.explain(server, failed.why()), List.of())
                                     .orElsewhere(failed.why(), server.namespace(), login));
-            case SignIn.Outcome.Cancelled _ -> new Attempt.Result(() -> {});
+            case Entrance.Cancelled _ -> new Attempt.Result(() -> {});
         };
+    }
+
+    private void enter(Entrance.Entered in, String name, NodeAddress address) {
+        SavedConnection used = in.connection().named(name);
+        if (used.environment() == Environment.PRACTICE) {
+            // Nothing about a practice cluster outlasts it.
+            used = used.knowing(ClusterIdentity.UNKNOWN);
+        } else {
+            saved.used(name);
+        }
+        connected.accept(Connection.of(used, in.cluster(), address));
+        if (!in.markedLike().isEmpty()) {
+            services.notifications()
+                    .say(
+                            Messages.text(
+                                    "connect.other.marked",
+                                    in.markedLike().getFirst(),
+                                    Problem.marks(used)));
+        }
     }
 
     /// Replaces the defaults from the user's environment. Changes nothing in the form, but signing in uses the new token.

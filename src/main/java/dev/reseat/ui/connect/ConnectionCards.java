@@ -1,5 +1,6 @@
 package dev.reseat.ui.connect;
 
+import dev.reseat.profile.KnownClusters;
 import dev.reseat.profile.SavedConnection;
 import dev.reseat.ui.kit.EnvironmentBadge;
 import dev.reseat.ui.kit.PairPane;
@@ -10,6 +11,7 @@ import dev.reseat.ui.state.OpenWindows;
 import dev.reseat.ui.state.SavedConnections;
 import dev.reseat.ui.text.BadgeText;
 import dev.reseat.ui.text.Messages;
+import dev.reseat.vault.signin.Environment;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -56,6 +58,8 @@ final class ConnectionCards extends VBox {
     /// One line on each card, for a connection that another window uses.
     private final Map<SavedConnection, Label> states = new HashMap<>();
 
+    private final Map<SavedConnection, EnvironmentBadge> badges = new HashMap<>();
+
     ConnectionCards(ConnectModel model) {
         this.model = model;
         this.saved = model.saved().all();
@@ -72,6 +76,7 @@ final class ConnectionCards extends VBox {
 
     private void show() {
         states.clear();
+        badges.clear();
         List<SavedConnection> found = found();
         List<SavedConnection> first = saved.all().stream().limit(KEYS).toList();
         getChildren().setAll(found.stream().map(c -> card(c, first.indexOf(c) + 1)).toList());
@@ -94,12 +99,17 @@ final class ConnectionCards extends VBox {
 
     /// Says on each card how its cluster is doing, if a window is connected to it.
     private void showStates() {
+        badges.forEach((connection, badge) -> badge.show(environment(connection)));
         states.forEach((connection, label) -> {
             Optional<BadgeText> state = windows.using(connection).map(OpenConnection::state);
             label.setText(state.map(BadgeText::word).orElse(""));
             label.setGraphic(state.map(s -> PanelWidgets.dot(s.tone())).orElse(null));
             Visibility.show(label, state.isPresent());
         });
+    }
+
+    private Environment environment(SavedConnection connection) {
+        return KnownClusters.opensAs(connection, model.services().remembered());
     }
 
     List<SavedConnection> found() {
@@ -109,14 +119,14 @@ final class ConnectionCards extends VBox {
                 .toList();
     }
 
-    private static String searchKey(SavedConnection c) {
+    private String searchKey(SavedConnection c) {
         return String.join(
                         "\n",
                         c.name(),
                         c.address(),
                         c.extras().addresses(),
                         c.namespace(),
-                        c.environment().label(),
+                        environment(c).label(),
                         c.extras().note())
                 .toLowerCase(Locale.ROOT);
     }
@@ -142,7 +152,8 @@ final class ConnectionCards extends VBox {
 
     /// @param number the key that connects to it with Ctrl; 0 for none
     private Button card(SavedConnection connection, int number) {
-        EnvironmentBadge badge = new EnvironmentBadge(connection.environment());
+        EnvironmentBadge badge = new EnvironmentBadge();
+        badges.put(connection, badge);
         Label name = PanelWidgets.words(connection.name(), "strong");
         Label state = PanelWidgets.words("");
         states.put(connection, state);

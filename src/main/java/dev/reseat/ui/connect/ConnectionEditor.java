@@ -202,8 +202,8 @@ final class ConnectionEditor {
         return name;
     }
 
-    /// Saves a connection that was used for the first time, unless there is one like it. That one keeps the secret too if this one
-    /// does. Shows it if the form still does.
+    /// Saves a connection that was used for the first time, unless there is one like it. That one gets the cluster, and keeps the secret
+    /// too if this one does. Shows it if the form still does.
     ///
     /// @return its name
     private String remember(SavedConnection used) {
@@ -212,10 +212,12 @@ final class ConnectionEditor {
                 saved.all().stream()
                         .filter(used::isLike)
                         .findFirst()
-                        .map(s ->
-                                used.keepSecret() && !s.keepSecret()
-                                        ? saved.replace(s, s.keepingSecret(true))
-                                        : s)
+                        .map(s -> {
+                            SavedConnection now =
+                                    s.keepingSecret(s.keepSecret() || used.keepSecret())
+                                            .knowing(used.cluster());
+                            return now.equals(s) ? s : saved.replace(s, now);
+                        })
                         .orElseGet(() -> saved.add(used));
         if (shown) {
             show(stored);

@@ -4,10 +4,11 @@ import dev.reseat.profile.ConnectionAccess;
 import dev.reseat.profile.ConnectionMistake;
 import dev.reseat.profile.EnteredSecrets;
 import dev.reseat.profile.EnvironmentSecrets;
+import dev.reseat.profile.MissingField;
+import dev.reseat.profile.OfferedConnection;
 import dev.reseat.profile.SavedConnection;
 import dev.reseat.ui.state.SavedConnections;
 import dev.reseat.ui.text.Messages;
-import dev.reseat.vault.ExtraHeaders;
 import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.ServerAddress;
 import dev.reseat.vault.Token;
@@ -31,7 +32,6 @@ import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
-import org.jspecify.annotations.Nullable;
 
 /// The values typed to connect, initially from the user's environment.
 public final class Form {
@@ -58,6 +58,8 @@ public final class Form {
                     text("note"),
                     text("signInNamespace"),
                     new HeadersForm());
+    private final StringProperty clusterId = text("knownClusterId");
+    private final StringProperty clusterPlace = text("knownClusterPlace");
     private final ObjectProperty<AuthMethod> method = new SimpleObjectProperty<>(AuthMethod.TOKEN);
     private final StringProperty mount = text("mount");
     private final StringProperty user = text("user");
@@ -113,7 +115,7 @@ public final class Form {
         if (typed.host().equals(before.host())) {
             return;
         }
-        Environment guess = typed.local() ? Environment.LOCAL : Environment.PRODUCTION;
+        Environment guess = OfferedConnection.guess(typed);
         boolean chosen = environment.get() != guessed;
         if (!chosen || guess.compareTo(environment.get()) < 0) {
             guessed = guess;
@@ -177,12 +179,23 @@ public final class Form {
         namespace.set(within);
     }
 
-    /// Shows the addresses at which the server has answered, unless the user has typed others meanwhile.
-    void shorten(SavedConnection before, SavedConnection now) {
+    /// Shows the addresses, cluster and marks that a sign-in has found, unless the user has typed something else meanwhile.
+    void follow(SavedConnection before, SavedConnection now) {
         if (!now.equals(before) && typed().equals(before)) {
-            moveTo(new NodeAddress(now.address()));
+            if (!now.address().equals(before.address())) {
+                moveTo(new NodeAddress(now.address()));
+            }
             extras.addresses().set(now.extras().addresses());
+            accept(now);
         }
+    }
+
+    /// Takes over the cluster of a connection, with its marks.
+    void accept(SavedConnection knowing) {
+        environment.set(knowing.environment());
+        readOnly.set(knowing.readOnly());
+        clusterPlace.set(knowing.cluster().place());
+        clusterId.set(knowing.cluster().id());
     }
 
     /// Runs an action each time that the form shows another connection.
@@ -227,23 +240,10 @@ public final class Form {
     /// Begins a new connection with what the user's environment names.
     void takeOffer() {
         clear();
-        EnvironmentDefaults offer = offer();
-        take(address, offer.address());
-        take(namespace, offer.namespace());
-        take(tls.ca(), offer.caCertificate());
-        take(tls.certificate(), offer.clientCertificate());
-        take(tls.key(), offer.clientKey());
-        take(tls.serverName(), offer.serverName());
-        if (offer.address() != null
-                && offer.address().from().endsWith("_AGENT_ADDR")
-                && offer.token() == null) {
-            method.set(AuthMethod.AGENT);
-        }
+        OfferedConnection offered = new OfferedConnection(offer());
+        offered.texts().forEach((field, value) -> text(field).set(value));
+        method.set(offered.method());
         filled.run();
-    }
-
-    private static void take(StringProperty text, @Nullable Sourced<String> offered) {
-        text.set(offered == null ? "" : offered.value());
     }
 
     /// Returns an error message for an invalid address, path or proxy. Doesn't access the disk.
@@ -270,32 +270,32 @@ public final class Form {
 
     /// Names the first field without which no server accepts the sign-in.
     Optional<String> missing() {
-        Login login = login();
-        if (login.method() == AuthMethod.CERT && tls.certificate().get().isBlank()) {
-            String field = Messages.text("connect.clientCertificate");
-            return Optional.of(Messages.text("connect.missing", field));
-        }
-        return LoginFields.of(login.method())
-                .missingName(login.name())
-                .or(this::missingSecret)
-                .or(this::missingHeader)
-                .or(() -> tls.missing().map(field -> Messages.text("connect.missing", field)));
+        return access().missing().map(this::sentence);
     }
 
-    /// Names the secret if neither the user nor the environment gives it. The keychain may have it, which only reading shows.
+    Optional<String> missingName() {
+        return missing(access().lacksName(), MissingField.Kind.NAME);
+    }
+
     Optional<String> missingSecret() {
-        Login login = login();
-        return typed().keepsLogin()
-                ? Optional.empty()
-                : LoginFields.of(login.method()).missingSecret(login.secret());
+        return missing(access().lacksSecret(), MissingField.Kind.SECRET);
     }
 
-    private Optional<String> missingHeader() {
-        ExtraHeaders values = server().route().headers();
-        return typed().extras().headerNames().stream()
-                .filter(name -> !keepSecret.get() && !values.has(name))
-                .findFirst()
-                .map(name -> Messages.text("connect.missing", name));
+    private Optional<String> missing(boolean lacks, MissingField.Kind kind) {
+        return lacks ? Optional.of(sentence(new MissingField(kind, ""))) : Optional.empty();
+    }
+
+    private String sentence(MissingField field) {
+        LoginFields fields = LoginFields.of(method.get());
+        return Messages.text(
+                "connect.missing",
+                switch (field.kind()) {
+                    case CLIENT_CERTIFICATE -> Messages.text("connect.clientCertificate");
+                    case NAME -> fields.name().orElseThrow();
+                    case SECRET -> fields.secret().orElseThrow();
+                    case HEADER -> field.header();
+                    case PASSPHRASE -> Messages.text("connect.passphrase");
+                });
     }
 
     /// Returns the typed server. Call it only without [#mistake()].
@@ -309,7 +309,7 @@ public final class Form {
 
     /// Returns the environment's token with its source, if it may be used for the typed address.
     public Optional<Sourced<Token>> offeredToken() {
-        return offered().token(NodeAddress.typed(address.get()));
+        return access().offeredToken();
     }
 
     private ConnectionAccess access() {
@@ -386,5 +386,10 @@ public final class Form {
 
     ExtrasForm extras() {
         return extras;
+    }
+
+    /// The ID of the cluster that the connection expects; empty for any.
+    StringProperty clusterId() {
+        return clusterId;
     }
 }

@@ -84,7 +84,8 @@ final class FormView extends VBox {
                         model.form().extras().proxy(),
                         tls.ca(),
                         tls.serverName(),
-                        tls.pinned())
+                        tls.pinned(),
+                        model.form().clusterId())
                 .forEach(typed -> typed.addListener((_, _, _) -> quiet.playFromStart()));
     }
 

@@ -1,5 +1,7 @@
 package dev.reseat.ui.connect;
 
+import dev.reseat.profile.Entrance;
+import dev.reseat.profile.SavedConnection;
 import dev.reseat.ui.kit.Action;
 import dev.reseat.ui.kit.Card;
 import dev.reseat.ui.kit.Fact;
@@ -15,6 +17,8 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// An error message about a failed attempt to reach a server or to sign in.
 ///
@@ -58,6 +62,51 @@ public record Problem(
                 instead.isPresent() || shown.isPresent() ? List.of() : steps);
     }
 
+    static Problem of(Entrance.OtherCluster other) {
+        String names =
+                other.knownAs().stream()
+                        .map(c -> "“" + c.name() + "”")
+                        .collect(Collectors.joining(", "));
+        String what =
+                switch (other.code()) {
+                    case OTHER_ID ->
+                            names.isEmpty()
+                                    ? Messages.text("connect.other.unknown")
+                                    : Messages.text("connect.other.known", names);
+                    case OTHER_PLACE ->
+                            Messages.text("connect.other.place", other.expected().place());
+                    case NO_ID -> Messages.text("connect.other.untold");
+                    case PRODUCTION -> Messages.text("connect.other.production", names);
+                };
+        SavedConnection accepted = other.accepted();
+        String advice = Messages.text("connect.other.about", marks(accepted));
+        String found =
+                (other.name() + " " + other.found().id() + " " + other.found().place()).strip();
+        List<Line> facts =
+                Stream.of(
+                                said("connect.other.found", found),
+                                said("connect.other.expected", other.expected().id()))
+                        .filter(text -> !text.isEmpty())
+                        .map(text -> new Line(Line.Mark.CODE, text))
+                        .toList();
+        return new Problem(
+                what,
+                "",
+                advice,
+                "",
+                Optional.empty(),
+                Optional.of(Remedy.accept(accepted)),
+                facts);
+    }
+
+    /// Names the environment, and read-only if the connection is.
+    static String marks(SavedConnection connection) {
+        String environment = connection.environment().label();
+        return connection.readOnly()
+                ? Messages.text("connect.other.readOnly", environment)
+                : environment;
+    }
+
     /// Adds a way to sign in in the other namespace if an auth method has refused: at the root, or where the user works.
     Problem orElsewhere(VaultFailure failure, Namespace work, Login login) {
         if (!(failure instanceof VaultFailure.NoToken)
@@ -95,7 +144,7 @@ public record Problem(
             Runnable run = () -> use.accept(way);
             card =
                     card.with(
-                            certificate.isPresent()
+                            way.trusts()
                                     ? Action.plain("connect-trust", way.label(), run)
                                     : Action.recommended("connect-remedy", way.label(), run));
         }

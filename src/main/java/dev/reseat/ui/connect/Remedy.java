@@ -1,5 +1,6 @@
 package dev.reseat.ui.connect;
 
+import dev.reseat.profile.SavedConnection;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.vault.Namespace;
 import dev.reseat.vault.NodeAddress;
@@ -7,16 +8,26 @@ import dev.reseat.vault.ServerCertificate;
 import java.util.function.Consumer;
 
 /// A change of the form that solves a problem.
-record Remedy(String label, Consumer<Form> change) {
+///
+/// @param trusts true if the user vouches for a server with it, so that Reseat doesn't recommend it
+record Remedy(String label, boolean trusts, Consumer<Form> change) {
+    /// Expects the cluster that has answered from now on.
+    static Remedy accept(SavedConnection accepted) {
+        return new Remedy(
+                Messages.text("connect.other.accept"), true, form -> form.accept(accepted));
+    }
+
     /// Connects to another address of the same server.
     static Remedy use(NodeAddress address) {
-        return new Remedy(Messages.text("connect.instead", address), form -> form.moveTo(address));
+        return new Remedy(
+                Messages.text("connect.instead", address), false, form -> form.moveTo(address));
     }
 
     /// Trusts exactly this certificate from now on.
     static Remedy trust(ServerCertificate shown) {
         return new Remedy(
                 Messages.text("connect.trust"),
+                true,
                 form -> form.tls().pinned().set(shown.fingerprint()));
     }
 
@@ -28,6 +39,7 @@ record Remedy(String label, Consumer<Form> change) {
                 at.equals(work)
                         ? Messages.text("connect.signInThere", work.label())
                         : Messages.text("connect.signInAtRoot", work.label()),
+                false,
                 form -> form.extras().signInNamespace().set(at.equals(work) ? "" : "/"));
     }
 }

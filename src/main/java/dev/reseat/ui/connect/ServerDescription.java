@@ -1,5 +1,6 @@
 package dev.reseat.ui.connect;
 
+import dev.reseat.profile.Entrance;
 import dev.reseat.ui.kit.Card;
 import dev.reseat.ui.kit.Line;
 import dev.reseat.ui.text.Messages;
@@ -27,12 +28,20 @@ import java.util.stream.Stream;
 /// @param brief the answer below the address; short, because the form below must not move when it arrives
 /// @param problem more about why there is no answer
 /// @param facts more about a server that has answered
-record ServerDescription(Notice brief, Optional<Problem> problem, Optional<Card> facts) {
+/// @param open true if the expected cluster has answered and is unsealed
+record ServerDescription(
+        Notice brief, Optional<Problem> problem, Optional<Card> facts, boolean open) {
     static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("d MMM uuuu", Locale.ENGLISH);
 
     static ServerDescription hint(String text) {
         Notice brief = new Notice(text, "", Tone.NEUTRAL);
-        return new ServerDescription(brief, Optional.empty(), Optional.empty());
+        return new ServerDescription(brief, Optional.empty(), Optional.empty(), false);
+    }
+
+    static ServerDescription of(Entrance.OtherCluster other) {
+        Problem problem = Problem.of(other);
+        Notice brief = new Notice(problem.what(), "", Tone.DANGER);
+        return new ServerDescription(brief, Optional.of(problem), Optional.empty(), false);
     }
 
     static ServerDescription of(Greeting greeting, ServerAddress server, Clock clock) {
@@ -41,12 +50,14 @@ record ServerDescription(Notice brief, Optional<Problem> problem, Optional<Card>
                     new ServerDescription(
                             brief(met, clock),
                             Optional.empty(),
-                            Optional.of(facts(met, server, clock)));
+                            Optional.of(facts(met, server, clock)),
+                            !met.seal().closed());
             case Greeting.NotMet not ->
                     new ServerDescription(
                             new Notice(not.why().what(), "", Tone.DANGER),
                             Optional.of(Problem.of(not.why(), steps(not.steps()))),
-                            Optional.empty());
+                            Optional.empty(),
+                            false);
         };
     }
 

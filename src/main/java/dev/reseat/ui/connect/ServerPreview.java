@@ -1,5 +1,6 @@
 package dev.reseat.ui.connect;
 
+import dev.reseat.profile.Entrance;
 import dev.reseat.ui.state.FxValue;
 import dev.reseat.ui.state.UiServices;
 import dev.reseat.ui.text.Messages;
@@ -8,6 +9,7 @@ import dev.reseat.vault.signin.AuthMount;
 import dev.reseat.vault.signin.SignIn;
 import java.time.Clock;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import javafx.beans.property.ReadOnlyObjectProperty;
@@ -42,18 +44,17 @@ final class ServerPreview {
     }
 
     /// Asks the server in the background.
-    void look(ServerAddress typed, AddressShortener shortener) {
+    void look(ServerAddress typed, AddressShortener shortener, Entrance entrance) {
         show(LOOKING);
         int mine = looks.get();
         background.execute(() -> {
             ServerAddress server = shortener.shorten(typed);
-            ServerDescription seen = greet(server, mine);
+            ServerDescription seen = greet(entrance, server, mine);
             // Ignore the answer if the address has changed meanwhile.
             if (looks.get() == mine) {
                 shown.publish(seen);
                 // Asked afterwards, so that nobody waits for it.
-                List<AuthMount> named =
-                        seen.facts().isPresent() ? signIn.authMounts(server) : List.of();
+                List<AuthMount> named = seen.open() ? signIn.authMounts(server) : List.of();
                 if (looks.get() == mine) {
                     authMounts.publish(named);
                 }
@@ -61,16 +62,21 @@ final class ServerPreview {
         });
     }
 
-    private ServerDescription greet(ServerAddress server, int look) {
+    private ServerDescription greet(Entrance entrance, ServerAddress server, int look) {
         SignIn.Greeting greeting =
-                signIn.greet(
+                entrance.greet(
                         server,
                         stage -> {
                             if (looks.get() == look) {
                                 waiting.publish(ServerDescription.waiting(stage));
                             }
                         });
-        return ServerDescription.of(greeting, server, clock);
+        Optional<Entrance.OtherCluster> other =
+                greeting instanceof SignIn.Greeting.Met met
+                        ? entrance.doubt(met)
+                        : Optional.empty();
+        return other.map(ServerDescription::of)
+                .orElseGet(() -> ServerDescription.of(greeting, server, clock));
     }
 
     /// Where people can sign in, as the server tells everyone.

@@ -35,7 +35,7 @@ final class SignInFields extends VBox {
         mount = FieldRow.code(model, "connect-mount", form.mount());
         user = FieldRow.code(model, "connect-user", form.user());
         secret = FieldRow.secret(model, "connect-secret", form.secret());
-        errors.check(user, () -> asked().missingName(form.login().name()));
+        errors.check(user, form::missingName);
         errors.check(secret, form::missingSecret);
         form.method().subscribe(this::show);
         form.address().subscribe(_ -> promptSecret());
@@ -62,10 +62,6 @@ final class SignInFields extends VBox {
         methods.hide();
         methods.setSkin(null);
         methods.setItems(FXCollections.observableList(mounts));
-    }
-
-    private LoginFields asked() {
-        return LoginFields.of(model.form().method().get());
     }
 
     /// Says where the secret comes from if none is entered.
@@ -96,10 +92,10 @@ final class SignInFields extends VBox {
             fields = second.getChildren();
         }
         List<Node> last = fields;
-        asked.name().ifPresent(n -> last.add(FieldRow.field(n.label(), user)));
+        asked.name().ifPresent(n -> last.add(FieldRow.field(n, user)));
         asked.secret()
                 .ifPresent(s -> {
-                    VBox field = FieldRow.field(s.label(), secret);
+                    VBox field = FieldRow.field(s, secret);
                     if (!selected.mounted()) {
                         field.getStyleClass().add("wide-field");
                     }

@@ -1,7 +1,7 @@
 package dev.reseat.ui.details;
 
 import dev.reseat.session.Connection;
-import dev.reseat.ui.state.TestReads;
+import dev.reseat.session.KeptTestReads;
 import dev.reseat.ui.state.UiServices;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.Tone;
@@ -17,7 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /// The read that tests the shown mount. Tries it on request, and saves one that works. FX thread only.
 final class TestReadModel extends BackgroundQuery<TestReadModel.Shown> {
-    private final TestReads reads;
+    private final KeptTestReads reads;
 
     /// What was typed last. A late answer about something else is not saved.
     private final Map<Subject, TestRead> newest = new ConcurrentHashMap<>();
@@ -35,7 +35,7 @@ final class TestReadModel extends BackgroundQuery<TestReadModel.Shown> {
 
     TestReadModel(UiServices host) {
         super(host, Shown.NOTHING);
-        reads = new TestReads(host.remembered());
+        reads = new KeptTestReads(host.remembered());
     }
 
     /// Shows another mount. Keeps the result of the last attempt if it is the same one.

@@ -118,6 +118,7 @@ public record LiveText(BadgeText pill, String little, String line) {
                     VaultFailure.NotAccepted _,
                     VaultFailure.TokenWithheld _,
                     VaultFailure.AddressShared _,
+                    VaultFailure.OtherCluster _,
                     VaultFailure.TooLarge _,
                     VaultFailure.NoToken _ ->
                     Messages.text("live.notRead");

@@ -1,10 +1,10 @@
 package dev.reseat.ui.reload;
 
 import dev.reseat.session.Connection;
+import dev.reseat.session.KeptTestReads;
 import dev.reseat.session.Runs;
 import dev.reseat.session.Session;
 import dev.reseat.ui.state.CurrentSnapshot;
-import dev.reseat.ui.state.TestReads;
 import dev.reseat.ui.state.UiServices;
 import java.util.Optional;
 import java.util.function.Function;
@@ -28,7 +28,9 @@ public final class WindowSession {
         this.connection = connection;
         this.snapshots = snapshots;
         this.first =
-                on -> Session.open(on, runs, host.clock(), new TestReads(host.remembered())::of);
+                on ->
+                        Session.open(
+                                on, runs, host.clock(), new KeptTestReads(host.remembered())::of);
         connection.subscribe(this::follow);
         snapshots.shownProperty().subscribe(this::see);
     }

@@ -1,5 +1,6 @@
 package dev.reseat.ui.state;
 
+import dev.reseat.profile.ClusterIdentity;
 import dev.reseat.vault.ClusterSnapshot;
 import java.util.Optional;
 
@@ -8,8 +9,8 @@ import java.util.Optional;
 public interface LastSeen {
     /// Returns the same cluster and namespace as they were when the user was last connected. Its parts have the time at which they
     /// were last known to be so. Empty if unknown.
-    Optional<ClusterSnapshot> before(ClusterSnapshot now);
+    Optional<ClusterSnapshot> before(ClusterIdentity cluster, ClusterSnapshot now);
 
     /// Replaces what is stored. Doesn't block and never fails.
-    void keep(ClusterSnapshot now);
+    void keep(ClusterIdentity cluster, ClusterSnapshot now);
 }

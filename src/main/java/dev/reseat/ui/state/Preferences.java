@@ -1,14 +1,7 @@
 package dev.reseat.ui.state;
 
-import java.util.Optional;
+import dev.reseat.profile.Remembered;
 
-/// Stores view preferences across sessions: column order and widths, saved views, recent commands, test reads. Holds no secrets and no
-/// server data, except node addresses that the user accepted, and what the user typed into a named view or test read. An unreadable
-/// entry counts as missing.
-public interface Preferences {
-    Optional<String> read(String name);
-
-    /// Stores a value, replacing the earlier one. Doesn't block and never fails: a value that can't be written lasts until the
-    /// program ends.
-    void keep(String name, String look);
-}
+/// Stores view preferences across sessions: column order and widths, saved views, recent commands. Holds no server data, except
+/// what the user typed into a named view, and the user's answers about clusters.
+public interface Preferences extends Remembered {}

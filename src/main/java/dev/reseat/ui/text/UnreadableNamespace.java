@@ -52,6 +52,7 @@ public record UnreadableNamespace(Namespace namespace, Kind kind, List<Notice> s
                         VaultFailure.TokenRefused _,
                         VaultFailure.NotAccepted _,
                         VaultFailure.TokenWithheld _,
+                        VaultFailure.OtherCluster _,
                         VaultFailure.AddressShared _ ->
                         DENIED;
                 case VaultFailure.Sealed _ -> SEALED;

@@ -1,5 +1,6 @@
 package dev.reseat.ui.window;
 
+import dev.reseat.profile.ClusterMemory;
 import dev.reseat.session.Connection;
 import dev.reseat.ui.refresh.LiveConnection;
 import dev.reseat.ui.state.CurrentSnapshot;
@@ -13,13 +14,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 
 /// What the user says to addresses that only the cluster names: whether they may get the token, and whether a cluster behind a
-/// loopback address is local. Remembers it for each entered address. FX thread only.
+/// loopback address is local. Remembers it for each cluster. FX thread only.
 public final class NodeAddresses {
     private final LiveConnection live;
     private final Preferences remembered;
@@ -45,9 +44,13 @@ public final class NodeAddresses {
 
     /// Begins a connection with the answers that the user gave earlier.
     void begin(Connection signedIn) {
-        Connection made = signedIn.owning(ownNodes(signedIn));
-        made.cluster().accept(accepted(made.address()).collect(Collectors.toSet()));
+        ClusterMemory memory = signedIn.memory(remembered);
+        Connection made = signedIn.owning(memory.ownNodes());
+        made.cluster().accept(memory.accepted());
         Optional<NodeAddress> place = made.tunnelTo();
+        if (made.environment() == Environment.LOCAL) {
+            memory.elsewhere(place.isPresent());
+        }
         live.begin(place.isEmpty() ? made : made.as(Environment.PRODUCTION));
         if (place.isPresent()) {
             // only now, because beginning a connection ends the one before
@@ -62,6 +65,7 @@ public final class NodeAddresses {
                     asked.set(needed(now) ? open(to) : List.of());
                     to.tunnelTo()
                             .ifPresent(place -> {
+                                to.memory(remembered).elsewhere(true);
                                 live.regardAs(Environment.PRODUCTION, to.ownNodes());
                                 elsewhere.set(Optional.of(place));
                             });
@@ -81,42 +85,13 @@ public final class NodeAddresses {
                 .toList();
     }
 
-    private Set<NodeAddress> ownNodes(Connection to) {
-        return read(local(to.address())).collect(Collectors.toSet());
-    }
-
-    private Stream<NodeAddress> accepted(NodeAddress entered) {
-        return read(nodes(entered));
-    }
-
-    private Stream<NodeAddress> read(String key) {
-        return remembered.read(key).stream().flatMap(String::lines).map(NodeAddress::new);
-    }
-
-    private void keep(String key, Stream<NodeAddress> more) {
-        remembered.keep(
-                key,
-                Stream.concat(read(key), more)
-                        .map(NodeAddress::value)
-                        .distinct()
-                        .collect(Collectors.joining("\n")));
-    }
-
-    private static String nodes(NodeAddress entered) {
-        return "accepted nodes " + entered;
-    }
-
-    private static String local(NodeAddress entered) {
-        return "local " + entered;
-    }
-
-    /// Lets the token go to these addresses, now and whenever the user connects to the same address.
+    /// Lets the token go to these addresses, now and whenever the user connects to the same cluster.
     void accept(List<NodeAddress> nodes) {
         live.connectionProperty()
                 .get()
                 .ifPresent(to -> {
                     to.cluster().accept(Set.copyOf(nodes));
-                    keep(nodes(to.address()), nodes.stream());
+                    to.memory(remembered).accept(nodes);
                     asked.set(open(to));
                     live.refresh();
                 });
@@ -142,8 +117,10 @@ public final class NodeAddresses {
         live.connectionProperty()
                 .get()
                 .ifPresent(to -> {
-                    keep(local(to.address()), to.remoteNodes());
-                    live.regardAs(Environment.LOCAL, ownNodes(to));
+                    ClusterMemory memory = to.memory(remembered);
+                    memory.own(to.remoteNodes().toList());
+                    memory.elsewhere(false);
+                    live.regardAs(Environment.LOCAL, memory.ownNodes());
                 });
         elsewhere.set(Optional.empty());
     }

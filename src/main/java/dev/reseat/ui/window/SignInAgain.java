@@ -1,5 +1,6 @@
 package dev.reseat.ui.window;
 
+import dev.reseat.profile.ClusterIdentity;
 import dev.reseat.session.Connection;
 import dev.reseat.ui.refresh.LiveConnection;
 import dev.reseat.ui.state.Selection;
@@ -23,10 +24,18 @@ final class SignInAgain {
     /// @param environment as saved, because Reseat may regard a tunnel as production later
     /// @param namespace the first one, because the user may enter others
     private record SignedIn(
-            String name, Environment environment, NodeAddress address, Namespace namespace) {
+            String name,
+            Environment environment,
+            NodeAddress address,
+            Namespace namespace,
+            ClusterIdentity cluster) {
         static SignedIn to(Connection made) {
             return new SignedIn(
-                    made.name(), made.environment(), made.address(), made.cluster().namespace());
+                    made.name(),
+                    made.environment(),
+                    made.address(),
+                    made.cluster().namespace(),
+                    made.identity());
         }
     }
 

@@ -98,7 +98,7 @@ public final class WindowModel {
         choice.clear();
         opening.forget();
         place.set(back.map(SignInAgain.Work::screen).orElse(Screen.BOARD));
-        changes.remember(connection.environment() != Environment.PRACTICE);
+        changes.remember(connection.environment() != Environment.PRACTICE, connection.identity());
         addresses.begin(connection);
         back.ifPresentOrElse(
                 w -> w.resume(session, choice),

@@ -50,6 +50,7 @@ public interface SignIn {
         /// @param certificates the server's own first, then their issuers; empty over plain http
         /// @param latency time between the first request and its answer, without connecting
         /// @param at which of the entered addresses answered
+        /// @param clusterId empty if the server tells none, as while it is sealed
         record Met(
                 ServerTraits traits,
                 SealStatus seal,
@@ -58,7 +59,8 @@ public interface SignIn {
                 String tls,
                 List<ServerCertificate> certificates,
                 Duration latency,
-                NodeAddress at)
+                NodeAddress at,
+                String clusterId)
                 implements Greeting {}
 
         /// There is no server, or none that can be used.
@@ -69,7 +71,9 @@ public interface SignIn {
 
     sealed interface Outcome {
         /// The server accepted the token.
-        record SignedIn(Cluster cluster) implements Outcome {}
+        ///
+        /// @param clusterId empty if the server tells none
+        record SignedIn(Cluster cluster, String clusterId) implements Outcome {}
 
         record Failed(VaultFailure why) implements Outcome {}
 

@@ -14,6 +14,7 @@ import dev.reseat.fakes.HandClock;
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.fakes.SampleNodes;
 import dev.reseat.fakes.TroubledCluster;
+import dev.reseat.profile.ClusterIdentity;
 import dev.reseat.ui.state.CurrentSnapshot;
 import dev.reseat.ui.state.LastSeen;
 import dev.reseat.ui.state.Threads;
@@ -276,12 +277,13 @@ class ChangesModelTest {
         LastSeen memory =
                 new LastSeen() {
                     @Override
-                    public Optional<ClusterSnapshot> before(ClusterSnapshot now) {
+                    public Optional<ClusterSnapshot> before(
+                            ClusterIdentity cluster, ClusterSnapshot now) {
                         return Optional.ofNullable(stored.get(now.clusterName()));
                     }
 
                     @Override
-                    public void keep(ClusterSnapshot now) {
+                    public void keep(ClusterIdentity cluster, ClusterSnapshot now) {
                         stored.put(now.clusterName(), now);
                     }
                 };
@@ -299,7 +301,7 @@ class ChangesModelTest {
         assertEquals("while you were away", line.time());
 
         clock.pass(Duration.ofMinutes(1));
-        first.remember(false);
+        first.remember(false, ClusterIdentity.UNKNOWN);
         show(SampleCluster.full());
         assertEquals(
                 SampleCluster.CORP_NEW,

@@ -104,7 +104,8 @@ class ServerPreviewPicturesTest {
                                 certificate("CN=Example Servers 3", "CN=Example Root", 900),
                                 certificate("CN=Example Root", "CN=Example Root", 3000)),
                         Duration.ofMillis(12),
-                        SampleCluster.ADDRESS));
+                        SampleCluster.ADDRESS,
+                        ""));
     }
 
     private static ServerCertificate certificate(String subject, String issuer, int days) {
