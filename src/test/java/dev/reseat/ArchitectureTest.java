@@ -138,6 +138,14 @@ class ArchitectureTest {
     }
 
     @Test
+    void releaseKnowsNoWindowAndAsksNoServer() {
+        mayKnow(
+                "release",
+                List.of("vault", "reload"),
+                "a command line takes a release by the same rules");
+    }
+
+    @Test
     void profileKnowsNoWindow() {
         mayKnow(
                 "profile",
@@ -157,7 +165,7 @@ class ArchitectureTest {
     void windowKnowsNeitherWireNorJournal() {
         mayKnow(
                 "ui",
-                List.of("vault", "tunnel", "reload", "profile", "session"),
+                List.of("vault", "tunnel", "reload", "release", "profile", "session"),
                 "views show snapshots and runs, wherever these come from");
     }
 

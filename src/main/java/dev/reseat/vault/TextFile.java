@@ -68,7 +68,7 @@ public final class TextFile {
     }
 
     /// Opens any file, with the same messages.
-    static InputStream open(Path file) throws IOException {
+    public static InputStream open(Path file) throws IOException {
         if (Files.isDirectory(file)) {
             throw new IOException("it is a folder");
         }

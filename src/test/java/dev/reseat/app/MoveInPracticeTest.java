@@ -2,6 +2,7 @@ package dev.reseat.app;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.reseat.fakes.Shipped;
 import dev.reseat.practice.BadDay;
 import dev.reseat.practice.Flavour;
 import dev.reseat.reload.Verdict;
@@ -10,7 +11,6 @@ import dev.reseat.ui.kit.FileQuestion;
 import dev.reseat.ui.reload.ReloadState;
 import dev.reseat.ui.window.Toolkit;
 import dev.reseat.vault.MountPath;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +38,7 @@ class MoveInPracticeTest {
     @CsvSource({"OPENBAO_2_7_2, ONE_NODE_FAILING, copy-program-bao-3", "VAULT_2_0, ALL_WELL, ''"})
     void aProgramOfThisComputerIsRegisteredAndVerified(Flavour flavour, BadDay day, String copy)
             throws Exception {
-        Path program = Files.writeString(folder.resolve("corp-sso_v1.1.0"), "\u007fELF");
+        Path program = Shipped.file("corp-sso_v1.1.0", Shipped.elf(Shipped.AMD64, "")).in(folder);
         try (App app = Toolkit.on(() -> OpenProgram.app(folder, Map.of(), Platform::runLater))) {
             Window window = OpenProgram.window(app);
             Toolkit.run(() -> {

@@ -24,7 +24,6 @@ import dev.reseat.vault.Catalog;
 import dev.reseat.vault.MountPath;
 import dev.reseat.vault.PluginBuild;
 import dev.reseat.vault.PluginType;
-import dev.reseat.vault.ProgramFile;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -166,17 +165,15 @@ record MovingMounts(RaftCluster cluster, ReloadScope scope) {
                 new ReloadTarget.OfMounts(paths()), scope, Pace.CAREFUL, List.of(), version);
     }
 
-    private static void register(Operator operator) throws IOException {
-        ProgramFile program = ProgramFile.read(NEXT.file());
-        assertEquals("", program.objection());
+    private static void register(Operator operator) {
         run(
                 operator,
                 new ReloadTarget.CatalogEntry(
                         PluginType.SECRET,
                         NEXT.name(),
-                        new PluginBuild(program.version(), program.sha256()),
+                        new PluginBuild(NEXT.version(), NEXT.sha256()),
                         false,
-                        program.name(),
+                        NEXT.command(),
                         0,
                         List.of(),
                         ""));

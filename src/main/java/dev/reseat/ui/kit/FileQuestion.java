@@ -39,7 +39,7 @@ public final class FileQuestion extends Event {
         public Answer answer(Path chosen, int selected) {
             String name = String.valueOf(chosen.getFileName());
             int typed = kindOf(name);
-            if (!saves() || typed == selected) {
+            if (!saves() || kinds.isEmpty() || typed == selected) {
                 return new Answer(chosen, selected, true);
             }
             if (typed >= 0 && !name.equals(proposed)) {

@@ -1,10 +1,10 @@
 package dev.reseat.ui.reload.version;
 
-import dev.reseat.reload.Pace;
-import dev.reseat.reload.ReloadChoice;
+import dev.reseat.release.Declaration;
+import dev.reseat.release.NewVersion;
+import dev.reseat.release.VersionForm;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadRun;
-import dev.reseat.reload.ReloadScope;
 import dev.reseat.session.Approval;
 import dev.reseat.session.Connection;
 import dev.reseat.session.Refusal;
@@ -14,16 +14,13 @@ import dev.reseat.ui.reload.WindowSession;
 import dev.reseat.ui.state.CurrentSnapshot;
 import dev.reseat.ui.state.Practice;
 import dev.reseat.ui.state.Threads;
-import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.VerdictBadge;
 import dev.reseat.vault.Assessment;
-import dev.reseat.vault.Catalog;
 import dev.reseat.vault.EntrySource;
 import dev.reseat.vault.PluginType;
-import dev.reseat.vault.ProgramFile;
 import dev.reseat.vault.signin.Environment;
-import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import javafx.beans.property.ReadOnlyObjectProperty;
@@ -37,6 +34,7 @@ public final class NewVersionModel {
     private final WindowSession session;
     private final Practice practice;
     private final Threads threads;
+    private final ReleaseModel release;
 
     private final Runnable readAgain;
     private final ReadOnlyObjectWrapper<Optional<Subject>> subject =
@@ -58,8 +56,6 @@ public final class NewVersionModel {
         /// @param trouble why the last attempt failed, as a sentence; empty if there was none
         record Editing(String trouble) implements Step {}
 
-        record Reading(Path file) implements Step {}
-
         record Registering() implements Step {}
     }
 
@@ -71,6 +67,7 @@ public final class NewVersionModel {
         this.session = session;
         this.practice = practice;
         this.threads = threads;
+        this.release = new ReleaseModel(threads);
 
         this.readAgain = readAgain;
         connection.addListener((_, _, now) -> {
@@ -92,62 +89,43 @@ public final class NewVersionModel {
     private void show(Optional<Subject> next) {
         awaited = Optional.empty();
         step.set(new Step.Editing(""));
+        release.clear();
         subject.set(next);
     }
 
-    /// Reads a program in the background. Only the newest file counts, and none during a registration.
-    void read(Path path, Consumer<ProgramFile> found) {
-        Step reading = new Step.Reading(path);
-        if (!registering()) {
-            step.set(reading);
-            threads.ask(
-                    () -> program(path),
-                    program -> {
-                        if (step.get().equals(reading)) {
-                            found.accept(program);
-                            step.set(new Step.Editing(program.objection()));
-                        }
-                    });
+    ReleaseModel release() {
+        return release;
+    }
+
+    /// Reads the files of a release, except during a registration.
+    void read(List<Path> files) {
+        if (!registering() && !files.isEmpty()) {
+            step.set(new Step.Editing(""));
+            subject.get().ifPresent(s -> release.read(files, s.name()));
         }
     }
 
-    private static ProgramFile program(Path path) {
-        try {
-            return ProgramFile.read(path);
-        } catch (IOException e) {
-            String why = Messages.text("version.file.trouble", String.valueOf(e.getMessage()));
-            return new ProgramFile("", "", why);
-        }
-    }
-
-    /// Returns the way in which the new version gets into the catalog: like the highest declared one, if there is any.
-    EntrySource way() {
+    /// Returns the rules for the plugin's new version. Empty while the dialog is closed or the cluster unread.
+    Optional<NewVersion> rules() {
         return subject.get()
                 .flatMap(s ->
-                        catalog()
-                                .flatMap(c ->
-                                        c.newestDeclared(s.type(), s.name()).flatMap(c::source)))
-                .orElse(EntrySource.API);
+                        shownProperty().get().map(now -> new NewVersion(s.type(), s.name(), now)));
     }
 
-    /// Returns true if the new version can name an image.
+    EntrySource way() {
+        return rules().map(NewVersion::way).orElse(EntrySource.API);
+    }
+
     boolean takesImage() {
-        return way() == EntrySource.DECLARED_IMAGE
-                || shownProperty()
-                        .get()
-                        .filter(a -> a.snapshot().traits().registersImages())
-                        .isPresent();
+        return rules().filter(NewVersion::takesImage).isPresent();
     }
 
-    /// Returns the declaration that a form describes. Empty if that isn't complete, or if the plugin isn't declared.
+    Optional<String> problem(VersionForm form) {
+        return rules().flatMap(r -> r.problem(form));
+    }
+
     Optional<Declaration> declaration(VersionForm form) {
-        return catalog()
-                .filter(_ -> form.problem(way()).isEmpty())
-                .flatMap(c -> Declaration.of(form.block(), c));
-    }
-
-    private Optional<Catalog> catalog() {
-        return shownProperty().get().flatMap(a -> a.snapshot().catalog().known());
+        return rules().flatMap(r -> r.declaration(form));
     }
 
     /// Notes the version that the form shows, or that the catalog has changed. Goes on once a missing version is declared.
@@ -177,17 +155,8 @@ public final class NewVersionModel {
     /// Plans the registration that a form describes. Empty if that isn't complete.
     Optional<ReloadPlan> plan(VersionForm form) {
         return session.get()
-                .filter(_ -> form.problem().isEmpty())
-                .flatMap(on ->
-                        shownProperty()
-                                .get()
-                                .map(now ->
-                                        on.draft(
-                                                now,
-                                                new ReloadChoice(
-                                                        form.entry(),
-                                                        ReloadScope.LOCAL,
-                                                        Pace.CAREFUL))));
+                .filter(_ -> problem(form).isEmpty())
+                .flatMap(on -> shownProperty().get().map(now -> on.draft(now, form.choice())));
     }
 
     /// Returns the connection whose name the user has to type. Empty if there is none, or nothing is sent.

@@ -1,5 +1,8 @@
 package dev.reseat.ui.reload.version;
 
+import dev.reseat.release.Declaration;
+import dev.reseat.release.Program;
+import dev.reseat.release.VersionForm;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.ui.kit.Card;
 import dev.reseat.ui.kit.CardStack;
@@ -19,7 +22,6 @@ import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.Tone;
 import dev.reseat.vault.EntrySource;
 import dev.reseat.vault.PluginBlock;
-import dev.reseat.vault.ProgramFile;
 import java.io.File;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,9 +63,13 @@ public final class NewVersionView extends Overlay {
     private @Nullable PluginBlock copied;
     private final Label about = PanelWidgets.words("", "muted");
 
-    /// Version in the name of the last file.
-    private String toldVersion = "";
+    /// The program from which the fields were filled.
+    private Optional<Program> taken = Optional.empty();
 
+    /// The file name that Reseat filled in. It follows the version until the user changes it or saves the program.
+    private String proposed = "";
+
+    private final CardStack shipped = new CardStack("reload-part", this::requestFocus);
     private final Label reading = PanelWidgets.words("", "muted");
     private final CardStack cards = new CardStack("reload-part", this::requestFocus);
 
@@ -94,6 +100,7 @@ public final class NewVersionView extends Overlay {
                                 "overlay-body",
                                 about,
                                 PanelWidgets.row("reload-buttons", choose, reading),
+                                shipped,
                                 new HBox(10, number, file),
                                 PanelWidgets.field(Messages.text("version.sum"), sum),
                                 download,
@@ -114,6 +121,8 @@ public final class NewVersionView extends Overlay {
             e.consume();
         });
         card.setOnDragDropped(this::drop);
+        version.textProperty().subscribe(this::followVersion);
+        model.release().stateProperty().addListener((_, _, now) -> showRelease(now));
         inputs().forEach(i -> i.textProperty().addListener((_, _, _) -> showState()));
         model.subjectProperty().subscribe(this::show);
         model.shownProperty().subscribe(() -> showState());
@@ -153,23 +162,23 @@ public final class NewVersionView extends Overlay {
         FileQuestion.ask(
                 choose,
                 new FileQuestion.Asked(Messages.text("version.choose"), "", List.of()),
-                answer -> model.read(answer.file(), this::fill));
+                answer -> model.read(List.of(answer.file())));
     }
 
     private void drop(DragEvent e) {
         List<File> files = e.getDragboard().getFiles();
-        if (!files.isEmpty()) {
-            model.read(files.getFirst().toPath(), this::fill);
-        }
+        model.read(files.stream().map(File::toPath).toList());
         e.setDropCompleted(!files.isEmpty());
         e.consume();
     }
 
     private void show(Optional<Subject> subject) {
         if (subject.isEmpty()) {
+            taken = Optional.empty();
             // the values of variables can be secrets
             inputs().forEach(TextInputControl::clear);
             copied = null;
+            shipped.show(List.of());
             cards.show(List.of());
             close();
             return;
@@ -180,16 +189,52 @@ public final class NewVersionView extends Overlay {
         open();
     }
 
-    /// Takes over what the file tells. What the user typed for another file is outdated.
-    private void fill(ProgramFile read) {
-        boolean usable = !read.sha256().isEmpty();
-        sum.setText(read.sha256());
-        command.setText(usable ? read.name() : "");
-        String told = usable ? read.version() : "";
-        if (!told.isEmpty() || version.getText().equals(toldVersion)) {
+    private void showRelease(ReleaseModel.State now) {
+        if (now instanceof ReleaseModel.State.Taken(_, var program, var saving)) {
+            if (!taken.equals(Optional.of(program))) {
+                fill(Optional.of(program));
+            }
+            if (saving instanceof ReleaseModel.Saving.Done(var saved)) {
+                proposed = "";
+                command.setText(String.valueOf(saved.getFileName()));
+            }
+        } else if (!(now instanceof ReleaseModel.State.None)) {
+            fill(Optional.empty());
+        }
+        showState();
+        body.setVvalue(0);
+    }
+
+    /// Takes over what a program tells. A version that the user typed stays, unless the program tells one.
+    private void fill(Optional<Program> program) {
+        String told = program.map(Program::version).orElse("");
+        boolean typed = !version.getText().equals(taken.map(Program::version).orElse(""));
+        taken = program;
+        if (!told.isEmpty() || !typed) {
             version.setText(told);
         }
-        toldVersion = told;
+        sum.setText(program.map(Program::sha256).orElse(""));
+        propose();
+    }
+
+    private void followVersion() {
+        if (taken.isPresent() && command.getText().equals(proposed)) {
+            propose();
+        }
+    }
+
+    private void propose() {
+        proposed =
+                taken.flatMap(p -> model.rules().map(r -> r.fileName(p, version.getText())))
+                        .orElse("");
+        command.setText(proposed);
+    }
+
+    private void save(String as) {
+        FileQuestion.ask(
+                choose,
+                new FileQuestion.Asked(Messages.text("version.save.title"), as, List.of()),
+                answer -> model.release().save(answer.file(), answer.confirmed()));
     }
 
     private Optional<VersionForm> form() {
@@ -238,11 +283,22 @@ public final class NewVersionView extends Overlay {
         showFields(way);
         name.askFor(model.guarded(form));
         NewVersionModel.Step step = model.stepProperty().get();
+        ReleaseModel.State release = model.release().stateProperty().get();
         reading.setText(
-                step instanceof NewVersionModel.Step.Reading(var read)
-                        ? Messages.text("version.reading", String.valueOf(read.getFileName()))
+                release instanceof ReleaseModel.State.Reading(var files)
+                        ? Messages.text(
+                                "version.reading", String.valueOf(files.getFirst().getFileName()))
                         : "");
-        List<Card> all = new ArrayList<>(mistakes(form, way, step));
+        shipped.show(
+                model
+                        .rules()
+                        .flatMap(r ->
+                                new ReleaseCard(model.release(), r, form, this::save).of(release))
+                        .stream()
+                        .toList());
+        // In a low window, the card needs the room.
+        Visibility.show(about, !shipped.isVisible() || way.declared() || model.simulated());
+        List<Card> all = new ArrayList<>(mistakes(form, step));
         all.addAll(way.declared() ? showDeclaration(form) : showRegistration(form));
         cards.show(all);
     }
@@ -267,7 +323,7 @@ public final class NewVersionView extends Overlay {
         register.setText(
                 Messages.text(
                         sends ? "version.registering" : "version.register",
-                        form.problem().isPresent() ? "" : form.listedVersion()));
+                        model.problem(form).isPresent() ? "" : form.listedVersion()));
         register.setDisable(sends || model.approval(form, name.input().getText()).isEmpty());
         return plan.map(PlanCards::all).orElse(List.of());
     }
@@ -277,24 +333,23 @@ public final class NewVersionView extends Overlay {
         boolean usable = now.filter(Declaration::usable).isPresent();
         boolean missing = now.filter(d -> d.state() == Declaration.State.MISSING).isPresent();
         String copy =
-                missing && form.block().equals(copied)
+                missing && now.orElseThrow().block().equals(copied)
                         ? "version.declare.copied"
                         : "version.declare.copy";
         register.setText(
                 Messages.text(usable ? "version.declare.use" : copy, form.listedVersion()));
         register.setDisable(!usable && !missing);
-        return now.map(Declaration::card).stream().toList();
+        return now.map(d -> new DeclarationCard(d).card()).stream().toList();
     }
 
     /// Says what is wrong with the form, the last failure first. A form that nobody has filled in yet has no mistake.
-    private static List<Card> mistakes(
-            VersionForm form, EntrySource way, NewVersionModel.Step step) {
+    private List<Card> mistakes(VersionForm form, NewVersionModel.Step step) {
         List<Card> all = new ArrayList<>();
         if (step instanceof NewVersionModel.Step.Editing(var trouble) && !trouble.isEmpty()) {
             all.add(Card.framed("version-trouble", Tone.DANGER, trouble));
         }
         boolean begun = !(form.version() + form.sha256() + form.command()).isBlank();
-        form.problem(way)
+        model.problem(form)
                 .filter(_ -> begun)
                 .ifPresent(
                         why -> all.add(Card.section("version-problem", "").with(Line.muted(why))));

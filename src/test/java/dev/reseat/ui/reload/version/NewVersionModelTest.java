@@ -10,9 +10,10 @@ import dev.reseat.fakes.FakePractice;
 import dev.reseat.fakes.FakeRuns;
 import dev.reseat.fakes.FakeServices;
 import dev.reseat.fakes.SampleCluster;
+import dev.reseat.release.Declaration;
+import dev.reseat.release.VersionForm;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
-import dev.reseat.reload.ReloadTarget.CatalogEntry;
 import dev.reseat.session.Connection;
 import dev.reseat.ui.reload.WindowSession;
 import dev.reseat.ui.state.CurrentSnapshot;
@@ -23,10 +24,7 @@ import dev.reseat.vault.EntrySource;
 import dev.reseat.vault.Plugin;
 import dev.reseat.vault.PluginBuild;
 import dev.reseat.vault.PluginType;
-import dev.reseat.vault.ProgramFile;
 import dev.reseat.vault.signin.Environment;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.ZoneOffset;
@@ -39,8 +37,6 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 class NewVersionModelTest {
     private static final String SUM = "ab".repeat(32);
@@ -77,27 +73,6 @@ class NewVersionModelTest {
                 PluginType.AUTH, "corp-sso", version, sum, command, "-v", "KEY=s3cret-value", "");
     }
 
-    @ParameterizedTest
-    @CsvSource({
-        "new, ab, sso, three numbers",
-        "v1.0.0+builtin, AB, sso, own plugins",
-        "v1.0.0, x, sso, 64 hexadecimal",
-        "v1.0.0, ab, '', file’s name in",
-        "v1.0.0, ab, /opt/plugins/sso, only the file’s name",
-    })
-    void aMistakeIsSaidInOneSentence(String version, String sum, String command, String says) {
-        String problem = form(version, sum.repeat(32), command).problem().orElseThrow();
-        assertTrue(problem.contains(says), problem);
-    }
-
-    @Test
-    void theServersSpellingOfAVersionIsUsed() {
-        CatalogEntry entry =
-                form("1.0.0", "sha256:" + SUM.toUpperCase(java.util.Locale.ROOT), "sso").entry();
-        assertEquals("corp-sso v1.0.0", entry.label());
-        assertEquals(SUM, entry.build().sha256());
-    }
-
     @Test
     void productionAsksForItsName() {
         connection.set(connection.get().map(c -> c.as(Environment.PRODUCTION)));
@@ -130,7 +105,7 @@ class NewVersionModelTest {
     void aFileThatIsDroppedDuringARegistrationStartsNoSecondOne() {
         VersionForm form = form("v1.0.0", SUM, "sso");
         model.register(form, "");
-        model.read(Path.of("gone"), _ -> {});
+        model.read(List.of(Path.of("gone")));
         model.register(form, "");
         assertEquals(1, runs.started().size());
     }
@@ -211,7 +186,11 @@ class NewVersionModelTest {
         Plugin same = row("v1.0.0", SUM);
         declared(Map.of(same, EntrySource.API), same);
         assertEquals(Declaration.State.REGISTERED, awaited(form));
-        assertFalse(model.declaration(form).orElseThrow().card().text().contains("sha256sum"));
+        assertFalse(
+                new DeclarationCard(model.declaration(form).orElseThrow())
+                        .card()
+                        .text()
+                        .contains("sha256sum"));
         Plugin other = row("v1.0.0", "ef".repeat(32));
         declared(Map.of(other, EntrySource.DECLARED_FILE), other);
         assertEquals(Declaration.State.OTHER_FILE, awaited(form));
@@ -273,14 +252,18 @@ class NewVersionModelTest {
     }
 
     @Test
-    void aChosenProgramTellsItsSumAndATroubledOneItsTrouble(@TempDir Path folder)
-            throws IOException {
-        List<ProgramFile> read = new ArrayList<>();
-        model.read(Files.writeString(folder.resolve("corp-sso_v1.0.0"), "\u007fELF"), read::add);
-        assertEquals("v1.0.0", read.getFirst().version());
-        model.read(folder.resolve("gone"), read::add);
+    void onlyTheNewestFilesCountAndNoneAfterClosing(@TempDir Path folder) {
+        List<Runnable> background = new ArrayList<>();
+        ReleaseModel release = new ReleaseModel(new Threads(Runnable::run, background::add));
+        release.read(List.of(folder.resolve("first")), "corp-sso");
+        release.read(List.of(folder.resolve("second")), "corp-sso");
+        background.reversed().forEach(Runnable::run);
         assertEquals(
-                new NewVersionModel.Step.Editing("This file can’t be read: it doesn’t exist."),
-                model.stepProperty().get());
+                new ReleaseModel.State.Refused("second can’t be read: it doesn’t exist."),
+                release.stateProperty().get());
+
+        release.clear();
+        background.forEach(Runnable::run);
+        assertEquals(new ReleaseModel.State.None(), release.stateProperty().get());
     }
 }

@@ -1,8 +1,10 @@
-package dev.reseat.ui.reload.version;
+package dev.reseat.release;
 
+import dev.reseat.reload.Pace;
+import dev.reseat.reload.ReloadChoice;
+import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget.CatalogEntry;
 import dev.reseat.reload.SecretValues;
-import dev.reseat.ui.text.Messages;
 import dev.reseat.vault.EntrySource;
 import dev.reseat.vault.PluginBlock;
 import dev.reseat.vault.PluginBuild;
@@ -20,7 +22,7 @@ import java.util.regex.Pattern;
 /// @param arguments one in each line
 /// @param variables `NAME=value` in each line
 /// @param image container image in place of a program; may be empty
-record VersionForm(
+public record VersionForm(
         PluginType type,
         String name,
         String version,
@@ -32,43 +34,62 @@ record VersionForm(
     private static final Pattern VERSION =
             Pattern.compile("v?\\d+\\.\\d+\\.\\d+(-[0-9A-Za-z.-]+)?(\\+[0-9A-Za-z.-]+)?");
     private static final Pattern SUM = Pattern.compile("(sha256:)?[0-9a-fA-F]{64}");
+    private static final Pattern BLANK = Pattern.compile("[\\s\\p{Z}]");
     private static final Pattern VARIABLE = Pattern.compile("[A-Za-z_]\\w*=.*");
-
-    /// Returns why this can't be registered, as a sentence. Empty if it can.
-    Optional<String> problem() {
-        return problem(EntrySource.API);
-    }
 
     /// Returns why this can't get into the catalog in that way, as a sentence. Empty if it can.
     Optional<String> problem(EntrySource way) {
         boolean download = way == EntrySource.DECLARED_IMAGE;
         Map<String, Boolean> wrong = new LinkedHashMap<>();
-        wrong.put("version.number.wrong", !VERSION.matcher(version.strip()).matches());
-        wrong.put("version.number.builtin", version.contains("+builtin"));
-        wrong.put("version.sum.wrong", !SUM.matcher(sha256.strip()).matches());
-        wrong.put("version.binary.missing", download && command.isBlank());
-        wrong.put("version.image.missing", download && image.isBlank());
-        wrong.put("version.command.missing", command.isBlank() && image.isBlank());
         wrong.put(
-                "version.command.folder",
+                "Enter the version as three numbers, such as v1.2.0.",
+                !VERSION.matcher(version.strip()).matches());
+        wrong.put(
+                "Versions with +builtin belong to the server’s own plugins.",
+                version.contains("+builtin"));
+        wrong.put(
+                "A SHA-256 checksum has 64 hexadecimal digits.",
+                !SUM.matcher(sha256.strip()).matches());
+        wrong.put("Enter the file’s name in the image.", download && command.isBlank());
+        wrong.put(
+                "Enter the image, as in the blocks of the other versions.",
+                download && image.isBlank());
+        wrong.put(
+                "Enter the file’s name in the plugin directory.",
+                command.isBlank() && image.isBlank());
+        wrong.put(
+                "Enter only the file’s name. Servers look for it in their plugin directory.",
                 !download && (command.contains("/") || command.contains("\\")));
         wrong.put(
-                "version.variable.wrong",
+                "Servers split the file’s name at blanks, and take the rest for arguments. Give the file a name without blanks.",
+                image.isBlank() && BLANK.matcher(command.strip()).find());
+        wrong.put(
+                "Write each variable as NAME=value.",
                 lines(variables).stream().anyMatch(v -> !VARIABLE.matcher(v).matches()));
         return wrong.entrySet().stream()
                 .filter(Map.Entry::getValue)
-                .map(e -> Messages.text(e.getKey()))
+                .map(Map.Entry::getKey)
                 .findFirst();
     }
 
-    /// Returns the version as servers list it: `v1.0.0`.
-    String listedVersion() {
+    /// Returns the version with `v`. Empty if it isn't a version.
+    static String listed(String version) {
         String bare = version.strip();
-        return bare.startsWith("v") ? bare : "v" + bare;
+        return VERSION.matcher(bare).matches() ? "v" + bare.replaceFirst("^v", "") : "";
+    }
+
+    /// Returns the version as servers list it: `v1.0.0`. Empty if it isn't a version.
+    public String listedVersion() {
+        return listed(version);
+    }
+
+    /// Returns what a session plans to register it.
+    public ReloadChoice choice() {
+        return new ReloadChoice(entry(), ReloadScope.LOCAL, Pace.CAREFUL);
     }
 
     /// Returns the entry without the values of arguments and variables.
-    CatalogEntry entry() {
+    public CatalogEntry entry() {
         String sum = sha256.strip().toLowerCase(Locale.ROOT).replaceFirst("^sha256:", "");
         return new CatalogEntry(
                 type,
@@ -93,8 +114,14 @@ record VersionForm(
                 lines(variables));
     }
 
-    SecretValues secrets() {
+    public SecretValues secrets() {
         return SecretValues.of(lines(arguments), values());
+    }
+
+    /// Leaves out the values, because they can be secrets.
+    @Override
+    public String toString() {
+        return "form for " + name + " " + version;
     }
 
     private Map<String, String> values() {

@@ -1,9 +1,5 @@
-package dev.reseat.ui.reload.version;
+package dev.reseat.release;
 
-import dev.reseat.ui.kit.Card;
-import dev.reseat.ui.kit.Line;
-import dev.reseat.ui.text.Messages;
-import dev.reseat.ui.text.Tone;
 import dev.reseat.vault.Catalog;
 import dev.reseat.vault.EntrySource;
 import dev.reseat.vault.Plugin;
@@ -13,8 +9,8 @@ import java.util.Optional;
 /// A new version of a plugin that the server's configuration declares. The user adds its block there, and Reseat waits. Pure.
 ///
 /// @param sibling the highest declared version
-record Declaration(PluginBlock block, Plugin sibling, State state) {
-    enum State {
+public record Declaration(PluginBlock block, Plugin sibling, State state) {
+    public enum State {
         /// The catalog lacks the version. Only now may its block be added.
         MISSING,
         DECLARED,
@@ -49,33 +45,7 @@ record Declaration(PluginBlock block, Plugin sibling, State state) {
     }
 
     /// Returns true if mounts can move to the version now.
-    boolean usable() {
+    public boolean usable() {
         return state == State.DECLARED || state == State.LISTED;
-    }
-
-    Card card() {
-        String version = block.build().version();
-        return switch (state) {
-            case MISSING -> steps(version);
-            case DECLARED -> said(Tone.SUCCESS, "version.declare.found");
-            case LISTED -> said(Tone.NEUTRAL, "version.declare.listed");
-            case REGISTERED -> said(Tone.DANGER, "version.declare.registered");
-            case OTHER_FILE -> said(Tone.DANGER, "version.declare.other");
-        };
-    }
-
-    private Card said(Tone tone, String key) {
-        return Card.framed("version-declared", tone, "")
-                .with(Line.plain(Messages.text(key, block.build().version())));
-    }
-
-    private Card steps(String version) {
-        String program = block.image().isEmpty() ? "version.declare.file" : "version.declare.image";
-        return Card.section("version-declare", "")
-                .with(
-                        Line.step(Messages.text(program, block.file())),
-                        Line.step(Messages.text("version.declare.add", sibling.build().version())),
-                        new Line(Line.Mark.QUOTE, block.text()),
-                        Line.step(Messages.text("version.declare.signal", version)));
     }
 }

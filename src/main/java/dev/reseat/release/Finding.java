@@ -1,0 +1,34 @@
+package dev.reseat.release;
+
+/// Something that the user should know about a program before registering it.
+///
+/// @param text one or two sentences
+public record Finding(Code code, String text) {
+    public enum Code {
+        /// A checksum list has the sum of the program or its archive.
+        SUM_CONFIRMED,
+        SUM_UNCHECKED,
+        /// Only a checksum list was read.
+        PROGRAM_UNREAD,
+        VERSION_FROM_BUILD,
+        NO_VERSION,
+        VERSIONS_DIFFER,
+        OTHER_SYSTEM,
+        OTHER_PROCESSOR,
+        FILE_UNUSED
+    }
+
+    /// Returns true if it speaks against the program.
+    public boolean warns() {
+        return switch (code) {
+            case VERSIONS_DIFFER, OTHER_SYSTEM, OTHER_PROCESSOR -> true;
+            case SUM_CONFIRMED,
+                    SUM_UNCHECKED,
+                    PROGRAM_UNREAD,
+                    VERSION_FROM_BUILD,
+                    NO_VERSION,
+                    FILE_UNUSED ->
+                    false;
+        };
+    }
+}

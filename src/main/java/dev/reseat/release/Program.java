@@ -1,0 +1,148 @@
+package dev.reseat.release;
+
+import dev.reseat.release.Finding.Code;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// A plugin's program in a release: a file of its own, a file in an archive, or only a line of a checksum list.
+public final class Program {
+    private final String name;
+    private final String sha256;
+    private final Platform platform;
+    private final String builtVersion;
+    private final Source source;
+    private final String confirmedBy;
+
+    /// @param number its place in the file
+    /// @param kind of the program; `TEXT` for a line of a list
+    record Source(ShippedFile file, int number, FileKind kind) {}
+
+    /// @param builtVersion from Go's build information; may be empty
+    /// @param confirmedBy a sentence about the list that has its sum; empty if none has
+    Program(
+            String name,
+            String sha256,
+            Platform platform,
+            String builtVersion,
+            Source source,
+            String confirmedBy) {
+        this.name = name;
+        this.sha256 = sha256;
+        this.platform = platform;
+        this.builtVersion = builtVersion;
+        this.source = source;
+        this.confirmedBy = confirmedBy;
+    }
+
+    Program confirmed(String file, ChecksumList list) {
+        String sentence = "%s matches its sum in %s.".formatted(file, list.name());
+        return new Program(name, sha256, platform, builtVersion, source, sentence);
+    }
+
+    Source source() {
+        return source;
+    }
+
+    /// Returns its name with the folders that it has in its archive. Only for showing.
+    public String name() {
+        return name;
+    }
+
+    /// Returns the sum of the program itself, which is the one that the catalog needs.
+    public String sha256() {
+        return sha256;
+    }
+
+    public Platform platform() {
+        return platform;
+    }
+
+    /// Returns the name of the file that the user gave.
+    public String shippedAs() {
+        return source.file().name();
+    }
+
+    public boolean packed() {
+        return source.file().kind().opens();
+    }
+
+    /// Returns false if only its line in a checksum list is known. Then it can't be saved.
+    public boolean present() {
+        return source.kind().executable();
+    }
+
+    /// Says what it is: `Linux, arm64` or `script`. Empty if only its line in a list is known.
+    public String description() {
+        return source.kind() == FileKind.SCRIPT ? "script" : platform.label();
+    }
+
+    /// Returns the version by the names, or else by Go's build information, with `v`. Empty if nothing tells it.
+    public String version() {
+        return namedVersion().isEmpty() ? builtVersion : namedVersion();
+    }
+
+    private String namedVersion() {
+        return Stream.of(shippedAs(), FileNames.last(name), name)
+                .map(FileNames::version)
+                .filter(version -> !version.isEmpty())
+                .findFirst()
+                .orElse("");
+    }
+
+    /// Returns what speaks for and against it.
+    List<Finding> findings() {
+        List<Finding> all = new ArrayList<>(List.of(sum()));
+        if (!platform.system().isEmpty() && !platform.system().equals(Platform.LINUX)) {
+            all.add(
+                    new Finding(
+                            Code.OTHER_SYSTEM,
+                            "It’s built for %s, so servers on Linux can’t start it."
+                                    .formatted(platform.system())));
+        }
+        if (version().isEmpty()) {
+            all.add(
+                    new Finding(
+                            Code.NO_VERSION,
+                            "Neither its name nor its content tells the version."));
+        } else if (namedVersion().isEmpty()) {
+            all.add(
+                    new Finding(
+                            Code.VERSION_FROM_BUILD,
+                            version() + " is from Go’s build information."));
+        } else if (!builtVersion.isEmpty()
+                && !withoutMetadata(builtVersion).equals(withoutMetadata(version()))) {
+            all.add(
+                    new Finding(
+                            Code.VERSIONS_DIFFER,
+                            "Its name says %s, but Go’s build information says %s."
+                                    .formatted(version(), builtVersion)));
+        }
+        return all;
+    }
+
+    private static String withoutMetadata(String version) {
+        return version.replaceFirst("\\+.*", "");
+    }
+
+    private Finding sum() {
+        if (!present()) {
+            return new Finding(
+                    Code.PROGRAM_UNREAD,
+                    "The sum is from %s. Reseat hasn’t seen the program.".formatted(shippedAs()));
+        }
+        return confirmedBy.isEmpty()
+                ? new Finding(
+                        Code.SUM_UNCHECKED,
+                        "Reseat found no checksum list for it, so the download isn’t checked.")
+                : new Finding(Code.SUM_CONFIRMED, confirmedBy);
+    }
+
+    /// Writes the program as an executable file, whole or not at all. Blocks.
+    ///
+    /// @param mayReplace allows replacing a file with other content
+    public void save(Path file, boolean mayReplace) throws ReleaseException {
+        new ProgramCopy(this, file.toAbsolutePath()).write(mayReplace);
+    }
+}

@@ -1,0 +1,207 @@
+package dev.reseat.release;
+
+import dev.reseat.release.ReleaseException.Code;
+import dev.reseat.vault.TextFile;
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Enumeration;
+import java.util.Optional;
+import java.util.zip.CRC32;
+import java.util.zip.CheckedInputStream;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+
+/// A file of a release on this computer. Passes on the files inside it as streams, so nothing is unpacked to disk and no
+/// name in an archive becomes a path.
+record ShippedFile(Path path, FileKind kind) {
+    /// In bytes, both packed and unpacked. Vault itself has half of this.
+    static final long LARGEST = 1_000_000_000;
+
+    static final int MOST_ENTRIES = 10_000;
+
+    /// Receives each file of an archive, or the file itself if it is no archive.
+    interface Visitor {
+        /// Takes a regular file.
+        ///
+        /// @param number counts from 0, because names can repeat
+        /// @param content needn't be read to its end
+        void file(int number, String name, InputStream content)
+                throws IOException, ReleaseException;
+
+        default void link(String name) {}
+    }
+
+    /// Reads only the first bytes.
+    static ShippedFile at(Path path) throws ReleaseException {
+        // Opening a pipe would wait for a writer.
+        if (Files.exists(path) && !Files.isRegularFile(path) && !Files.isDirectory(path)) {
+            throw unreadable(path, "it isn’t a regular file");
+        }
+        try (InputStream in = TextFile.open(path)) {
+            ShippedFile file = new ShippedFile(path, FileKind.of(in.readNBytes(FileKind.HEAD)));
+            if ((file.kind.opens() || file.kind.executable()) && Files.size(path) > LARGEST) {
+                throw file.tooLarge("is larger than 1 GB");
+            }
+            return file;
+        } catch (IOException e) {
+            throw unreadable(path, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static ReleaseException unreadable(Path path, String clause) {
+        return new ReleaseException(
+                Code.UNREADABLE, "%s can’t be read: %s.".formatted(FileNames.of(path), clause));
+    }
+
+    private ReleaseException tooLarge(String clause) {
+        return new ReleaseException(
+                Code.TOO_LARGE, "%s %s, which is too much for a plugin.".formatted(name(), clause));
+    }
+
+    String name() {
+        return FileNames.of(path);
+    }
+
+    String sha256() throws ReleaseException {
+        try (InputStream in = TextFile.open(path)) {
+            return Copied.from(in, OutputStream.nullOutputStream()).sha256();
+        } catch (IOException e) {
+            throw unreadable(path, String.valueOf(e.getMessage()));
+        }
+    }
+
+    void visit(Visitor visitor) throws ReleaseException {
+        try {
+            if (kind == FileKind.ZIP) {
+                zip(visitor);
+            } else {
+                stream(visitor);
+            }
+        } catch (Limit.Exceeded _) {
+            throw tooLarge("unpacks to more than 1 GB");
+        } catch (IOException | IllegalArgumentException e) {
+            if (!kind.opens() || !Files.isReadable(path)) {
+                throw unreadable(path, String.valueOf(e.getMessage()));
+            }
+            throw new ReleaseException(
+                    Code.DAMAGED,
+                    "%s is %s, but it’s incomplete%s. Download it again."
+                            .formatted(
+                                    name(),
+                                    kind.noun(),
+                                    kind == FileKind.ZIP
+                                            ? ", damaged or encrypted"
+                                            : " or damaged"));
+        }
+    }
+
+    private void zip(Visitor visitor) throws IOException, ReleaseException {
+        // Names that aren't marked as UTF-8 can be any bytes.
+        try (ZipFile zip = new ZipFile(path.toFile(), StandardCharsets.ISO_8859_1)) {
+            count(zip.size());
+            Limit limit = new Limit();
+            limit.expect(
+                    zip.stream().mapToLong(e -> Math.clamp(e.getSize(), 0, LARGEST + 1)).sum());
+            Enumeration<? extends ZipEntry> entries = zip.entries();
+            for (int number = 0; entries.hasMoreElements(); number++) {
+                ZipEntry entry = entries.nextElement();
+                try (CheckedInputStream in =
+                        new CheckedInputStream(zip.getInputStream(entry), new CRC32())) {
+                    InputStream content = limit.on(in);
+                    if (!entry.isDirectory()) {
+                        visitor.file(number, FileNames.shown(entry.getName()), content);
+                    }
+                    // ZipFile doesn't compare the CRC itself.
+                    content.transferTo(OutputStream.nullOutputStream());
+                    if (in.getChecksum().getValue() != entry.getCrc()) {
+                        throw new IOException("wrong CRC");
+                    }
+                }
+            }
+        }
+    }
+
+    private void stream(Visitor visitor) throws IOException, ReleaseException {
+        try (InputStream packed = TextFile.open(path);
+                InputStream unpacked =
+                        kind == FileKind.GZIP ? new GZIPInputStream(packed, 1 << 16) : packed) {
+            Limit limit = new Limit();
+            InputStream in = new BufferedInputStream(limit.on(unpacked), 1 << 16);
+            in.mark(FileKind.HEAD);
+            FileKind inside = FileKind.of(in.readNBytes(FileKind.HEAD));
+            in.reset();
+            if (inside == FileKind.TAR) {
+                tar(new TarReader(in), limit, visitor);
+            } else {
+                visitor.file(
+                        0,
+                        kind.opens() ? name().replaceFirst("(?i)\\.(?:tar\\.|t)?gz$", "") : name(),
+                        in);
+            }
+            // gzip compares its CRC at the end.
+            in.transferTo(OutputStream.nullOutputStream());
+        }
+    }
+
+    private void tar(TarReader tar, Limit limit, Visitor visitor)
+            throws IOException, ReleaseException {
+        int number = 0;
+        for (Optional<TarReader.Entry> next = tar.next(); next.isPresent(); next = tar.next()) {
+            TarReader.Entry entry = next.get();
+            count(number + 1);
+            limit.expect(entry.size());
+            if (entry.regular()) {
+                visitor.file(number, FileNames.shown(entry.name()), tar);
+            } else if (entry.link()) {
+                visitor.link(FileNames.shown(entry.name()));
+            }
+            number++;
+        }
+    }
+
+    private void count(int entries) throws ReleaseException {
+        if (entries > MOST_ENTRIES) {
+            throw tooLarge("holds more than 10,000 files");
+        }
+    }
+
+    /// Counts the unpacked bytes of one archive, whatever sizes it states.
+    private static final class Limit {
+        private long read;
+
+        static final class Exceeded extends IOException {
+            private static final long serialVersionUID = 1;
+        }
+
+        /// Fails at once if so many more bytes would be too many.
+        void expect(long more) throws Exceeded {
+            if (read + more > LARGEST) {
+                throw new Exceeded();
+            }
+        }
+
+        InputStream on(InputStream in) {
+            return new InputStream() {
+                @Override
+                public int read() throws IOException {
+                    byte[] one = new byte[1];
+                    return read(one, 0, 1) < 0 ? -1 : one[0] & 0xFF;
+                }
+
+                @Override
+                public int read(byte[] into, int from, int length) throws IOException {
+                    int count = in.read(into, from, length);
+                    read += Math.max(0, count);
+                    expect(0);
+                    return count;
+                }
+            };
+        }
+    }
+}

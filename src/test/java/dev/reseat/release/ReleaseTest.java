@@ -1,0 +1,412 @@
+package dev.reseat.release;
+
+import static dev.reseat.fakes.Shipped.AMD64;
+import static dev.reseat.fakes.Shipped.ARM64;
+import static dev.reseat.fakes.Shipped.bytes;
+import static dev.reseat.fakes.Shipped.elf;
+import static dev.reseat.fakes.Shipped.file;
+import static dev.reseat.fakes.Shipped.goInfo;
+import static dev.reseat.fakes.Shipped.gzip;
+import static dev.reseat.fakes.Shipped.hex;
+import static dev.reseat.fakes.Shipped.sha256;
+import static dev.reseat.fakes.Shipped.special;
+import static dev.reseat.fakes.Shipped.tar;
+import static dev.reseat.fakes.Shipped.tarHeader;
+import static dev.reseat.fakes.Shipped.zip;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.reseat.fakes.Shipped.Item;
+import dev.reseat.release.ReleaseException.Code;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ReleaseTest {
+    private static final byte[] PROGRAM = elf(ARM64, "the plugin");
+    private static final Item INSIDE = file("corp-sso", PROGRAM);
+    private static final Item LICENSE = file("LICENSE.txt", "Mozilla Public License");
+    private static final byte[] ZIP = zip(LICENSE, INSIDE);
+    private static final String ZIP_NAME = "corp-sso_1.2.0_linux_arm64.zip";
+    private static final Item ARCHIVE = file(ZIP_NAME, ZIP);
+    private static final String OTHER_SUM = "0".repeat(64);
+
+    @TempDir private Path folder;
+
+    private Release read(Item... dropped) throws ReleaseException {
+        return Release.read(Stream.of(dropped).map(item -> item.in(folder)).toList());
+    }
+
+    private Program program(Item... dropped) throws ReleaseException {
+        return read(dropped).programOf("corp-sso");
+    }
+
+    private void assertRefused(Code code, String says, Item... dropped) {
+        assertFails(code, says, () -> program(dropped));
+    }
+
+    private static void assertFails(Code code, String says, Executable work) {
+        ReleaseException refusal = assertThrows(ReleaseException.class, work);
+        assertEquals(code, refusal.code(), refusal::why);
+        assertTrue(refusal.why().contains(says), refusal::why);
+    }
+
+    private static List<Finding.Code> codes(Program program) {
+        return program.findings().stream().map(Finding::code).toList();
+    }
+
+    private List<String> filesInFolder() throws IOException {
+        try (Stream<Path> all = Files.walk(folder)) {
+            return all.skip(1).map(p -> String.valueOf(p.getFileName())).sorted().toList();
+        }
+    }
+
+    @Test
+    void everyPackingGivesTheSumOfTheProgramAndSavesIt() throws Exception {
+        byte[] tar =
+                tar(
+                        special("d/", '5', ""),
+                        LICENSE,
+                        file("d/install.sh", "#!/bin/sh"),
+                        file("d/p", PROGRAM));
+        for (byte[] packed : List.of(PROGRAM, ZIP, tar, gzip(tar), gzip(PROGRAM))) {
+            Program program = program(file("download_1.2.0", packed));
+            assertEquals(sha256(PROGRAM), program.sha256());
+            assertEquals("Linux, arm64", program.description());
+            assertEquals("v1.2.0", program.version());
+            assertEquals(List.of(Finding.Code.SUM_UNCHECKED), codes(program));
+
+            Path saved = folder.resolve("saved");
+            program.save(saved, false);
+            assertArrayEquals(PROGRAM, Files.readAllBytes(saved));
+            assertTrue(Files.isExecutable(saved));
+            Files.delete(saved);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "corp-sso_1.2.0_SHA256SUMS, '%s  %s'",
+        "checksums.txt, '%s *./dist/%s'",
+        "SHA256SUMS (1), 'SHA256 (%2$s) = %1$S'",
+        "sha256sum.txt, 'SHA2-256(%2$s)= %1$s'",
+        "corp-sso_1.2.0_linux_arm64.zip.sha256, '%s'",
+    })
+    void aListBesideTheArchiveConfirmsOrRefusesIt(String name, String form) throws Exception {
+        String before =
+                "-----BEGIN PGP SIGNED MESSAGE-----\r\n" + "1".repeat(64) + "  other.zip\r\n";
+        file(name, before + String.format(Locale.ROOT, form, sha256(ZIP), ZIP_NAME) + "\r\n")
+                .in(folder);
+        assertEquals(
+                new Finding(
+                        Finding.Code.SUM_CONFIRMED, "The archive matches its sum in " + name + "."),
+                program(ARCHIVE).findings().getFirst());
+
+        Item wrong = file(name, before + String.format(Locale.ROOT, form, OTHER_SUM, ZIP_NAME));
+        assertRefused(Code.OTHER_SUM, "doesn’t match its sum in " + name, wrong, ARCHIVE);
+        assertRefused(Code.OTHER_SUM, name, ARCHIVE);
+        assertRefused(Code.OTHER_SUM, name, file("corp-sso_1.2.0_linux_arm64 (1).zip", ZIP));
+    }
+
+    @Test
+    void aListMayNameTheProgramInsideOrTheFileBeforeItWasRenamed() throws Exception {
+        Item windows = file("sums", INSIDE.line().getBytes(StandardCharsets.UTF_16));
+        assertEquals(List.of(Finding.Code.SUM_CONFIRMED), codes(program(ARCHIVE, windows)));
+        assertEquals(
+                Finding.Code.SUM_CONFIRMED,
+                codes(program(file("new.zip", ZIP), file("sums", ARCHIVE.line()))).getFirst());
+        assertRefused(
+                Code.OTHER_SUM,
+                "corp-sso doesn’t match",
+                ARCHIVE,
+                file("sums", OTHER_SUM + "  corp-sso"));
+    }
+
+    @Test
+    void theSumOfAnotherLineDoesNotConfirmAFileThatTheListNames() {
+        String list = OTHER_SUM + "  " + ZIP_NAME + "\n" + file("for_amd64.zip", ZIP).line();
+        assertRefused(Code.OTHER_SUM, ZIP_NAME, ARCHIVE, file("sums", list));
+    }
+
+    @Test
+    void theListOfAnotherReleaseIsIgnoredBesideTheFileAndRefusedWithIt() throws Exception {
+        Item older = file("checksums.txt", OTHER_SUM + "  corp-sso_1.1.0_linux_arm64.zip");
+        assertRefused(Code.NOT_LISTED, "has no line for " + ZIP_NAME, ARCHIVE, older);
+        assertEquals(List.of(Finding.Code.SUM_UNCHECKED), codes(program(ARCHIVE)));
+        assertRefused(Code.NOT_LISTED, "is a web page", ARCHIVE, file("SHA256SUMS", "<html>"));
+        assertRefused(
+                Code.NOT_LISTED,
+                "no SHA-256 sums",
+                ARCHIVE,
+                file("SHA512SUMS", "a".repeat(128) + "  " + ZIP_NAME));
+    }
+
+    @Test
+    void aListThatFollowsIsComparedAndASignatureIsNamedAsUnused() throws Exception {
+        Release first = read(ARCHIVE, file("SHA256SUMS.sig", "MEUCIQ=="));
+        assertTrue(first.unused().getFirst().text().contains("checks no signatures"));
+        Release then = first.then(List.of(file("sums", ARCHIVE.line()).in(folder)));
+        assertEquals(List.of(Finding.Code.SUM_CONFIRMED), codes(then.programOf("corp-sso")));
+        assertEquals(
+                "p",
+                then.then(List.of(file("p", PROGRAM).in(folder))).programOf("corp-sso").name());
+    }
+
+    @Test
+    void aListAloneOffersItsLineForLinuxUnlessThatIsAnArchive() throws Exception {
+        String lines =
+                Stream.of("darwin_arm64", "linux_amd64", "linux_amd64.deb", "windows_amd64.exe")
+                        .map(end -> OTHER_SUM + "  demo_1.9.0_" + end + "\n")
+                        .reduce("", String::concat);
+        Item list = file("demo_1.9.0.checksums.txt", lines);
+        assertRefused(Code.UNDECIDED, "is a checksum list", list);
+        List<Program> offered = read(list).programs();
+        assertEquals(
+                List.of("demo_1.9.0_linux_amd64"), offered.stream().map(Program::name).toList());
+        assertEquals(List.of(Finding.Code.PROGRAM_UNREAD), codes(offered.getFirst()));
+        assertFails(
+                Code.NOT_SAVED,
+                "only its checksum",
+                () -> offered.getFirst().save(folder.resolve("p"), true));
+
+        assertRefused(Code.NO_PROGRAM, "choose the archive", file("SHA256SUMS", ARCHIVE.line()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'', is empty",
+        "4e6f7420466f756e64, is a text",
+        "0a3c21444f43, is a web page",
+        "7b2261223a317d, is a JSON text",
+        "213c617263683e0a64656269616e, is a Debian package",
+        "edabeedb03, is an RPM package",
+        "fd377a585a00, is an xz archive",
+        "8902330400010800, is a signature",
+        "cafebabe00000041, is a file of an unknown kind",
+    })
+    void anythingElseIsCalledByItsName(String begin, String says) {
+        assertRefused(
+                Code.NO_PROGRAM,
+                says + ", not a program.",
+                file("demo_1.9.0_linux_amd64", hex(begin)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"4d5a9000, Windows", "cffaedfe07, macOS", "cafebabe00000002, macOS"})
+    void aProgramForAnotherSystemIsOnlyTakenIfTheUserNamesIt(String begin, String system)
+            throws Exception {
+        Item foreign = file("corp-sso", hex(begin));
+        assertRefused(Code.UNDECIDED, "is a program for " + system, foreign);
+        assertRefused(
+                Code.UNDECIDED,
+                "holds a program for " + system,
+                file("a.zip", zip(foreign, file("corp-sso.sh", "#!/bin/sh"))));
+        assertTrue(codes(read(foreign).named("corp-sso")).contains(Finding.Code.OTHER_SYSTEM));
+    }
+
+    @Test
+    void anotherUnixIsToldByTheHeaderOrByGo() throws Exception {
+        byte[] bsd = elf(AMD64, "");
+        bsd[7] = 9;
+        assertEquals("FreeBSD, amd64", program(file("p", bsd)).description());
+        Program solaris = program(file("p", elf(AMD64, goInfo("build\tGOOS=solaris"))));
+        assertEquals("Solaris, amd64", solaris.description());
+        assertTrue(codes(solaris).contains(Finding.Code.OTHER_SYSTEM));
+    }
+
+    @Test
+    void ofSeveralProgramsOnlyOneNamedAfterThePluginIsTakenUnasked() throws Exception {
+        Item tool = file("corp-sso-cli", elf(ARM64, "a tool"));
+        Item plugin = file("bin/vault-plugin-auth-corp-sso", PROGRAM);
+        assertEquals(sha256(PROGRAM), program(file("a.zip", zip(tool, plugin))).sha256());
+
+        Item both =
+                file(
+                        "a.zip",
+                        zip(
+                                file("amd64/corp-sso", elf(AMD64, "")),
+                                file("arm64/corp-sso", PROGRAM)));
+        assertRefused(Code.UNDECIDED, "There are 2 programs", both);
+        assertFails(Code.UNDECIDED, "More than one", () -> read(both).named("corp-sso"));
+        assertEquals(sha256(PROGRAM), read(both).named("arm64/corp-sso").sha256());
+    }
+
+    @Test
+    void aScriptIsAProgramUnlessItMayBelongToTheSourceCode() throws Exception {
+        assertEquals("script", program(file("start", "#!/bin/sh\n")).description());
+        assertRefused(
+                Code.UNDECIDED,
+                "source code",
+                file("v1.2.0.tar.gz", gzip(tar(LICENSE, file("scripts/build.sh", "#!/bin/sh\n")))));
+    }
+
+    @Test
+    void anArchiveWithoutAProgramSaysWhatItHolds() {
+        assertRefused(
+                Code.NO_PROGRAM,
+                "only inner.zip (a zip archive), LICENSE.txt (a text), corp-sso (a link).",
+                file(
+                        "a.tgz",
+                        gzip(tar(LICENSE, special("corp-sso", '2', ""), file("inner.zip", ZIP)))));
+        assertRefused(Code.NO_PROGRAM, "holds no files", file("a.zip", zip()));
+        assertRefused(Code.NO_PROGRAM, "only a (a web page)", file("a.gz", gzip(bytes("<html>"))));
+    }
+
+    @Test
+    void longNamesOfGnuAndPaxAreRead() throws Exception {
+        String name = "d".repeat(120) + "/corp-sso";
+        for (Item extension :
+                List.of(
+                        special("L", 'L', name + "\0"),
+                        special("x", 'x', "139 path=" + name + "\n"))) {
+            assertEquals(name, program(file("a.tar", tar(extension, file("cut", PROGRAM)))).name());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"../../corp-sso", "/corp-sso", "..\\corp-sso", "a\nb/corp-sso"})
+    void aNameInAnArchiveNeverBecomesAPath(String name) throws Exception {
+        Item entry = file(name, PROGRAM);
+        Path deep = Files.createDirectories(folder.resolve("a").resolve("b"));
+        for (byte[] packed : List.of(zip(entry), tar(entry))) {
+            Program program =
+                    Release.read(List.of(file("r", packed).in(deep))).programOf("corp-sso");
+            program.save(deep.resolve("saved"), false);
+            assertFalse(program.name().contains("\n"));
+            assertEquals(List.of("a", "b", "r", "saved"), filesInFolder());
+        }
+    }
+
+    @Test
+    void aFileThatEndsEarlyIsRefusedWhereverItEnds() {
+        byte[] tar = tar(INSIDE, LICENSE);
+        for (byte[] whole : List.of(PROGRAM, ZIP, gzip(tar), gzip(PROGRAM))) {
+            for (int length = 4; length < whole.length; length += 3) {
+                assertRefused(
+                        Code.DAMAGED,
+                        "Download it again",
+                        file("cut", Arrays.copyOf(whole, length)));
+            }
+        }
+        assertRefused(Code.DAMAGED, "incomplete", file("cut", Arrays.copyOf(tar, 1024)));
+    }
+
+    @Test
+    void aWrongCrcInAZipIsRefused() {
+        byte[] damaged = zip(INSIDE);
+        damaged[directory(damaged) + 16] ^= 1;
+        assertRefused(Code.DAMAGED, "damaged", file("a.zip", damaged));
+    }
+
+    private static int directory(byte[] zip) {
+        return new String(zip, StandardCharsets.ISO_8859_1).indexOf("PK\1\2");
+    }
+
+    @Test
+    void aStatedSizeOrCountOverTheLimitIsRefusedUnread() {
+        byte[] zip = zip(INSIDE);
+        ByteBuffer.wrap(zip)
+                .order(ByteOrder.LITTLE_ENDIAN)
+                .putInt(directory(zip) + 24, 2_000_000_000);
+        assertRefused(Code.TOO_LARGE, "more than 1 GB", file("a.zip", zip));
+        assertRefused(
+                Code.TOO_LARGE,
+                "more than 1 GB",
+                file("a.tgz", gzip(tarHeader("p", 3_000_000_000L, '0'))));
+        Item[] many =
+                IntStream.rangeClosed(0, 10_000)
+                        .mapToObj(i -> file("f" + i, ""))
+                        .toArray(Item[]::new);
+        assertRefused(Code.TOO_LARGE, "10,000 files", file("a.tar", tar(many)));
+    }
+
+    @Test
+    void unpackingStopsAtTheLimitIfNoSizeIsStated() {
+        String member = new String(gzip(new byte[10_000_000]), StandardCharsets.ISO_8859_1);
+        assertRefused(Code.TOO_LARGE, "more than 1 GB", file("zeros.gz", member.repeat(101)));
+    }
+
+    /// Hashing this file would take minutes.
+    @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "the file must be sparse")
+    void aHugeFileIsNotRead() throws IOException {
+        Path file = ARCHIVE.in(folder);
+        try (RandomAccessFile sparse = new RandomAccessFile(file.toFile(), "rw")) {
+            sparse.setLength(500_000_000_000L);
+        }
+        assertFails(Code.TOO_LARGE, "larger than 1 GB", () -> Release.read(List.of(file)));
+    }
+
+    @Test
+    void whatCannotBeReadSaysWhy() {
+        assertFails(Code.UNREADABLE, "it is a folder", () -> Release.read(List.of(folder)));
+        assertFails(
+                Code.UNREADABLE,
+                "it doesn’t exist",
+                () -> Release.read(List.of(folder.resolve("gone"))));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'mod\texample.com/p\tv0.25.0\th1:x', v0.25.0",
+        "'mod\texample.com/p\tv2.1.0-rc.1+dirty\t', v2.1.0-rc.1",
+        "'mod\texample.com/p\t(devel)\t|build\t-ldflags=\"-s -X main.version=1.4.0 -X main.commit=ab\"', v1.4.0",
+        "'mod\texample.com/p\tv0.3.1-0.20250102030405-0123456789ab\t', ''",
+        "'mod\texample.com/p\t(devel)\t|dep\texample.com/q\tv1.0.0\th1:x', ''",
+    })
+    void goTellsTheVersionIfNoNameDoes(String lines, String version) throws Exception {
+        // The information begins across two reads.
+        String body = "x".repeat(16_384 - 64 - 8) + goInfo(lines.replace('|', '\n'));
+        assertEquals(version, program(file("p", elf(AMD64, body))).version());
+    }
+
+    @Test
+    void aNameThatContradictsGoIsWarnedOf() throws Exception {
+        byte[] built = elf(AMD64, goInfo("mod\texample.com/p\tv1.1.0\t"));
+        assertTrue(codes(program(file("p_1.2.0", built))).contains(Finding.Code.VERSIONS_DIFFER));
+        assertEquals(
+                List.of(Finding.Code.SUM_UNCHECKED), codes(program(file("p_1.1.0+ent", built))));
+    }
+
+    @Test
+    void savingLosesNothingAndLeavesNoPart() throws Exception {
+        Program program = program(ARCHIVE);
+        Path old = file("old", "the old version").in(folder);
+        assertFails(Code.NOT_SAVED, "another file has that name", () -> program.save(old, false));
+        assertFails(
+                Code.NOT_SAVED,
+                "replace its archive",
+                () -> program.save(folder.resolve(ZIP_NAME), true));
+        assertFails(
+                Code.NOT_SAVED,
+                "folder doesn’t exist",
+                () -> program.save(folder.resolve("no/p"), true));
+        file(ZIP_NAME, zip(LICENSE, file("corp-sso", elf(ARM64, "another")))).in(folder);
+        assertFails(Code.NOT_SAVED, "has changed since it was read", () -> program.save(old, true));
+
+        assertEquals("the old version", Files.readString(old));
+        assertEquals(List.of(ZIP_NAME, "old"), filesInFolder());
+        program(ARCHIVE).save(old, true);
+        assertArrayEquals(PROGRAM, Files.readAllBytes(old));
+    }
+}

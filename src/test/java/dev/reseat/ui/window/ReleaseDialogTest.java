@@ -1,0 +1,120 @@
+package dev.reseat.ui.window;
+
+import static dev.reseat.fakes.Shipped.AMD64;
+import static dev.reseat.fakes.Shipped.ARM64;
+import static dev.reseat.fakes.Shipped.elf;
+import static dev.reseat.fakes.Shipped.file;
+import static dev.reseat.fakes.Shipped.zip;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.reseat.fakes.SampleCluster;
+import dev.reseat.fakes.Shipped;
+import dev.reseat.ui.kit.FileQuestion;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import javafx.event.EventHandler;
+import javafx.scene.Node;
+import javafx.scene.Scene;
+import javafx.scene.control.TextField;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The dialog for a new version with the files of a release.
+class ReleaseDialogTest {
+    private static final byte[] PROGRAM = elf(AMD64, "the plugin");
+
+    @TempDir private Path folder;
+
+    @BeforeAll
+    static void toolkit() {
+        Toolkit.start();
+    }
+
+    static SampleWindow dialog(SampleWindow window) {
+        window.choose(SampleWindow.THREE).arrange();
+        return window.press("#reload-change").press("#reload-version-new");
+    }
+
+    private static SampleWindow dialog() {
+        SampleWindow window = SampleWindow.staging(SampleCluster.full());
+        new Scene(window.parts.window(), 1280, 800);
+        return dialog(window);
+    }
+
+    /// Presses a button, and answers its question for a file.
+    static SampleWindow answer(SampleWindow window, String button, Path file) {
+        EventHandler<FileQuestion> user =
+                question -> {
+                    question.answer(file, 0);
+                    question.consume();
+                };
+        Node root = window.laidOut();
+        root.addEventFilter(FileQuestion.ASKED, user);
+        window.press(button);
+        root.removeEventFilter(FileQuestion.ASKED, user);
+        return window;
+    }
+
+    private static List<String> fields(SampleWindow window) {
+        return Stream.of("#version-number", "#version-command", "#version-sum")
+                .map(id -> ((TextField) window.laidOut().lookup(id)).getText())
+                .toList();
+    }
+
+    private static String card(SampleWindow window) {
+        return window.laidOut().lookup("#version-release").getAccessibleText();
+    }
+
+    @Test
+    void theFileNameFollowsTheVersionUntilTheProgramIsSaved() {
+        Path archive = file("release.zip", zip(file("corp-sso", PROGRAM))).in(folder);
+        Toolkit.run(() -> {
+            SampleWindow window = answer(dialog(), "#version-choose", archive);
+            window.write("#version-number", "1.2.0");
+            assertEquals(
+                    List.of("1.2.0", "corp-sso_v1.2.0", Shipped.sha256(PROGRAM)), fields(window));
+
+            answer(window, "#version-save", folder.resolve("corp-sso_v1.2.0"));
+            assertTrue(Files.exists(folder.resolve("corp-sso_v1.2.0")));
+            window.write("#version-number", "1.2.1");
+            assertEquals("corp-sso_v1.2.0", fields(window).get(1));
+
+            answer(window, "#version-save", folder.resolve("mine"));
+            assertEquals("mine", fields(window).get(1));
+            window.write("#version-sum", "ab".repeat(32));
+            assertNull(window.laidOut().lookup("#version-release"), "it describes another program");
+        });
+    }
+
+    @Test
+    void aRefusedFileLeavesNothingOfTheLastOneToRegister() {
+        Path program = file("corp-sso_v1.2.0", PROGRAM).in(folder);
+        Path list = file("sums", "0".repeat(64) + "  corp-sso_v1.2.0").in(folder);
+        Toolkit.run(() -> {
+            SampleWindow window = answer(dialog(), "#version-choose", program);
+            assertTrue(card(window).contains("Linux, amd64"), card(window));
+            answer(window, "#version-choose", list);
+            assertTrue(card(window).contains("doesn’t match its sum in sums"), card(window));
+            assertEquals(List.of("", "", ""), fields(window));
+            assertTrue(window.laidOut().lookup("#version-register").isDisabled());
+        });
+    }
+
+    @Test
+    void theUserChoosesAmongSeveralPrograms() {
+        byte[] both = zip(file("arm64/corp-sso", elf(ARM64, "")), file("amd64/corp-sso", PROGRAM));
+        Path archive = file("corp-sso_1.2.0.zip", both).in(folder);
+        Toolkit.run(() -> {
+            SampleWindow window = answer(dialog(), "#version-choose", archive);
+            assertEquals(List.of("", "", ""), fields(window));
+            window.press("#version-use-0").press("#version-other").press("#version-use-1");
+            assertEquals(
+                    List.of("v1.2.0", "corp-sso_v1.2.0", Shipped.sha256(PROGRAM)), fields(window));
+        });
+    }
+}
