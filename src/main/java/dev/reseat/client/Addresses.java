@@ -6,9 +6,11 @@ import dev.reseat.vault.VaultFailure;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import okhttp3.HttpUrl;
@@ -26,7 +28,15 @@ final class Addresses {
     private final Set<NodeAddress> accepted = ConcurrentHashMap.newKeySet();
     private volatile NodeAddress entry;
     private volatile boolean agent;
-    private volatile @Nullable NodeAddress leader;
+    private volatile @Nullable Leader leader;
+    private volatile @Nullable NodeAddress relay;
+    private final Map<String, NodeAddress> given = new ConcurrentHashMap<>();
+    private final AtomicReference<String> clusterId = new AtomicReference<>("");
+    private final Map<NodeAddress, VaultFailure> foreign = new ConcurrentHashMap<>();
+
+    /// @param published the address that standbys redirect to
+    /// @param own the address that leads there from here
+    private record Leader(NodeAddress published, NodeAddress own) {}
 
     Addresses(NodeAddress typed) {
         this(typed, List.of());
@@ -55,14 +65,60 @@ final class Addresses {
         return typed;
     }
 
-    /// Remembers the active node's own address, where the cluster names a load balancer instead.
-    void lead(NodeAddress own) {
-        leader = own;
+    /// Remembers the route to the active node, where that isn't the address that it publishes.
+    void lead(NodeAddress published, NodeAddress own) {
+        leader = new Leader(published, own);
     }
 
-    /// The active node's own address, if the cluster names a load balancer instead and the user has entered it.
+    /// The route to the node that was active last, if that isn't the address that it publishes.
     Optional<NodeAddress> leader() {
-        return Optional.ofNullable(leader);
+        return Optional.ofNullable(leader).map(Leader::own);
+    }
+
+    /// Remembers the address at which standbys pass requests on to the active node, which has no route of its own.
+    ///
+    /// @param at null for none
+    void relayAt(@Nullable NodeAddress at) {
+        relay = at;
+    }
+
+    boolean relays(NodeAddress at) {
+        return at.equals(relay);
+    }
+
+    /// @param address null to remove it
+    void give(String node, @Nullable NodeAddress address) {
+        if (address == null) {
+            given.remove(node);
+        } else if (usable(address)) {
+            given.put(node, address);
+        }
+    }
+
+    /// The address that the user has given a node by hand.
+    Optional<NodeAddress> given(String node) {
+        return Optional.ofNullable(given.get(node));
+    }
+
+    /// Returns true if the user has named more than one address.
+    boolean several() {
+        return !others.isEmpty() || !given.isEmpty();
+    }
+
+    /// Compares the cluster that answers at an address with the first one that answered. An address of another cluster gets no token
+    /// until this one answers there again. A sealed node tells no ID.
+    Optional<VaultFailure> misrouted(FailedRequest tried, String id, String name) {
+        if (!id.isEmpty()) {
+            String own = clusterId.updateAndGet(first -> first.isEmpty() ? id : first);
+            if (own.equals(id)) {
+                foreign.remove(tried.address());
+                return Optional.empty();
+            }
+            VaultFailure why = new VaultFailure.OtherCluster(tried, id, name);
+            foreign.put(tried.address(), why);
+            return Optional.of(why);
+        }
+        return Optional.empty();
     }
 
     List<NodeAddress> entered() {
@@ -101,6 +157,11 @@ final class Addresses {
         addresses.stream().filter(Addresses::usable).forEach(accepted::add);
     }
 
+    /// Returns true if the last answer at an address came from another cluster.
+    boolean isForeign(NodeAddress address) {
+        return foreign.containsKey(address);
+    }
+
     /// Everything that the cluster has named for itself and its nodes.
     Set<NodeAddress> named() {
         return Stream.concat(listed.stream(), mentioned.stream())
@@ -121,8 +182,17 @@ final class Addresses {
 
     /// Returns why the token must not be sent there, as a clause. Empty if it may be.
     Optional<String> objection(NodeAddress address) {
+        VaultFailure other = foreign.get(address);
+        if (other != null) {
+            return Optional.of(other.brief());
+        }
         if (address.equals(typed)) {
             return Optional.empty();
+        }
+        if (given.containsValue(address)) {
+            return address.unencrypted() && scheme(typed).equals("https")
+                    ? Optional.of("that address has no TLS, and the connection does")
+                    : Optional.empty();
         }
         if (agent && !others.contains(address)) {
             return Optional.of("only the agent has the token, and it adds that at its own address");
@@ -157,6 +227,10 @@ final class Addresses {
 
     /// Returns the failure of a request that must not carry the token. Empty if it may.
     Optional<VaultFailure> withheld(FailedRequest tried) {
+        VaultFailure other = foreign.get(tried.address());
+        if (other != null) {
+            return Optional.of(other);
+        }
         return objection(tried.address())
                 .map(why ->
                         why.equals(NOT_ACCEPTED)
@@ -166,6 +240,12 @@ final class Addresses {
 
     /// Finds the known address that a redirect points to. Empty if there is none, or if the token must not be sent there.
     Optional<NodeAddress> target(HttpUrl location) {
+        Leader active = leader;
+        if (active != null
+                && leadsTo(active.published(), location)
+                && objection(active.own()).isEmpty()) {
+            return Optional.of(active.own());
+        }
         return Stream.of(Set.of(typed), listed, accepted)
                 .flatMap(Set::stream)
                 .filter(a -> leadsTo(a, location) && objection(a).isEmpty())

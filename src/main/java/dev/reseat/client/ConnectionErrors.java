@@ -1,5 +1,6 @@
 package dev.reseat.client;
 
+import dev.reseat.tunnel.TunnelFailure;
 import dev.reseat.vault.FailedRequest;
 import dev.reseat.vault.VaultFailure;
 import java.io.EOFException;
@@ -30,6 +31,9 @@ final class ConnectionErrors {
             TokenRedactor redactor,
             NetworkSetup network) {
         IOException trouble = furthest(thrown);
+        if (trouble instanceof TunnelFailure tunnel && !leavesGone(tunnel)) {
+            return of(tried, tunnel);
+        }
         if (trouble instanceof CountedStream.TooLargeException large) {
             return new VaultFailure.TooLarge(tried, large.limit());
         }
@@ -41,6 +45,22 @@ final class ConnectionErrors {
         }
         return new VaultFailure.Unreachable(
                 tried, words(trouble, redactor) + network.through(tried.address()));
+    }
+
+    static VaultFailure of(FailedRequest tried, TunnelFailure why) {
+        return new VaultFailure.RouteFailed(tried, clause(why), "", why.output());
+    }
+
+    /// Returns true if the node or the way to it is gone, so that another node may still answer.
+    private static boolean leavesGone(TunnelFailure why) {
+        return switch (why.kind()) {
+            case NO_POD, UNREACHABLE, OTHER -> true;
+            default -> false;
+        };
+    }
+
+    private static String clause(TunnelFailure why) {
+        return why.sentence().replaceFirst("\\.$", "");
     }
 
     /// Finds the exception that tells most. OkHttp tries all addresses of a host and throws the exception of the first one,
@@ -61,6 +81,7 @@ final class ConnectionErrors {
 
     private static String told(IOException trouble) {
         return switch (trouble) {
+            case TunnelFailure e -> clause(e);
             case UnknownHostException _ -> "no such host";
             case NoRouteToHostException _ -> "no route to that host";
             case ConnectException e when has(e, "Connection refused") -> "connection refused";

@@ -8,6 +8,7 @@ import dev.reseat.vault.signin.ConnectionStep;
 import dev.reseat.vault.signin.SignIn.Greeting;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -34,7 +35,7 @@ record EntrySearch(HttpClients clients, Consumer<ConnectionStep.Stage> begun) {
     Found in(ServerAddress server) {
         List<Found> gone = new ArrayList<>();
         for (NodeAddress at : server.entered()) {
-            Found found = greet(at, server.entered());
+            Found found = greetPods(at, server.entered());
             if (!found.gone()) {
                 return found;
             }
@@ -44,6 +45,20 @@ record EntrySearch(HttpClients clients, Consumer<ConnectionStep.Stage> begun) {
                 .filter(f -> gone.size() == 1 || f.greeting() instanceof Greeting.Met)
                 .findFirst()
                 .orElseGet(() -> none(gone));
+    }
+
+    /// In Kubernetes, lets the address lead to one pod after the other. A sealed pod tells more than one that is gone.
+    private Found greetPods(NodeAddress at, List<NodeAddress> entered) {
+        Found best = greet(at, entered);
+        Optional<Pods> pods = clients.network().carrier().pods();
+        while (best.gone() && pods.isPresent() && pods.get().nextEntry()) {
+            clients.closeIdle();
+            Found next = greet(at, entered);
+            if (!next.gone() || !(best.greeting() instanceof Greeting.Met)) {
+                best = next;
+            }
+        }
+        return best;
     }
 
     private Found greet(NodeAddress at, List<NodeAddress> entered) {

@@ -54,7 +54,9 @@ record HttpClients(
     /// @param trusting a client with this connection's trusted authorities
     static HttpClients of(OkHttpClient trusting, NetworkSetup network) {
         OkHttpClient quiet =
-                trusting.newBuilder()
+                network.carrier()
+                        .carry(trusting)
+                        .newBuilder()
                         .followRedirects(false)
                         .followSslRedirects(false)
                         .authenticator(Authenticator.NONE)
@@ -144,9 +146,24 @@ record HttpClients(
         return new HttpClients(network, heard, list, probe, reload);
     }
 
-    @Override
-    public void close() {
+    /// Returns these clients with a new connection for each single read, so that a load balancer can choose another node.
+    HttpClients unpooled() {
+        OkHttpClient fresh =
+                single.newBuilder()
+                        .protocols(List.of(Protocol.HTTP_1_1))
+                        .connectionPool(new ConnectionPool(0, 1, TimeUnit.SECONDS))
+                        .build();
+        return new HttpClients(network, fresh, list, probe, reload);
+    }
+
+    void closeIdle() {
         single.connectionPool().evictAll();
         probe.connectionPool().evictAll();
+    }
+
+    @Override
+    public void close() {
+        closeIdle();
+        network.carrier().close();
     }
 }

@@ -1,5 +1,6 @@
 package dev.reseat.client;
 
+import dev.reseat.tunnel.TunnelFailure;
 import dev.reseat.vault.AllNamespaces;
 import dev.reseat.vault.AllNamespaces.NamespaceMounts;
 import dev.reseat.vault.Answer;
@@ -7,6 +8,7 @@ import dev.reseat.vault.Catalog;
 import dev.reseat.vault.Cluster;
 import dev.reseat.vault.ClusterSnapshot;
 import dev.reseat.vault.ExternalMounts;
+import dev.reseat.vault.FailedRequest;
 import dev.reseat.vault.MountLocation;
 import dev.reseat.vault.MountPath;
 import dev.reseat.vault.MountReading;
@@ -29,6 +31,8 @@ import dev.reseat.vault.Token;
 import dev.reseat.vault.TokenFacts;
 import dev.reseat.vault.TokenHelper;
 import dev.reseat.vault.Topic;
+import dev.reseat.vault.TraitsTable;
+import dev.reseat.vault.Tunnel;
 import dev.reseat.vault.VaultFailure;
 import java.io.IOException;
 import java.time.Instant;
@@ -40,6 +44,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /// A signed-in connection over HTTP.
 final class HttpCluster implements Cluster {
@@ -64,7 +69,8 @@ final class HttpCluster implements Cluster {
                         connection.client(),
                         connection.addresses(),
                         connection.namespace(),
-                        connection.clusterName());
+                        connection.clusterName(),
+                        this::standbysPassOn);
         this.revived = new RevivedMounts(connection.client(), this.traits::get);
         this.holders = new Holders(connection::close);
         this.caches = new Caches(clock);
@@ -79,6 +85,11 @@ final class HttpCluster implements Cluster {
         this.revived = signedIn.revived;
         this.holders = signedIn.holders;
         this.caches = new Caches(clock);
+    }
+
+    /// Goes by the version alone, because a standby that only seems to forward may answer for itself a moment later.
+    private boolean standbysPassOn() {
+        return !TraitsTable.of(traits().product(), traits().version()).othersRunPlugins();
     }
 
     @Override
@@ -115,7 +126,7 @@ final class HttpCluster implements Cluster {
 
     @Override
     public void readAllNamespaces(Consumer<AllNamespaces> partly, BooleanSupplier cancelled) {
-        MountTableNode at = connection.mountTables(traits());
+        MountTableNode at = connection.mountTables(traits(), nodes);
         new AllNamespacesReader(partly, cancelled, clock)
                 .readAll(
                         namespace(),
@@ -128,6 +139,7 @@ final class HttpCluster implements Cluster {
 
     @Override
     public void read(Consumer<ClusterSnapshot> partly) {
+        nodes.checkOwnCluster();
         SnapshotReader reader = new SnapshotReader(connection, traits, clock, nodes, revived);
         Optional<Token> used = connection.client().token();
         reader.read(partly, caches);
@@ -178,6 +190,16 @@ final class HttpCluster implements Cluster {
     }
 
     @Override
+    public void route(String node, @Nullable NodeAddress address) {
+        connection.addresses().give(node, address);
+    }
+
+    @Override
+    public Optional<Tunnel> tunnel() {
+        return connection.http().network().carrier().tunnel();
+    }
+
+    @Override
     public void forgetNode(NodeAddress node) {
         nodes.forget(node);
     }
@@ -189,7 +211,7 @@ final class HttpCluster implements Cluster {
 
     @Override
     public List<RawJson> verbatim(Topic topic) {
-        MountTableNode at = connection.mountTables(traits());
+        MountTableNode at = connection.mountTables(traits(), nodes);
         return new VerbatimReader(
                         connection.client(), connection.at(), at::node, namespace(), clock)
                 .read(topic);
@@ -324,7 +346,17 @@ final class HttpCluster implements Cluster {
 
     @Override
     public Optional<VaultFailure> revokeToken() {
+        Carrier carrier = connection.http().network().carrier();
         try {
+            carrier.hold();
+        } catch (TunnelFailure e) {
+            return Optional.of(
+                    ConnectionErrors.of(
+                            new FailedRequest(
+                                    "POST", connection.at(), "/v1/auth/token/revoke-self"),
+                            e));
+        }
+        try (carrier) {
             ReadRequest q = ReadRequest.get(connection.at(), "auth/token/revoke-self").body("{}");
             ReadResponse reply = connection.client().ask(q);
             return reply.ok() ? Optional.empty() : Optional.of(Failures.of(reply));

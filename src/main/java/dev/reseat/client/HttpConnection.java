@@ -52,8 +52,8 @@ record HttpConnection(
         return addresses.entry();
     }
 
-    MountTableNode mountTables(ServerTraits traits) {
-        return new MountTableNode(client, addresses, namespace, traits);
+    MountTableNode mountTables(ServerTraits traits, Nodes nodes) {
+        return new MountTableNode(client, addresses, namespace, traits, nodes::findRoutes);
     }
 
     TokenReader tokenReader() {

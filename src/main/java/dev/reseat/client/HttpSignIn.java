@@ -6,6 +6,9 @@ import dev.reseat.client.tls.ClientKeys;
 import dev.reseat.client.tls.Handshakes;
 import dev.reseat.client.tls.SystemAuthorities;
 import dev.reseat.client.tls.Trust;
+import dev.reseat.tunnel.Prompts;
+import dev.reseat.tunnel.TunnelFailure;
+import dev.reseat.tunnel.Tunnels;
 import dev.reseat.vault.ClientCertificate;
 import dev.reseat.vault.FailedRequest;
 import dev.reseat.vault.HiddenCharacters;
@@ -21,6 +24,8 @@ import dev.reseat.vault.signin.AuthMount;
 import dev.reseat.vault.signin.ConnectionStep;
 import dev.reseat.vault.signin.Login;
 import dev.reseat.vault.signin.SignIn;
+import dev.reseat.vault.signin.SignIn.Greeting;
+import dev.reseat.vault.signin.SignIn.Outcome;
 import dev.reseat.vault.signin.SignInQuestion;
 import java.io.IOException;
 import java.net.Proxy;
@@ -54,6 +59,8 @@ public final class HttpSignIn implements SignIn {
     private final Supplier<Authorities> system;
     private final EnvironmentProxies proxies;
     private final ReadLimits limits = ReadLimits.of(System.getenv());
+    private final Supplier<Tunnels> tunnels;
+    private final Prompts prompts;
     private @Nullable OkHttpClient base;
 
     public HttpSignIn(InstantSource clock) {
@@ -71,10 +78,29 @@ public final class HttpSignIn implements SignIn {
             Supplier<Optional<Token>> environment,
             Supplier<Authorities> system,
             EnvironmentProxies proxies) {
+        this(clock, environment, system, proxies, Tunnels::ofUser, Prompts.NONE);
+    }
+
+    private HttpSignIn(
+            InstantSource clock,
+            Supplier<Optional<Token>> environment,
+            Supplier<Authorities> system,
+            EnvironmentProxies proxies,
+            Supplier<Tunnels> tunnels,
+            Prompts prompts) {
+        this.tunnels = tunnels;
+        this.prompts = prompts;
         this.clock = clock;
         this.environment = environment;
         this.system = system;
         this.proxies = proxies;
+    }
+
+    /// Returns a sign-in that opens tunnels with these programs.
+    ///
+    /// @param asking answers their questions for as long as a connection lasts
+    public HttpSignIn through(Tunnels programs, Prompts asking) {
+        return new HttpSignIn(clock, environment, system, proxies, () -> programs, asking);
     }
 
     @Override
@@ -125,7 +151,7 @@ public final class HttpSignIn implements SignIn {
                                     clients,
                                     found.addresses());
                 };
-            } catch (CancellationException | RequestFailedException e) {
+            } catch (RuntimeException | RequestFailedException e) {
                 clients.close();
                 throw e;
             }
@@ -250,16 +276,33 @@ public final class HttpSignIn implements SignIn {
                             .proxySelector(selector)
                             .addInterceptor(HeadersForProxy.of(server))
                             .build();
+            OkHttpClient trusting = Trust.in(trusted, tls, own, handshakes, base);
             return HttpClients.of(
-                            Trust.in(trusted, tls, own, handshakes, base),
+                            trusting,
                             new NetworkSetup(
                                     names,
                                     selector,
                                     handshakes,
-                                    server.route().headers().secrets()))
+                                    server.route().headers().secrets(),
+                                    carrier(server)))
                     .within(limits);
         } catch (IOException e) {
             throw unusable(server, "the CA certificate can’t be used", OTHER_FILE, e);
+        }
+    }
+
+    private Carrier carrier(ServerAddress server) throws RequestFailedException {
+        try {
+            return server.route().tunnel() == null
+                    ? Carrier.DIRECT
+                    : Carrier.open(server, tunnels.get(), prompts);
+        } catch (TunnelFailure e) {
+            if (Thread.currentThread().isInterrupted()) {
+                throw new CancellationException("the user has canceled");
+            }
+            throw new RequestFailedException(
+                    ConnectionErrors.of(
+                            new FailedRequest("GET", server.address(), "/v1/sys/seal-status"), e));
         }
     }
 

@@ -4,6 +4,7 @@ import dev.reseat.vault.FailedRequest;
 import dev.reseat.vault.Namespace;
 import dev.reseat.vault.ServerAddress;
 import dev.reseat.vault.Token;
+import dev.reseat.vault.Tunnel;
 import dev.reseat.vault.VaultFailure;
 import dev.reseat.vault.signin.AuthMethod;
 import dev.reseat.vault.signin.Login;
@@ -69,7 +70,8 @@ record LoginClient(
         if (login.method() == AuthMethod.AGENT) {
             return new Token("");
         }
-        if (server.address().unencrypted()) {
+        if (server.address().unencrypted()
+                && !(server.route().tunnel() instanceof Tunnel.Kubernetes)) {
             answer(asker.apply(new SignInQuestion.SendUnencrypted(server.address())));
         }
         if (login.method() == AuthMethod.TOKEN) {

@@ -17,10 +17,16 @@ final class MountTableNode {
     private final Addresses addresses;
     private final Namespace namespace;
     private final ServerTraits traits;
+    private final Runnable findRoutes;
     private @Nullable NodeAddress found;
 
     MountTableNode(
-            ReadClient client, Addresses addresses, Namespace namespace, ServerTraits traits) {
+            ReadClient client,
+            Addresses addresses,
+            Namespace namespace,
+            ServerTraits traits,
+            Runnable findRoutes) {
+        this.findRoutes = findRoutes;
         this.client = client;
         this.addresses = addresses;
         this.namespace = namespace;
@@ -41,11 +47,18 @@ final class MountTableNode {
         if (traits.standbys() != Standbys.ANSWER_FOR_THEMSELVES) {
             return entry;
         }
+        if (addresses.several()) {
+            findRoutes.run();
+        }
+        Optional<NodeAddress> own = routeToActive();
+        if (own.isEmpty() && client.pods().isPresent()) {
+            client.learnNodes(entry, namespace);
+            own = routeToActive();
+        }
+        if (own.isPresent()) {
+            return own.get();
+        }
         try {
-            Optional<NodeAddress> own = addresses.leader();
-            if (own.isPresent() && ServerFacts.role(client.health(own.get())) == NodeRole.ACTIVE) {
-                return own.get();
-            }
             JsonNode leader = client.leader(entry).json();
             String address = leader.path("leader_address").asString("");
             if (leader.path("is_self").asBoolean(false) || address.isEmpty()) {
@@ -63,5 +76,17 @@ final class MountTableNode {
         } catch (RequestFailedException u) {
             return entry;
         }
+    }
+
+    private Optional<NodeAddress> routeToActive() {
+        return addresses
+                .leader()
+                .filter(node -> {
+                    try {
+                        return ServerFacts.role(client.health(node)) == NodeRole.ACTIVE;
+                    } catch (RequestFailedException _) {
+                        return false;
+                    }
+                });
     }
 }

@@ -11,12 +11,25 @@ import java.util.Collection;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Trusted authorities and proxies of a connection, for error messages.
+/// Trusted authorities, proxies and tunnel of a connection.
 ///
 /// @param trusted source of the trusted authorities, or the fingerprint of the pinned certificate
 /// @param secrets texts to redact besides the token
 record NetworkSetup(
-        String trusted, ProxySelector proxies, Handshakes handshakes, Collection<String> secrets) {
+        String trusted,
+        ProxySelector proxies,
+        Handshakes handshakes,
+        Collection<String> secrets,
+        Carrier carrier) {
+
+    NetworkSetup(
+            String trusted,
+            ProxySelector proxies,
+            Handshakes handshakes,
+            Collection<String> secrets) {
+        this(trusted, proxies, handshakes, secrets, Carrier.DIRECT);
+    }
+
     /// Creates a redactor for everything secret in this connection.
     TokenRedactor redactor(@Nullable Token token) {
         TokenRedactor redactor = new TokenRedactor(token);
@@ -28,6 +41,9 @@ record NetworkSetup(
 
     /// Names the proxy for a server, to append to an error message. Empty if the connection is direct.
     String through(NodeAddress server) {
+        if (carrier.tunnel().isPresent()) {
+            return "";
+        }
         try {
             return between(proxies, new URI(server.value()))
                     .map(p -> " (through the proxy " + p + ")")

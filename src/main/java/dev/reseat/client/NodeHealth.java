@@ -82,6 +82,17 @@ final class NodeHealth {
         }
     }
 
+    /// Reads a node's health, but waits only until that is slow.
+    void glance(NodeAddress node) {
+        Asking now = check(node);
+        (hanging.containsKey(node)
+                        ? now.briefly()
+                        : now.ended()
+                                .copy()
+                                .completeOnTimeout(false, SLOW.toMillis(), TimeUnit.MILLISECONDS))
+                .join();
+    }
+
     /// Checks a node in the background. Returns true if an earlier check has found that it hangs.
     boolean doubt(NodeAddress node) {
         check(node);

@@ -1,5 +1,6 @@
 package dev.reseat.client;
 
+import dev.reseat.vault.FailedRequest;
 import dev.reseat.vault.Namespace;
 import dev.reseat.vault.Node;
 import dev.reseat.vault.NodeAddress;
@@ -11,6 +12,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -20,7 +22,6 @@ final class NodeList {
     private final ReadClient client;
     private final Addresses addresses;
     private final Namespace namespace;
-    private final SharedAddresses shared;
 
     /// The entered address, once it turned out to be a load balancer's.
     private volatile @Nullable NodeAddress balancer;
@@ -34,7 +35,6 @@ final class NodeList {
         this.client = client;
         this.addresses = addresses;
         this.namespace = namespace;
-        this.shared = new SharedAddresses(client, addresses);
     }
 
     /// Reads the list. Without it, returns the remembered nodes or those that every client can see.
@@ -50,7 +50,21 @@ final class NodeList {
             denied = u.why() instanceof VaultFailure.Denied d ? d : null;
         }
         List<Node> all = withRemembered(listed);
+        if (all.isEmpty() && client.pods().filter(p -> p.listed().size() > 1).isPresent()) {
+            all = byPods(client.pods().orElseThrow());
+        }
         return all.isEmpty() ? byLeader(denied) : new Listed(distinct(all), denied);
+    }
+
+    /// The pods that Kubernetes names. Their health tells their roles.
+    private List<Node> byPods(Pods pods) {
+        List<Node> nodes =
+                pods.listed().stream()
+                        .map(pod ->
+                                Node.listed(pod, pods.address(pod), NodeRole.UNKNOWN, "", null, ""))
+                        .toList();
+        addresses.accept(nodes.stream().map(Node::apiAddress).toList());
+        return nodes;
     }
 
     Collection<Node> remembered() {
@@ -96,8 +110,37 @@ final class NodeList {
     }
 
     private List<Node> byStatus() throws RequestFailedException {
+        List<Node> listed = client.nodes(addresses.entry(), namespace);
+        Map<NodeAddress, Long> sharing =
+                listed.stream()
+                        .collect(Collectors.groupingBy(Node::apiAddress, Collectors.counting()));
+        return listed.stream()
+                .map(n ->
+                        sharing.getOrDefault(n.apiAddress(), 1L) == 1
+                                        || n.clusterAddress().isEmpty()
+                                ? n
+                                : shared(n))
+                .toList();
+    }
+
+    /// Identifies a node by its cluster address, because it publishes a load balancer's address like others.
+    private static Node shared(Node n) {
+        FailedRequest tried = new FailedRequest("GET", n.apiAddress(), "/v1/sys/health");
+        return Node.listed(
+                        n.name(),
+                        Node.identified(n.clusterAddress()),
+                        n.role(),
+                        n.version(),
+                        n.lastEcho(),
+                        n.clusterAddress())
+                .routed(n.apiAddress(), Node.Way.NONE)
+                .failed(new VaultFailure.AddressShared(tried));
+    }
+
+    /// Parses the rows of `sys/ha-status`.
+    static List<Node> parse(JsonNode rows) {
         List<Node> named = new ArrayList<>();
-        for (JsonNode n : client.nodes(addresses.entry(), namespace)) {
+        for (JsonNode n : rows) {
             String address = n.path("api_address").asString("");
             if (!address.isEmpty() && ServerJson.whole(address)) {
                 named.add(
@@ -112,7 +155,7 @@ final class NodeList {
                                 hostAndPort(n.path("cluster_address").asString(""))));
             }
         }
-        return shared.apart(named);
+        return named;
     }
 
     static String hostAndPort(String url) {

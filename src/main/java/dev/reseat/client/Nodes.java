@@ -1,7 +1,6 @@
 package dev.reseat.client;
 
 import dev.reseat.client.NodeList.Listed;
-import dev.reseat.vault.FailedRequest;
 import dev.reseat.vault.Namespace;
 import dev.reseat.vault.Node;
 import dev.reseat.vault.NodeAddress;
@@ -16,9 +15,9 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
 
 /// Finds the nodes of a cluster and checks each directly. If the node through which the cluster is read is gone, goes on
 /// through another one. Thread-safe.
@@ -27,17 +26,25 @@ final class Nodes {
     private final Addresses addresses;
     private final NodeList list;
     private final NodeHealth health;
+    private final Routes routes;
     private final String clusterName;
     private volatile boolean listedOnce;
     private Part<List<Node>> newest = new Part.Awaited<>();
     private Consumer<Part<List<Node>>> listener = _ -> {};
 
-    Nodes(ReadClient client, Addresses addresses, Namespace namespace, String clusterName) {
+    /// @param standbysPassOn true if no standby of this server version ever answers about a mount itself
+    Nodes(
+            ReadClient client,
+            Addresses addresses,
+            Namespace namespace,
+            String clusterName,
+            BooleanSupplier standbysPassOn) {
         this.clusterName = clusterName;
         this.client = client;
         this.addresses = addresses;
         this.list = new NodeList(client, addresses, namespace);
         this.health = new NodeHealth(client::health);
+        this.routes = new Routes(client, addresses, health, standbysPassOn);
     }
 
     NodeHealth health() {
@@ -117,7 +124,7 @@ final class Nodes {
         if (known.stream().noneMatch(n -> n.apiAddress().equals(addresses.typed()))) {
             known.addFirst(NodeList.unnamed(addresses.typed(), NodeRole.UNKNOWN));
         }
-        return new Listed(Parallel.each(known, this::ask), null);
+        return new Listed(Parallel.each(known, routes::ask), null);
     }
 
     /// Returns true if another node of the cluster may still answer.
@@ -134,13 +141,12 @@ final class Nodes {
         addresses.others().stream()
                 .filter(this::isOfThisCluster)
                 .forEach(a -> others.add(NodeList.unnamed(a, NodeRole.UNKNOWN)));
-        others.removeIf(n ->
-                n.apiAddress().equals(addresses.entry())
-                        || addresses.objection(n.apiAddress()).isPresent());
-        return Parallel.each(others, this::ask).stream()
+        others.removeIf(
+                n -> addresses.given(n.name()).orElse(n.apiAddress()).equals(addresses.entry()));
+        return Parallel.each(others, routes::ask).stream()
                 .filter(n -> n.trouble() == null && n.seal() == SealStatus.UNSEALED)
                 .min(Comparator.comparing(n -> !n.active()))
-                .map(Node::apiAddress);
+                .map(Node::asked);
     }
 
     /// Returns false if a mistyped address leads to another cluster, or if nothing answers there.
@@ -155,11 +161,11 @@ final class Nodes {
 
     private Listed read() throws RequestFailedException {
         health.requireAnswering(addresses.entry());
+        checkOwnCluster();
         Listed listed = list.read();
+        List<Node> reached = oneActive(routes.reach(listed.nodes()));
         listedOnce = true;
-        return new Listed(
-                oneActive(Parallel.each(listed.nodes(), n -> isAsked(n) ? standIn(ask(n)) : n)),
-                listed.denied());
+        return new Listed(reached, listed.denied());
     }
 
     /// Treats all but one active node as standbys. A node that was stopped for a while can go on calling itself active (Vault
@@ -182,51 +188,22 @@ final class Nodes {
                 .toList();
     }
 
-    /// Returns false behind a load balancer, where any node could answer in place of this one.
-    private static boolean isAsked(Node n) {
-        return n.seal() == SealStatus.UNKNOWN && n.troubled().isEmpty();
-    }
-
-    /// Checks a node, but not one that may not get the token: the address may lead anywhere.
-    private Node ask(Node n) {
-        Optional<VaultFailure> withheld =
-                addresses.withheld(new FailedRequest("GET", n.apiAddress(), "/v1/sys/health"));
-        if (withheld.isPresent()) {
-            return n.failed(withheld.get());
-        }
-        try {
-            return answered(n, n.apiAddress(), health.of(n.apiAddress()));
-        } catch (RequestFailedException u) {
-            return n.failed(u.why());
+    /// Checks a local address before the token goes there, because a forward can have been restarted to another cluster.
+    void checkOwnCluster() {
+        NodeAddress entry = addresses.entry();
+        if (entry.local() || addresses.isForeign(entry)) {
+            health.glance(entry);
         }
     }
 
-    private static Node answered(Node n, NodeAddress asked, JsonNode health) {
-        String version = ServerFacts.version(health).text();
-        SealStatus seal = ServerFacts.seal(health);
-        NodeRole role = ServerFacts.role(health);
-        // A sealed node has no role. One that doesn't report its role gets the one from the
-        // cluster's list.
-        boolean untold = role == NodeRole.UNKNOWN && seal == SealStatus.UNSEALED;
-        return n.answered(
-                asked, untold ? n.role() : role, seal, version.isEmpty() ? n.version() : version);
-    }
-
-    /// Replaces an unreachable address of the active node. If the connection's own address answers as active, it leads to
-    /// that node and is used instead.
-    private Node standIn(Node node) {
-        if (!node.active()
-                || node.trouble() == null
-                || node.apiAddress().equals(addresses.typed())) {
-            return node;
-        }
-        try {
-            JsonNode there = health.of(addresses.typed());
-            return ServerFacts.role(there) == NodeRole.ACTIVE
-                    ? answered(node, addresses.typed(), there)
-                    : node;
-        } catch (RequestFailedException u) {
-            return node;
+    /// Reads the nodes unless that was done, so that their routes are known.
+    void findRoutes() {
+        if (!listedOnce) {
+            try {
+                read();
+            } catch (RequestFailedException _) {
+                // The refresh reads them too, and tells why that fails.
+            }
         }
     }
 }

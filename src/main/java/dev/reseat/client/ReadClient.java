@@ -3,6 +3,7 @@ package dev.reseat.client;
 import dev.reseat.client.tls.Handshakes;
 import dev.reseat.vault.FailedRequest;
 import dev.reseat.vault.Namespace;
+import dev.reseat.vault.Node;
 import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.Token;
 import dev.reseat.vault.VaultFailure;
@@ -246,6 +247,10 @@ final class ReadClient {
 
     private Request.Builder signed(ReadRequest question) throws RequestFailedException {
         Request.Builder request = question.request();
+        if (addresses.relays(question.at())) {
+            // Only the active node runs plugins there, so a forwarded answer is its own.
+            request.removeHeader(ReadRequest.NO_FORWARDING);
+        }
         if (token == null) {
             return request;
         }
@@ -285,16 +290,38 @@ final class ReadClient {
     }
 
     /// Reads the cluster's list of nodes, and remembers their addresses.
-    JsonNode nodes(NodeAddress at, Namespace namespace) throws RequestFailedException {
-        JsonNode nodes = ask(ReadRequest.get(at, NODES).in(namespace)).data().path("nodes");
-        addresses.list(
-                nodes.valueStream()
-                        .map(n -> new NodeAddress(n.path("api_address").asString("")))
-                        .toArray(NodeAddress[]::new));
-        for (JsonNode n : nodes) {
-            addresses.mention(new NodeAddress(n.path("cluster_address").asString("")));
+    List<Node> nodes(NodeAddress at, Namespace namespace) throws RequestFailedException {
+        List<Node> published =
+                NodeList.parse(ask(ReadRequest.get(at, NODES).in(namespace)).data().path("nodes"));
+        published.forEach(n -> addresses.mention(Node.identified(n.clusterAddress())));
+        if (pods().isEmpty()) {
+            addresses.list(published.stream().map(Node::apiAddress).toArray(NodeAddress[]::new));
+            return published;
         }
-        return nodes;
+        return published.stream().map(n -> inPod(n, pods().orElseThrow())).toList();
+    }
+
+    private Node inPod(Node n, Pods pods) {
+        addresses.mention(n.apiAddress());
+        Optional<NodeAddress> pod = pods.of(n.name(), n.clusterAddress());
+        if (pod.isEmpty()) {
+            return n;
+        }
+        addresses.accept(pod.stream().toList());
+        if (n.active()) {
+            addresses.lead(n.apiAddress(), pod.get());
+        }
+        return Node.listed(
+                n.name(), pod.get(), n.role(), n.version(), n.lastEcho(), n.clusterAddress());
+    }
+
+    Optional<Pods> pods() {
+        return clients.network().carrier().pods();
+    }
+
+    /// Returns a client that opens a new connection for each single read.
+    ReadClient unpooled() {
+        return new ReadClient(clients.unpooled(), addresses, token, redactor);
     }
 
     /// Reads a node's health in any state, without token and namespace: OpenBao refuses it in a namespace. Requests status 299
@@ -307,6 +334,14 @@ final class ReadClient {
         ReadResponse reply = askOpenly(question);
         JsonNode health = reply.json();
         if (health.has("initialized") && health.has("sealed")) {
+            Optional<VaultFailure> other =
+                    addresses.misrouted(
+                            question.tried(),
+                            health.path("cluster_id").asString(""),
+                            health.path("cluster_name").asString(""));
+            if (other.isPresent()) {
+                throw new RequestFailedException(other.get());
+            }
             return health;
         }
         throw new RequestFailedException(reply.ok() ? reply.notVault() : Failures.of(reply));

@@ -1,5 +1,6 @@
 package dev.reseat.client;
 
+import dev.reseat.tunnel.TunnelFailure;
 import dev.reseat.vault.Answer;
 import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.PlannedRequest;
@@ -77,20 +78,31 @@ final class ReloadSender implements AutoCloseable {
             return new Answer.Refused(
                     0, "the token has signs that no header can carry", "nothing was sent");
         }
+        Carrier.Lane lane;
+        try {
+            lane = clients.network().carrier().own(clients.reload(), node);
+        } catch (TunnelFailure e) {
+            return new Answer.Refused(
+                    0,
+                    ConnectionErrors.words(e, clients.network().redactor(now)),
+                    "nothing was sent");
+        }
         SendState sent = new SendState(clients.network().redactor(now));
         Request request;
         try {
             request = request(node, wire, sent, now);
         } catch (IllegalArgumentException e) {
+            lane.close();
             return new Answer.Refused(0, "the request cannot be put into HTTP", "nothing was sent");
         }
         CompletableFuture<Answer> answer = new CompletableFuture<>();
         CompletableFuture<Void> released = new CompletableFuture<>();
-        Call call = clients.reload().newCall(request);
+        Call call = lane.client().newCall(request);
         out.put(call, released);
         if (closed) {
             // Checked after adding the call to those that close() cancels, so nothing is sent in
             // either order.
+            lane.close();
             out.remove(call);
             released.complete(null);
             return new Answer.Refused(0, "the connection was ended", "nothing was sent");
@@ -98,7 +110,9 @@ final class ReloadSender implements AutoCloseable {
         Thread.ofVirtual()
                 .name("reload")
                 .start(() -> {
-                    hold(call, wire, sent, answer);
+                    try (lane) {
+                        hold(call, wire, sent, answer);
+                    }
                     out.remove(call);
                     abandoned.remove(call);
                     released.complete(null);

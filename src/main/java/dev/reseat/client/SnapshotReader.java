@@ -48,7 +48,7 @@ record SnapshotReader(
                         ClusterSnapshot.awaited(
                                 traits(), connection.clusterName(), namespace(), clock.instant()),
                         partly);
-        MountTableNode at = connection.mountTables(traits());
+        MountTableNode at = connection.mountTables(traits(), nodes);
         MountLists lists = new MountLists(connection.client(), at::node, namespace());
         TokenReader token = connection.tokenReader();
         RaftReader raft = new RaftReader(connection.client(), connection.at(), clock);
@@ -283,7 +283,7 @@ record SnapshotReader(
         sharedTraits.compareAndSet(
                 now,
                 new StandbyReads(connection.client())
-                        .correct(byVersion, found.known().orElse(List.of())));
+                        .correct(byVersion, found.known().orElse(List.of()), connection.at()));
         return found;
     }
 }

@@ -14,7 +14,7 @@ import java.util.List;
 record StandbyReads(ReadClient client) {
     /// Returns the corrected traits. Changes them only if all reachable standbys forward requests. Without a standby there
     /// is no evidence.
-    ServerTraits correct(ServerTraits byVersion, List<Node> nodes) {
+    ServerTraits correct(ServerTraits byVersion, List<Node> nodes, NodeAddress entry) {
         if (byVersion.standbys() != Standbys.ANSWER_FOR_THEMSELVES) {
             return byVersion;
         }
@@ -23,9 +23,24 @@ record StandbyReads(ReadClient client) {
                         .filter(n ->
                                 n.role() == NodeRole.STANDBY && n.seal() == SealStatus.UNSEALED)
                         .toList();
-        List<Boolean> passOn = Parallel.each(standbys, n -> passesOn(n.asked()));
+        // Without a route to any node, the cluster is read through a standby that doesn't tell its
+        // name.
+        boolean unnamed =
+                !nodes.isEmpty() && nodes.stream().allMatch(Node::unrouted) && isStandby(entry);
+        List<Boolean> passOn =
+                Parallel.each(
+                        unnamed ? List.of(entry) : standbys.stream().map(Node::asked).toList(),
+                        this::passesOn);
         boolean all = !passOn.isEmpty() && passOn.stream().allMatch(b -> b);
         return all ? byVersion.withStandbys(Standbys.RUN_NO_PLUGINS) : byVersion;
+    }
+
+    private boolean isStandby(NodeAddress at) {
+        try {
+            return ServerFacts.role(client.health(at)) == NodeRole.STANDBY;
+        } catch (RequestFailedException _) {
+            return false;
+        }
     }
 
     /// Returns true if the standby would forward a request. Sends no token, because a standby redirects before it checks

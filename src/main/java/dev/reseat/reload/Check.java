@@ -67,6 +67,8 @@ public record Check(
         NODE_NOT_ALONE,
         /// The active node is asked at the connection's address, which may be a load balancer.
         ASKED_ELSEWHERE,
+        REACHES_STANDBY,
+        PASSED_ON,
         /// The reload reaches nodes that serve, but that Reseat can't see. It is sent only if the user accepts that.
         UNSEEN_NODES,
         UNSEEN_OUTSIDE_PLAN,

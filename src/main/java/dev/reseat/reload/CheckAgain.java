@@ -180,11 +180,10 @@ public final class CheckAgain {
     /// The nodes without cells that have started the mounts too: the reload spread there, or they have returned or become active.
     private List<Node> others(List<Node> listed) {
         ReloadRun run = recorder.run();
-        Set<NodeAddress> planned =
-                run.nodes().stream().map(PlannedNode::asked).collect(Collectors.toSet());
+
         boolean reached = run.plan().reachesAll() || (!activeOnly() && run.takenOver().isPresent());
         return listed.stream()
-                .filter(n -> reached && !n.absent() && !planned.contains(n.asked()))
+                .filter(n -> reached && !n.absent() && run.nodes().stream().noneMatch(p -> p.is(n)))
                 .toList();
     }
 

@@ -38,6 +38,12 @@ public record PlannedNode(
                 .orElse(nodes.getFirst());
     }
 
+    /// Returns true for the same node, also if another address leads to it by now. One address can lead to different nodes in turn.
+    public boolean is(Node node) {
+        return name.equals(node.name())
+                || (name.equals(asked.value()) && asked.equals(node.asked()));
+    }
+
     /// Names who gets a request that is sent to this node.
     String receiver() {
         return sharing > 0 ? "one of " + sharing + " nodes" : name;

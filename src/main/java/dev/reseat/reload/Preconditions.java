@@ -60,10 +60,18 @@ record Preconditions(Cluster cluster, RateLimit limit, ReloadPlan plan) {
     }
 
     private Optional<String> asked(List<Node> nodes, Step step) {
-        return plan.choice().nodes().isEmpty() ? active(nodes, step) : chosen(nodes, step);
+        PlannedNode planned = plan.nodes().get(Math.max(0, plan.askedNode(step)));
+        if (plan.choice().nodes().isEmpty() && planned.role() != NodeRole.STANDBY) {
+            return active(nodes, planned);
+        }
+        boolean unnamed =
+                planned.name().equals(step.asked().value())
+                        && plan.choice().nodes().isEmpty()
+                        && nodes.stream().noneMatch(n -> n.asked().equals(step.asked()));
+        return unnamed ? Optional.empty() : chosen(nodes, step, planned);
     }
 
-    private Optional<String> chosen(List<Node> nodes, Step step) {
+    private static Optional<String> chosen(List<Node> nodes, Step step, PlannedNode planned) {
         Optional<Node> node =
                 nodes.stream().filter(n -> n.asked().equals(step.asked())).findFirst();
         if (node.isEmpty() || node.get().troubled().isPresent()) {
@@ -72,7 +80,12 @@ record Preconditions(Cluster cluster, RateLimit limit, ReloadPlan plan) {
         if (node.get().seal() == SealStatus.SEALED) {
             return Optional.of(node.get().name() + " is sealed.");
         }
-        boolean wasActive = plan.nodes().get(plan.askedNode(step)).role() == NodeRole.ACTIVE;
+        if (!planned.is(node.get())) {
+            return Optional.of(
+                    "%s now leads to %s. Review the new plan and try again."
+                            .formatted(step.asked(), node.get().name()));
+        }
+        boolean wasActive = planned.role() == NodeRole.ACTIVE;
         return node.get().active() == wasActive
                 ? Optional.empty()
                 : Optional.of(
@@ -82,19 +95,29 @@ record Preconditions(Cluster cluster, RateLimit limit, ReloadPlan plan) {
                                         wasActive ? "is no longer" : "has become"));
     }
 
-    private static Optional<String> active(List<Node> nodes, Step step) {
+    private static Optional<String> active(List<Node> nodes, PlannedNode planned) {
         Optional<Node> active = nodes.stream().filter(Node::active).findFirst();
         if (active.isEmpty()) {
             return Optional.of(
                     "Reseat finds no active node right now. Try again in a few seconds.");
         }
-        if (!active.get().asked().equals(step.asked())) {
+        if (!planned.is(active.get())) {
             return Optional.of(
                     "The active node changed to %s. Review the new plan and try again."
                             .formatted(active.get().name()));
         }
         if (active.get().seal() == SealStatus.SEALED) {
             return Optional.of(active.get().name() + " is sealed.");
+        }
+        // A plan without a route to the active node goes through a standby.
+        boolean same =
+                active.get().unrouted()
+                        ? planned.unseen() != null || planned.asked().equals(active.get().asked())
+                        : planned.asked().equals(active.get().asked());
+        if (!same) {
+            return Optional.of(
+                    "The route to %s has changed. Review the new plan and try again."
+                            .formatted(planned.name()));
         }
         return Optional.empty();
     }
@@ -144,10 +167,11 @@ record Preconditions(Cluster cluster, RateLimit limit, ReloadPlan plan) {
 
     /// Names the nodes that serve and that the plan reaches, although it doesn't list them.
     static List<String> joined(ReloadPlan plan, List<Node> nodes) {
-        Set<NodeAddress> planned =
-                plan.nodes().stream().map(PlannedNode::asked).collect(Collectors.toSet());
         return nodes.stream()
-                .filter(n -> plan.everywhere() && !n.absent() && !planned.contains(n.asked()))
+                .filter(n ->
+                        plan.everywhere()
+                                && !n.absent()
+                                && plan.nodes().stream().noneMatch(p -> p.is(n)))
                 .map(Node::name)
                 .toList();
     }

@@ -215,7 +215,10 @@ public final class RunExecution {
         tasks.addAll(atEachNode(step, NOBODY, follow));
         recorder.perform(threads, tasks);
         int asked = plan().askedNode(step);
-        if (watching && asked >= 0 && plan().nodes().get(asked).unseen() != null) {
+        if (watching
+                && asked >= 0
+                && plan().nodes().stream()
+                        .noneMatch(n -> n.asked().equals(step.asked()) && n.unseen() == null)) {
             new Watcher(cluster, recorder, clock, threads, step, asked).probeBlindly();
         }
         if (step instanceof Step.ChangeCatalog
@@ -225,7 +228,7 @@ public final class RunExecution {
             return;
         }
         if (step instanceof Step.StepDown && recorder.run().steps().getFirst().touched()) {
-            new Succession(cluster, recorder, clock).await(step, () -> watching);
+            new Succession(cluster, recorder, clock).awaitOther(() -> watching);
         }
         Cells cells = recorder.run().cells();
         if (plan().followsActive()

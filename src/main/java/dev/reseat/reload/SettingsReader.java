@@ -29,14 +29,17 @@ record SettingsReader(Cluster cluster, ReloadRun run, RunClock clock, Executor t
                         .filter(m ->
                                 plan.mounts().get(m).external() || plan.choice().changesVersions())
                         .toList();
-        if (active.isEmpty() || mounts.isEmpty()) {
+        Optional<NodeAddress> source = active.map(Node::asked).or(() -> standby(nodes));
+        if (source.isEmpty() || mounts.isEmpty()) {
             return new Settings(List.of(), mounts.isEmpty() || nodes.isEmpty());
         }
-        NodeAddress asked = active.get().asked();
+        NodeAddress asked = source.get();
         boolean reloaded =
-                plan.followsActive()
-                        || plan.nodes().stream()
-                                .anyMatch(n -> n.asked().equals(asked) && n.unseen() == null);
+                active.isPresent()
+                        && (plan.followsActive()
+                                || plan.nodes().stream()
+                                        .anyMatch(n ->
+                                                n.asked().equals(asked) && n.unseen() == null));
         Optional<Map<MountPath, String>> pins = pins(mounts);
         Map<Integer, ReloadEvent.Setting> found = new ConcurrentSkipListMap<>();
         AtomicBoolean gone = new AtomicBoolean();
@@ -77,6 +80,14 @@ record SettingsReader(Cluster cluster, ReloadRun run, RunClock clock, Executor t
                             }
                         });
         return new Settings(List.copyOf(found.values()), !gone.get());
+    }
+
+    /// Returns the standby that the run went through for want of a route to the active node, if it learns what mounts are set to.
+    private Optional<NodeAddress> standby(List<Node> nodes) {
+        boolean tells =
+                run.plan().traits().standbyLearnsTune()
+                        && nodes.stream().anyMatch(n -> n.active() && n.unrouted());
+        return tells ? Optional.of(run.plan().nodes().getFirst().asked()) : Optional.empty();
     }
 
     /// Returns what the active node runs, or else a standby that doesn't run the set version. A node that has become active starts

@@ -22,9 +22,10 @@ record Succession(Cluster cluster, Recorder recorder, RunClock clock) {
 
     /// Waits until another node is active, or until the user stops watching. A node that was elected just before can answer
     /// with success and stay active (OpenBao 2.6.2).
-    void await(Step step, BooleanSupplier watching) {
+    void awaitOther(BooleanSupplier watching) {
         clock.pause(PAUSE);
-        record(await(n -> !n.asked().equals(step.asked()), watching).or(this::active));
+        PlannedNode former = recorder.run().plan().nodes().getFirst();
+        record(await(n -> !former.is(n), watching).or(this::active));
     }
 
     /// Follows the active node at the end of a run. Waits before, because a reload ends before a step-down that was requested
@@ -76,7 +77,7 @@ record Succession(Cluster cluster, Recorder recorder, RunClock clock) {
             return false;
         }
         Optional<Node> active = await(_ -> true, watching);
-        if (active.filter(n -> is(n, planned.get())).isPresent()) {
+        if (active.filter(planned.get()::is).isPresent()) {
             return false;
         }
         record(active);
@@ -99,13 +100,7 @@ record Succession(Cluster cluster, Recorder recorder, RunClock clock) {
         if (recorder.run().takenOver().filter(t -> t.asked() == null).isPresent()) {
             return false;
         }
-        return is(active, recorder.run().nodes().getFirst());
-    }
-
-    private static boolean is(Node active, PlannedNode shown) {
-        // Behind a load balancer, every active node has the same address.
-        return active.asked().equals(shown.asked())
-                && (!active.stoodIn() || active.name().equals(shown.name()));
+        return recorder.run().nodes().getFirst().is(active);
     }
 
     /// Steps with mounts that the active node hasn't answered for.
@@ -141,7 +136,10 @@ record Succession(Cluster cluster, Recorder recorder, RunClock clock) {
 
     Optional<Node> active() {
         return cluster.readNodes().known().orElse(List.of()).stream()
-                .filter(n -> n.active() && n.troubled().filter(Succession::isGone).isEmpty())
+                .filter(n ->
+                        n.active()
+                                && (n.unrouted()
+                                        || n.troubled().filter(Succession::isGone).isEmpty()))
                 .findFirst();
     }
 

@@ -137,7 +137,10 @@ public final class Session {
                 now,
                 choice,
                 new Planner.Destination(
-                        connection.name(), connection.address(), connection.cluster().readOnly()));
+                        connection.name(),
+                        connection.address(),
+                        connection.cluster().readOnly(),
+                        connection.cluster().entry()));
     }
 
     /// Asks the nodes of a draft for its programs. Changes nothing there. Blocks.

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /// A signed-in connection to a cluster. All calls block, so call them on background threads. No call throws for server or
 /// network errors.
@@ -65,6 +66,14 @@ public interface Cluster extends AutoCloseable {
     Set<NodeAddress> unaccepted();
 
     void accept(Set<NodeAddress> nodes);
+
+    /// Gives a node an address by hand, which also gets the token. The next reading of the nodes uses and checks it.
+    ///
+    /// @param address null to remove it
+    void route(String node, @Nullable NodeAddress address);
+
+    /// The tunnel that carries all requests. Empty if the cluster is reached directly.
+    Optional<Tunnel> tunnel();
 
     /// Stops listing a node that is gone. It is listed again once the cluster knows it again.
     void forgetNode(NodeAddress node);

@@ -21,7 +21,11 @@ final class NodeStates {
 
     NodeStates(ClusterSnapshot snapshot) {
         this.traits = snapshot.traits();
-        snapshot.nodes().known().orElse(List.of()).forEach(n -> nodes.put(n.asked(), n));
+        snapshot.nodes()
+                .known()
+                .orElse(List.of())
+                .forEach(
+                        n -> nodes.merge(n.asked(), n, (one, other) -> one.active() ? one : other));
         for (Row row : snapshot.external().rows()) {
             rows.computeIfAbsent(row.mount(), _ -> new ArrayList<>()).add(row);
         }

@@ -103,6 +103,10 @@ public sealed interface VaultFailure {
     /// @param name its own name; may be empty
     record OtherCluster(FailedRequest tried, String id, String name) implements VaultFailure {}
 
+    /// A tunnel can't be opened, or an address leads to another node than it should.
+    record RouteFailed(FailedRequest tried, String clause, String cure, String words)
+            implements VaultFailure {}
+
     /// The answer exceeds a limit.
     ///
     /// @param limit with its unit, such as `4 MiB`
@@ -158,6 +162,7 @@ public sealed interface VaultFailure {
             case OtherCluster f -> "another cluster answers at " + f.tried().address();
             case TooLarge f -> "the answer has more than " + f.limit();
             case NoToken f -> f.clause();
+            case RouteFailed f -> f.clause();
         };
     }
 
@@ -202,10 +207,11 @@ public sealed interface VaultFailure {
             case NotAccepted _ ->
                     "Accept it if it belongs to your cluster, so that Reseat can send your token there.";
             case TokenWithheld _ -> "Connect to that node by its own address.";
-            case AddressShared _ -> "To see each node, add their own addresses to the connection.";
+            case AddressShared _ -> "To see each node, give it its own address.";
             case OtherCluster _ -> "Check where this address leads, then sign in again.";
             case TooLarge _ -> "Select a namespace with fewer mounts.";
             case NoToken f -> f.cure();
+            case RouteFailed f -> f.cure();
         };
     }
 
@@ -224,6 +230,7 @@ public sealed interface VaultFailure {
                     OtherCluster _,
                     ProxyRefused _,
                     RateLimited _,
+                    RouteFailed _,
                     NotVault _ ->
                     true;
             case Rejected f -> f.status() >= 500;

@@ -170,7 +170,12 @@ final class Meaning {
                     Optional.of(
                             read(() ->
                                     nodes(
-                                            new Nodes(client, addresses(), namespace, "")
+                                            new Nodes(
+                                                            client,
+                                                            addresses(),
+                                                            namespace,
+                                                            "",
+                                                            () -> false)
                                                     .part(InstantSource.system()))));
             case "sys/plugins/reload/backend/status" ->
                     Optional.of(

@@ -168,4 +168,19 @@ final class PlayedCluster implements AutoCloseable {
     public void close() {
         server.close();
     }
+
+    /// Makes a node tell its host name and who is active.
+    static void says(Replay node, String hostname, String leader, boolean active) {
+        node.play(
+                "GET",
+                "/v1/sys/leader",
+                200,
+                "{\"ha_enabled\":true,\"is_self\":%s,\"leader_cluster_address\":\"https://%s\"}"
+                        .formatted(active, leader));
+        node.play(
+                "GET",
+                "/v1/sys/host-info",
+                200,
+                "{\"data\":{\"host\":{\"hostname\":\"%s\"}}}".formatted(hostname));
+    }
 }

@@ -1,7 +1,6 @@
 package dev.reseat.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -52,7 +51,7 @@ class SharedAddressesTest {
                     nodes.stream().map(Node::role).toList());
             assertEquals(3, nodes.stream().map(Node::apiAddress).distinct().count());
             nodes.forEach(n -> assertEquals(balancer.server().address(), n.published()));
-            assertTrue(nodes.get(1).stoodIn());
+            assertEquals(Node.Way.BALANCED, nodes.get(1).way());
             assertInstanceOf(VaultFailure.AddressShared.class, nodes.getFirst().trouble());
         }
     }
@@ -61,6 +60,7 @@ class SharedAddressesTest {
     void aNodeAnswersForItselfAtItsOwnAddressOnceTheUserHasEnteredThat() throws IOException {
         try (Replay own = new Replay()) {
             PlayedCluster.health(own, true);
+            PlayedCluster.says(own, "node-1", "127.0.0.2:8201", false);
 
             List<Node> nodes =
                     balancer.cluster(List.of(own.address())).readNodes().known().orElseThrow();
@@ -68,7 +68,7 @@ class SharedAddressesTest {
             Node first = nodes.getFirst();
             assertEquals("node-1", first.name());
             assertEquals(own.address(), first.asked());
-            assertFalse(first.stoodIn());
+            assertEquals(Node.Way.OWN, first.way());
             assertTrue(first.troubled().isEmpty());
             assertInstanceOf(VaultFailure.AddressShared.class, nodes.getLast().trouble());
         }
@@ -80,6 +80,7 @@ class SharedAddressesTest {
         try (Replay own = new Replay()) {
             balancer.server().play("GET", "/v1/sys/ha-status", 200, nodes(List.of(true, false)));
             PlayedCluster.health(own, false);
+            PlayedCluster.says(own, "node-1", "127.0.0.1:8201", true);
             own.play("GET", "/v1/sys/mounts", 200, "{\"request_id\":\"r\",\"data\":{}}");
             HttpCluster cluster = balancer.cluster(List.of(own.address()));
             assertTrue(cluster.readNodes().known().orElseThrow().getFirst().active());

@@ -20,6 +20,7 @@ import dev.reseat.vault.TestResult;
 import dev.reseat.vault.Token;
 import dev.reseat.vault.TokenHelper;
 import dev.reseat.vault.Topic;
+import dev.reseat.vault.Tunnel;
 import dev.reseat.vault.VaultFailure;
 import java.io.IOException;
 import java.time.Instant;
@@ -28,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
@@ -40,6 +42,7 @@ import org.jspecify.annotations.Nullable;
 abstract class PartialCluster implements Cluster {
     private String name = "";
     private Set<NodeAddress> named = Set.of();
+    private final Map<String, NodeAddress> routes = new ConcurrentHashMap<>();
     private final AtomicInteger holds = new AtomicInteger();
     private final Set<NodeAddress> accepted = new HashSet<>();
     private final List<String> tested = new CopyOnWriteArrayList<>();
@@ -240,5 +243,24 @@ abstract class PartialCluster implements Cluster {
     @Override
     public Answer send(NodeAddress node, PlannedRequest request) {
         throw unexpected();
+    }
+
+    @Override
+    public void route(String node, @Nullable NodeAddress address) {
+        if (address == null) {
+            routes.remove(node);
+        } else {
+            routes.put(node, address);
+        }
+    }
+
+    /// The addresses that nodes were given by hand.
+    public Map<String, NodeAddress> routes() {
+        return Map.copyOf(routes);
+    }
+
+    @Override
+    public Optional<Tunnel> tunnel() {
+        return Optional.empty();
     }
 }

@@ -3,6 +3,7 @@ package dev.reseat.reload.plan;
 import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadScope;
+import dev.reseat.reload.ReloadTarget;
 import dev.reseat.vault.ClusterSnapshot;
 import dev.reseat.vault.Node;
 import dev.reseat.vault.NodeAddress;
@@ -24,7 +25,7 @@ final class ExpectedNodes {
 
     /// Returns the nodes in the order in which they are asked.
     ///
-    /// @param connected asked if no active node is known
+    /// @param connected the address through which the cluster is read
     static List<PlannedNode> of(
             ClusterSnapshot snapshot, ReloadChoice choice, NodeAddress connected) {
         List<Node> nodes = snapshot.nodes().known().orElse(List.of());
@@ -33,23 +34,58 @@ final class ExpectedNodes {
             return oneAfterTheOther(nodes, choice.nodes(), traits);
         }
         Optional<Node> active = snapshot.active();
-        PlannedNode first = asked(nodes, active, active.map(Node::asked).orElse(connected), traits);
+        PlannedNode first =
+                active.filter(Node::unrouted).isPresent()
+                        ? throughStandby(snapshot, choice, connected)
+                        : asked(nodes, active, active.map(Node::asked).orElse(connected), traits);
         List<PlannedNode> columns = new ArrayList<>(List.of(first));
         if (choice.scope() == ReloadScope.LOCAL || !traits.othersRunPlugins()) {
             return columns;
         }
         String unseen = unseen(traits);
         for (Node n : nodes) {
-            if ((n.asked().equals(first.asked()) && n.name().equals(first.name()))
-                    || absent(snapshot, n)) {
+            if (first.is(n) || absent(snapshot, n)) {
                 continue;
             }
-            String why =
-                    unseen == null ? n.troubled().map(VaultFailure::brief).orElse(null) : unseen;
+            String why = unseen == null ? n.troubled().map(_ -> why(n)).orElse(null) : unseen;
             PlannedNode column = new PlannedNode(n.name(), n.asked(), n.role(), why);
             columns.add(unseen == null ? shared(nodes, column) : column);
         }
         return columns;
+    }
+
+    /// Returns the node that acts if the active one has no route, so that requests go to a standby. A standby that runs plugins does
+    /// a reload without a scope by itself, and passes everything else on.
+    private static PlannedNode throughStandby(
+            ClusterSnapshot snapshot, ReloadChoice choice, NodeAddress connected) {
+        List<Node> nodes = snapshot.nodes().known().orElse(List.of());
+        Optional<Node> standby =
+                nodes.stream()
+                        .filter(n -> n.troubled().isEmpty() && !n.seal().closed())
+                        .min(Comparator.comparing(n -> !n.asked().equals(connected)));
+        NodeAddress door = standby.map(Node::asked).orElse(connected);
+        ServerTraits traits = snapshot.traits();
+        boolean reload =
+                choice.target() instanceof ReloadTarget.OfMounts
+                        || choice.target() instanceof ReloadTarget.OfPlugin;
+        if (reload
+                && traits.othersRunPlugins()
+                && !(choice.scope() == ReloadScope.GLOBAL && traits.offersGlobal())) {
+            return new PlannedNode(
+                    standby.map(Node::name).orElse(door.value()), door, NodeRole.STANDBY, null);
+        }
+        Node active = snapshot.active().orElseThrow();
+        int anyOf = standby.isEmpty() && traits.othersRunPlugins() ? nodes.size() : 0;
+        return new PlannedNode(active.name(), door, NodeRole.ACTIVE, why(active), false, anyOf);
+    }
+
+    /// Says why a node with trouble can't be read, as a clause.
+    static String why(Node node) {
+        VaultFailure trouble = node.troubled().orElseThrow();
+        boolean silent =
+                trouble instanceof VaultFailure.Unreachable
+                        || trouble instanceof VaultFailure.TimedOut;
+        return node.unrouted() && silent ? "not reachable from here" : trouble.brief();
     }
 
     /// Returns true if a node runs nothing: it is sealed, or the active node no longer hears from it.
@@ -138,7 +174,7 @@ final class ExpectedNodes {
 
     /// Returns why another node may answer for the asked one.
     private static @Nullable String doubtful(List<Node> nodes, Optional<Node> node) {
-        return nodes.size() > 1 && node.filter(Node::stoodIn).isPresent()
+        return nodes.size() > 1 && node.filter(n -> n.way() == Node.Way.BALANCED).isPresent()
                 ? "it is reached through another address, where a different node may answer"
                 : null;
     }

@@ -46,7 +46,7 @@ record NodeChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) {
                         .anyMatch(n ->
                                 !n.active()
                                         && !n.seal().closed()
-                                        && n.troubled().isEmpty()
+                                        && (n.troubled().isEmpty() || (n.unrouted() && !n.absent()))
                                         && !cannotLead(n));
         if (!successor) {
             found.stop(
@@ -95,7 +95,9 @@ record NodeChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) {
     private void active() {
         Optional<Node> active = snapshot.active();
         if (active.isPresent()) {
-            if (active.get().withheld()) {
+            if (active.get().unrouted()) {
+                throughStandby(active.get());
+            } else if (active.get().withheld()) {
                 found.stop(
                         Code.TOKEN_WITHHELD,
                         List.of(active.get().name()),
@@ -115,6 +117,40 @@ record NodeChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) {
             found.stop(
                     Code.NO_ACTIVE_NODE,
                     "No active node is known right now. Refresh and try again.");
+        }
+    }
+
+    /// Says whom the requests reach while the active node has no route.
+    private void throughStandby(Node active) {
+        if (!plan.choice().nodes().isEmpty()) {
+            return;
+        }
+        PlannedNode first = plan.nodes().getFirst();
+        Optional<String> named =
+                nodes().stream()
+                        .filter(n -> n.asked().equals(first.asked()) && n.troubled().isEmpty())
+                        .map(Node::name)
+                        .filter(name -> !name.equals(first.asked().value()))
+                        .findFirst();
+        String standby = named.orElse("the standby at " + first.asked());
+        if (first.role() == NodeRole.STANDBY) {
+            found.warn(
+                    Risk.PARTIAL,
+                    Code.REACHES_STANDBY,
+                    List.of(first.name()),
+                    "This reloads %s, not the active node: %s isn’t reachable from here, and standbys of this server reload themselves."
+                            .formatted(standby, active.name()));
+        } else {
+            found.note(
+                    Code.PASSED_ON,
+                    List.of(active.name()),
+                    "%s isn’t reachable from here, so %s passes the request on.%s"
+                            .formatted(
+                                    active.name(),
+                                    standby,
+                                    named.isEmpty() && plan.reachesAll()
+                                            ? " To see that standby’s results, give it this address in its details, or use a token with read on sys/host-info."
+                                            : ""));
         }
     }
 
@@ -212,7 +248,7 @@ record NodeChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) {
 
     private void address() {
         Optional<Node> active = snapshot.active();
-        if (active.filter(Node::stoodIn).isPresent()
+        if (active.filter(n -> n.way() == Node.Way.BALANCED).isPresent()
                 && plan.traits().othersRunPlugins()
                 && nodes().size() > 1) {
             found.warn(

@@ -43,7 +43,13 @@ public final class Planner {
     ///
     /// @param name the user's name for it
     /// @param readOnly true if it sends no request that changes the server
-    public record Destination(String name, NodeAddress address, boolean readOnly) {
+    /// @param entry the address through which the cluster is read now
+    public record Destination(
+            String name, NodeAddress address, boolean readOnly, NodeAddress entry) {
+        public Destination(String name, NodeAddress address, boolean readOnly) {
+            this(name, address, readOnly, address);
+        }
+
         public Destination(String name, NodeAddress address) {
             this(name, address, false);
         }
@@ -71,7 +77,7 @@ public final class Planner {
         List<LeftOut> leftOut = new ArrayList<>();
         List<PlannedMount> mounts = new ArrayList<>();
         List<PlannedNode> nodes =
-                new ArrayList<>(ExpectedNodes.of(snapshot, choice, connection.address()));
+                new ArrayList<>(ExpectedNodes.of(snapshot, choice, connection.entry()));
         NodeBuilds builds = new NodeBuilds(snapshot);
         List<Assessed> chosen = chosen(assessment, choice.target(), leftOut);
         Optional<Part<Catalog>> aimed = aimed(snapshot, choice, chosen);

@@ -60,7 +60,7 @@ record UnseenChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) 
         for (Node n : snapshot.nodes().known().orElse(List.of())) {
             if (n.troubled().isPresent() && !ExpectedNodes.absent(snapshot, n)) {
                 if (plan.reachesAll()) {
-                    unseen.putIfAbsent(n.name(), n.troubled().get().brief());
+                    unseen.putIfAbsent(n.name(), ExpectedNodes.why(n));
                 } else {
                     beside.add(n.name());
                 }

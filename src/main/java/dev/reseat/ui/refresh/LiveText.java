@@ -119,6 +119,7 @@ public record LiveText(BadgeText pill, String little, String line) {
                     VaultFailure.TokenWithheld _,
                     VaultFailure.AddressShared _,
                     VaultFailure.OtherCluster _,
+                    VaultFailure.RouteFailed _,
                     VaultFailure.TooLarge _,
                     VaultFailure.NoToken _ ->
                     Messages.text("live.notRead");

@@ -59,6 +59,7 @@ public record UnreadableNamespace(Namespace namespace, Kind kind, List<Notice> s
                 case VaultFailure.NotFound _ -> GONE;
                 case VaultFailure.TimedOut _, VaultFailure.Unreachable _ -> SLOW;
                 case VaultFailure.Untrusted _,
+                        VaultFailure.RouteFailed _,
                         VaultFailure.TlsFailed _,
                         VaultFailure.Standby _,
                         VaultFailure.Elsewhere _,

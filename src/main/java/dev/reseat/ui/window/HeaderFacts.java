@@ -11,6 +11,7 @@ import dev.reseat.vault.ClusterSnapshot;
 import dev.reseat.vault.Node;
 import dev.reseat.vault.ServerTraits;
 import dev.reseat.vault.TokenFacts;
+import dev.reseat.vault.Tunnel;
 import dev.reseat.vault.signin.Environment;
 import java.time.Duration;
 import java.time.Instant;
@@ -76,8 +77,12 @@ record HeaderFacts(
                             Tone.NEUTRAL,
                             Messages.text("shell.readOnly.about")));
         }
-        if (connection.address().unencrypted()
-                || nodes.stream().anyMatch(n -> n.asked().unencrypted() && !n.withheld())) {
+        // kubectl encrypts the whole way into a pod
+        boolean forwarded = connection.cluster().tunnel().orElse(null) instanceof Tunnel.Kubernetes;
+        if (!forwarded
+                && (connection.address().unencrypted()
+                        || nodes.stream()
+                                .anyMatch(n -> n.asked().unencrypted() && !n.withheld()))) {
             limits.add(
                     new BadgeText(
                             Messages.text("shell.unencrypted"),

@@ -1,0 +1,156 @@
+package dev.reseat.client;
+
+import dev.reseat.tunnel.Line;
+import dev.reseat.tunnel.PodForwards;
+import dev.reseat.tunnel.Prompts;
+import dev.reseat.tunnel.SshProxy;
+import dev.reseat.tunnel.TunnelFailure;
+import dev.reseat.tunnel.Tunnels;
+import dev.reseat.vault.NodeAddress;
+import dev.reseat.vault.ServerAddress;
+import dev.reseat.vault.Tunnel;
+import java.util.Objects;
+import java.util.Optional;
+import javax.net.ssl.HostnameVerifier;
+import okhttp3.OkHttpClient;
+import org.jspecify.annotations.Nullable;
+
+/// Carries the requests of one connection: directly, or through the user's `kubectl` or `ssh`. Reads share their helper processes.
+/// A change gets one of its own, because one refused connection ends a forward with all its other connections. Thread-safe.
+final class Carrier implements AutoCloseable {
+    static final Carrier DIRECT =
+            new Carrier(
+                    null,
+                    () -> {
+                        throw new IllegalStateException("no tunnel");
+                    });
+
+    private final @Nullable Tunnel tunnel;
+    private final Opener opener;
+    private @Nullable Open open;
+    private @Nullable Pods pods;
+    private int users;
+
+    private interface Opener {
+        Open open() throws TunnelFailure;
+    }
+
+    private interface Own {
+        Line to(String host) throws TunnelFailure;
+    }
+
+    private record Open(
+            TunnelSockets.Entrance shared, Own own, Runnable close, @Nullable Pods pods) {}
+
+    /// The client for one change. Closing it ends its helper process.
+    record Lane(OkHttpClient client, @Nullable Line line) implements AutoCloseable {
+        @Override
+        public void close() {
+            if (line != null) {
+                line.close();
+            }
+        }
+    }
+
+    private Carrier(@Nullable Tunnel tunnel, Opener opener) {
+        this.tunnel = tunnel;
+        this.opener = opener;
+    }
+
+    /// Opens the tunnel of a server that has one. Blocks, and may ask the user.
+    static Carrier open(ServerAddress server, Tunnels tunnels, Prompts prompts)
+            throws TunnelFailure {
+        Tunnel tunnel = Objects.requireNonNull(server.route().tunnel());
+        Carrier carrier =
+                new Carrier(
+                        tunnel,
+                        () ->
+                                switch (tunnel) {
+                                    case Tunnel.Kubernetes k -> {
+                                        PodForwards forwards = tunnels.open(k, prompts);
+                                        Pods pods = new Pods(k, server.address(), forwards.pods());
+                                        yield new Open(
+                                                host -> forwards.shared(pods.at(host)),
+                                                host -> forwards.own(pods.at(host)),
+                                                forwards::close,
+                                                pods);
+                                    }
+                                    case Tunnel.Ssh s -> {
+                                        SshProxy proxy = tunnels.open(s, prompts);
+                                        yield new Open(
+                                                _ -> proxy.shared(),
+                                                _ -> proxy.own(),
+                                                proxy::close,
+                                                null);
+                                    }
+                                });
+        carrier.hold();
+        return carrier;
+    }
+
+    /// Keeps the tunnel open until one more [#close()], and opens it if it is closed. Blocks.
+    synchronized void hold() throws TunnelFailure {
+        if (tunnel != null) {
+            if (open == null) {
+                open = opener.open();
+                pods = open.pods();
+            }
+            users++;
+        }
+    }
+
+    private synchronized Open opened() throws TunnelFailure {
+        if (open == null) {
+            throw new TunnelFailure(TunnelFailure.Kind.CANCELED, "The connection was ended.");
+        }
+        return open;
+    }
+
+    Optional<Tunnel> tunnel() {
+        return Optional.ofNullable(tunnel);
+    }
+
+    /// Empty unless the cluster is reached through Kubernetes.
+    synchronized Optional<Pods> pods() {
+        return Optional.ofNullable(pods);
+    }
+
+    /// Makes a client, which has its certificate checks already, connect through the tunnel.
+    OkHttpClient carry(OkHttpClient client) {
+        if (tunnel == null) {
+            return client;
+        }
+        OkHttpClient carried = sockets(host -> opened().shared().to(host)).carry(client);
+        HostnameVerifier names = client.hostnameVerifier();
+        return pods().map(Pods::certified)
+                .map(certified ->
+                        carried.newBuilder()
+                                .hostnameVerifier((_, session) ->
+                                        certified.stream()
+                                                .anyMatch(name -> names.verify(name, session)))
+                                .build())
+                .orElse(carried);
+    }
+
+    /// Starts the helper process for one change. Blocks.
+    Lane own(OkHttpClient client, NodeAddress node) throws TunnelFailure {
+        if (tunnel == null) {
+            return new Lane(client, null);
+        }
+        Line line = opened().own().to(node.host());
+        return new Lane(sockets(_ -> line.local()).carry(client), line);
+    }
+
+    private TunnelSockets sockets(TunnelSockets.Entrance entrance) {
+        return new TunnelSockets(entrance, tunnel instanceof Tunnel.Ssh);
+    }
+
+    /// Ends the shared helper processes once nobody holds them. Never ends a [Lane].
+    @Override
+    public synchronized void close() {
+        if (open != null && --users == 0) {
+            open.close().run();
+            open = null;
+        }
+    }
+}
