@@ -26,6 +26,10 @@ final class Kubectl {
     private static final Pattern FORWARDING =
             Pattern.compile("Forwarding from 127\\.0\\.0\\.1:(\\d{1,5}) -> \\d+$");
 
+    private static final Pattern BROKEN =
+            Pattern.compile(
+                    "error creating (error|forwarding) stream|an error occurred forwarding");
+
     /// kubectl's own log and errors. Any other line is from a credential helper.
     private static final Pattern OWN_MESSAGE =
             Pattern.compile(
@@ -105,7 +109,8 @@ final class Kubectl {
         return pods.around(tunnel.pod()).orElseThrow(() -> errors.noPod(tunnel.pod(), ""));
     }
 
-    Line forward(Tunnel.Kubernetes to, int port) throws TunnelFailure {
+    /// @param shared true to end a forward that has lost its pod or its API server, which kubectl doesn't always do
+    Line forward(Tunnel.Kubernetes to, int port, boolean shared) throws TunnelFailure {
         TunnelFailure.refuse(to.problem());
         var errors = new KubectlErrors(to.context(), to.namespace(), "get pods");
         List<String> arguments =
@@ -123,6 +128,9 @@ final class Kubectl {
                 process.getInputStream(),
                 line -> {
                     if (listening.isDone()) {
+                        if (shared && BROKEN.matcher(line).find()) {
+                            child.close();
+                        }
                         return;
                     }
                     Matcher forwarding = FORWARDING.matcher(line);

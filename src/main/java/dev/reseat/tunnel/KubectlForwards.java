@@ -46,7 +46,7 @@ final class KubectlForwards implements PodForwards {
 
     @Override
     public Line own(String pod) throws TunnelFailure {
-        return gate.forChange(() -> forward(pod));
+        return gate.forChange(() -> forward(pod, false));
     }
 
     private synchronized SharedLine line(String pod) throws TunnelFailure {
@@ -58,19 +58,21 @@ final class KubectlForwards implements PodForwards {
                 _ ->
                         new SharedLine(
                                 "The forward to " + pod,
-                                () -> gate.forReads(() -> forward(pod)),
+                                () -> gate.forReads(() -> forward(pod, true)),
                                 System::nanoTime));
     }
 
     /// A pod that wasn't listed is taken to have the port of its siblings.
-    private Line forward(String pod) throws TunnelFailure {
+    private Line forward(String pod, boolean forReads) throws TunnelFailure {
         Pod like =
                 pods.stream()
                         .filter(each -> each.name().equals(pod))
                         .findFirst()
                         .orElse(pods.getFirst());
         return kubectl.forward(
-                new Tunnel.Kubernetes(tunnel.context(), tunnel.namespace(), pod), like.port());
+                new Tunnel.Kubernetes(tunnel.context(), tunnel.namespace(), pod),
+                like.port(),
+                forReads);
     }
 
     @Override

@@ -30,6 +30,7 @@ final class Programs {
                 PATH=/usr/bin:/bin:$PATH
                 tree() { echo "$1"; for child in $(pgrep -P "$1"); do tree "$child"; done; }
                 read -r _ <&3
+                trap '' TERM
                 kill $(tree $$)
             ) >/dev/null 2>&1 &
             exec "$@" 3<&-

@@ -38,12 +38,15 @@ final class Ssh {
     private final Tunnel.Ssh tunnel;
     private final Prompts prompts;
     private final SshAnswers answers;
+    private final SshErrors errors;
+    private final AtomicBoolean prohibited = new AtomicBoolean();
 
     Ssh(Programs programs, Tunnel.Ssh tunnel, Prompts prompts) {
         this.programs = programs;
         this.tunnel = tunnel;
         this.prompts = prompts;
         answers = new SshAnswers(prompts);
+        errors = new SshErrors(tunnel.bastion());
     }
 
     Line start() throws TunnelFailure {
@@ -84,11 +87,14 @@ final class Ssh {
                         // A ProxyCommand or the bastion may ask for a login in the browser.
                         child.involveUser();
                         prompts.tell(line);
+                    } else if (line.contains("administratively prohibited")
+                            && !prohibited.getAndSet(true)) {
+                        prompts.tell(errors.prohibited());
                     }
                 });
         SshAnswers.Login login = answers.login(child::involveUser, child::close);
         askPass.serve(login);
-        SshErrors errors = new SshErrors(tunnel.bastion());
+
         try {
             if (!child.await(listening, LIMIT, errors.late()).orElse(false)) {
                 throw login.canceled().orElseGet(() -> errors.explain(child.messages()));
@@ -112,11 +118,7 @@ final class Ssh {
                     line ->
                             detaches.compareAndSet(
                                     false, line.equals("forkafterauthentication yes")));
-            var _ =
-                    child.await(
-                            new CompletableFuture<>(),
-                            LIMIT,
-                            new SshErrors(tunnel.bastion()).late());
+            var _ = child.await(new CompletableFuture<>(), LIMIT, errors.late());
         }
         return detaches.get();
     }

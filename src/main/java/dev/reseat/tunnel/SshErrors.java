@@ -50,6 +50,11 @@ record SshErrors(String bastion) {
                 output);
     }
 
+    String prohibited() {
+        return "%s doesn’t forward to a node, so ask its administrator about AllowTcpForwarding and PermitOpen."
+                .formatted(bastion);
+    }
+
     String late() {
         return "ssh didn’t log in to %s in time, so check your network and your login."
                 .formatted(bastion);

@@ -107,6 +107,11 @@ public final class Bastion implements AutoCloseable {
         Folders.write(folder.resolve("authorized_keys"), newKey("user", passphrase));
     }
 
+    public void forbidForwards() {
+        Path keys = folder.resolve("authorized_keys");
+        Folders.write(keys, "no-port-forwarding " + Folders.read(keys));
+    }
+
     public void refuseUser() {
         Folders.write(folder.resolve("authorized_keys"), "");
     }

@@ -3,8 +3,10 @@ package dev.reseat.tunnel;
 import static dev.reseat.tunnel.Failures.assertFails;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.servers.Await;
 import dev.reseat.servers.Bastion;
 import dev.reseat.tunnel.TunnelFailure.Kind;
 import dev.reseat.vault.Tunnel;
@@ -167,6 +169,21 @@ class SshRealTest {
             bastion.comeBack();
             assertCarries(proxy.shared());
         }
+    }
+
+    @Test
+    void saysOnceThatTheBastionForbidsForwards() throws IOException {
+        bastion.forbidForwards();
+        Answers user = new Answers();
+        try (SshProxy proxy = open(user)) {
+            assertThrows(IOException.class, () -> node.through(proxy.shared()));
+            assertThrows(IOException.class, () -> node.through(proxy.shared()));
+            Await.until("ssh has said why", () -> !user.told.isEmpty());
+        }
+        assertEquals(
+                List.of(
+                        "bastion doesn’t forward to a node, so ask its administrator about AllowTcpForwarding and PermitOpen."),
+                user.told);
     }
 
     @Test

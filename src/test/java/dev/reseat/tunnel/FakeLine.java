@@ -1,0 +1,27 @@
+package dev.reseat.tunnel;
+
+import java.net.InetSocketAddress;
+
+final class FakeLine implements Line {
+    private final int port;
+    private volatile boolean alive = true;
+
+    FakeLine(int port) {
+        this.port = port;
+    }
+
+    @Override
+    public InetSocketAddress local() {
+        return ChildLine.loopback(port);
+    }
+
+    @Override
+    public boolean alive() {
+        return alive;
+    }
+
+    @Override
+    public void close() {
+        alive = false;
+    }
+}

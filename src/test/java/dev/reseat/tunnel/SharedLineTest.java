@@ -1,0 +1,96 @@
+package dev.reseat.tunnel;
+
+import static dev.reseat.tunnel.Failures.assertFails;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.reseat.tunnel.TunnelFailure.Kind;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+
+class SharedLineTest {
+    private final AtomicLong now = new AtomicLong();
+    private final List<Line> started = new CopyOnWriteArrayList<>();
+
+    private Line start() {
+        started.add(new FakeLine(started.size() + 1));
+        return started.getLast();
+    }
+
+    @Test
+    void aLineThatKeepsEndingIsRestartedThreeTimesAndThenOncePerPause() throws TunnelFailure {
+        SharedLine shared = new SharedLine("The forward", this::start, now::get);
+        String paused =
+                "The forward keeps ending, so Reseat waits a few seconds before the next try.";
+        for (int port = 1; port <= SharedLine.BURST; port++) {
+            assertEquals(port, shared.local().getPort());
+            assertEquals(port, shared.local().getPort());
+            started.getLast().close();
+        }
+        assertFails(Kind.OTHER, paused, shared::local);
+
+        now.addAndGet(SharedLine.PAUSE.toNanos());
+        assertEquals(SharedLine.BURST + 1, shared.local().getPort());
+        started.getLast().close();
+        assertFails(Kind.OTHER, paused, shared::local);
+    }
+
+    @Test
+    void repeatsTheLastCauseWhileItPauses() {
+        AtomicInteger starts = new AtomicInteger();
+        SharedLine shared =
+                new SharedLine(
+                        "The forward",
+                        () -> {
+                            starts.incrementAndGet();
+                            throw new TunnelFailure(Kind.NO_POD, "Gone.");
+                        },
+                        now::get);
+
+        for (int i = 0; i < 20; i++) {
+            assertFails(Kind.NO_POD, "Gone.", shared::local);
+        }
+        assertEquals(SharedLine.BURST, starts.get());
+    }
+
+    @Test
+    void aCanceledReadLeavesTheStartToTheOthers() throws TunnelFailure {
+        CompletableFuture<Line> slow = new CompletableFuture<>();
+        SharedLine shared = new SharedLine("The forward", slow::join, now::get);
+
+        Thread.currentThread().interrupt();
+        assertFails(Kind.CANCELED, "Connecting was canceled.", shared::local);
+        assertTrue(Thread.interrupted());
+
+        slow.complete(start());
+        assertEquals(1, shared.local().getPort());
+    }
+
+    @Test
+    void closingEndsALineThatWasJustStarting() {
+        SharedLine shared =
+                new SharedLine(
+                        "The forward",
+                        () -> {
+                            try {
+                                new Semaphore(0).acquire();
+                            } catch (InterruptedException _) {
+                                // It has started all the same.
+                            }
+                            return start();
+                        },
+                        now::get);
+        var _ = shared.begin();
+
+        shared.close();
+
+        assertFalse(started.getFirst().alive());
+        assertFails(Kind.CANCELED, "Connecting was canceled.", shared::local);
+    }
+}
