@@ -8,16 +8,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// A release's list of SHA-256 sums, as `sha256sum` writes it on Linux or `sha256` on BSD.
-///
-/// @param name of its file
-record ChecksumList(String name, List<Line> lines) {
+final class ChecksumList {
     /// In bytes; enough for 7,000 files.
     private static final int LARGEST = 1_000_000;
 
@@ -27,7 +29,32 @@ record ChecksumList(String name, List<Line> lines) {
             Pattern.compile("(?i)\\\\?SHA2?-?256 ?\\((?<file>.+)\\) ?= ?(?<sum>[0-9a-f]{64})");
     private static final Pattern NAME = Pattern.compile("(?i)sha-?256|sha\\d*sums?|checksum");
 
+    private final String name;
+    private final List<Line> lines;
+    private final Set<String> sums = new HashSet<>();
+    private final Map<String, Set<String>> sumsByFile = new HashMap<>();
+
     record Line(String file, String sha256) {}
+
+    private ChecksumList(String name, List<Line> lines) {
+        this.name = name;
+        this.lines = lines;
+        for (Line line : lines) {
+            sums.add(line.sha256());
+            sumsByFile
+                    .computeIfAbsent(FileNames.published(line.file()), _ -> new HashSet<>())
+                    .add(line.sha256());
+        }
+    }
+
+    /// Returns the name of its file.
+    String name() {
+        return name;
+    }
+
+    List<Line> lines() {
+        return lines;
+    }
 
     /// Reads a file. Empty if it has no SHA-256 sum, or can't be read.
     static Optional<ChecksumList> read(Path file) {
@@ -81,16 +108,10 @@ record ChecksumList(String name, List<Line> lines) {
 
     /// Returns true if the list has this sum for the file. A file that it doesn't name may have been renamed.
     boolean confirms(String file, String sha256) {
-        return (names(file) ? about(file) : lines)
-                .stream().anyMatch(l -> l.sha256().equals(sha256));
+        return sumsByFile.getOrDefault(FileNames.published(file), sums).contains(sha256);
     }
 
     boolean names(String file) {
-        return !about(file).isEmpty();
-    }
-
-    private List<Line> about(String file) {
-        String published = FileNames.published(file);
-        return lines.stream().filter(l -> FileNames.published(l.file()).equals(published)).toList();
+        return sumsByFile.containsKey(FileNames.published(file));
     }
 }

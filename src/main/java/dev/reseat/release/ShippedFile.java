@@ -6,11 +6,15 @@ import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Enumeration;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.zip.CRC32;
 import java.util.zip.CheckedInputStream;
 import java.util.zip.GZIPInputStream;
@@ -24,6 +28,11 @@ record ShippedFile(Path path, FileKind kind) {
     static final long LARGEST = 1_000_000_000;
 
     static final int MOST_ENTRIES = 10_000;
+
+    /// In bytes: the end records of a zip archive with the longest comment.
+    private static final int ZIP_END = 66_000;
+
+    private static final Pattern ZIP64_END = Pattern.compile("(?s)PK\\x06\\x06.{52}PK\\x06\\x07");
 
     /// Receives each file of an archive, or the file itself if it is no archive.
     interface Visitor {
@@ -102,6 +111,7 @@ record ShippedFile(Path path, FileKind kind) {
     }
 
     private void zip(Visitor visitor) throws IOException, ReleaseException {
+        count(statedEntries());
         // Names that aren't marked as UTF-8 can be any bytes.
         try (ZipFile zip = new ZipFile(path.toFile(), StandardCharsets.ISO_8859_1)) {
             count(zip.size());
@@ -124,6 +134,21 @@ record ShippedFile(Path path, FileKind kind) {
                     }
                 }
             }
+        }
+    }
+
+    /// Reads the number of entries from the end of a zip64 archive, because [ZipFile] loads them all at once. Returns 0 for
+    /// an ordinary zip, which can't have more than 65,535.
+    private long statedEntries() throws IOException {
+        try (InputStream in = TextFile.open(path)) {
+            in.skipNBytes(Math.max(0, Files.size(path) - ZIP_END));
+            byte[] end = in.readNBytes(ZIP_END);
+            Matcher zip64 = ZIP64_END.matcher(new String(end, StandardCharsets.ISO_8859_1));
+            return zip64.find()
+                    ? ByteBuffer.wrap(end)
+                            .order(ByteOrder.LITTLE_ENDIAN)
+                            .getLong(zip64.start() + 32)
+                    : 0;
         }
     }
 
@@ -154,7 +179,7 @@ record ShippedFile(Path path, FileKind kind) {
         int number = 0;
         for (Optional<TarReader.Entry> next = tar.next(); next.isPresent(); next = tar.next()) {
             TarReader.Entry entry = next.get();
-            count(number + 1);
+            count(number + 1L);
             limit.expect(entry.size());
             if (entry.regular()) {
                 visitor.file(number, FileNames.shown(entry.name()), tar);
@@ -165,7 +190,7 @@ record ShippedFile(Path path, FileKind kind) {
         }
     }
 
-    private void count(int entries) throws ReleaseException {
+    private void count(long entries) throws ReleaseException {
         if (entries > MOST_ENTRIES) {
             throw tooLarge("holds more than 10,000 files");
         }

@@ -341,6 +341,13 @@ class ReleaseTest {
     }
 
     @Test
+    void aHugeDirectoryOfAZipIsNotLoaded() {
+        ByteBuffer zip64 = ByteBuffer.allocate(100).order(ByteOrder.LITTLE_ENDIAN);
+        zip64.put(bytes("PK\3\4PK\6\6")).putLong(36, 9_000_000).put(60, bytes("PK\6\7"));
+        assertRefused(Code.TOO_LARGE, "10,000 files", file("a.zip", zip64.array()));
+    }
+
+    @Test
     void unpackingStopsAtTheLimitIfNoSizeIsStated() {
         String member = new String(gzip(new byte[10_000_000]), StandardCharsets.ISO_8859_1);
         assertRefused(Code.TOO_LARGE, "more than 1 GB", file("zeros.gz", member.repeat(101)));
