@@ -63,7 +63,7 @@ public final class PluginErrorGuide {
                     new Known(
                             "checksums did not match",
                             "The file on that node isn’t the one that is registered.",
-                            "Compare sha256sum {path} with the catalog, then copy the right file or register this one."
+                            "Compare the sha256sum of {path} with the catalog, then copy the right file or register this one."
                                     + " The catalog needs the sum of the program, not of its archive."),
                     // seen on OpenBao 2.6.1
                     new Known(
@@ -146,6 +146,11 @@ public final class PluginErrorGuide {
                             "incompatible (core )?API version with plugin",
                             "The program speaks another version of the plugin protocol than this server.",
                             "Install a release of the plugin that is made for this version of the server."),
+                    // seen on Vault 2.0.1
+                    new Known(
+                            "reported version \\(\\d\\S*\\) did not match",
+                            "The program reports its version without the v, which the server adds to every version that is registered.",
+                            "It must be built to report the version with the v."),
                     // hashicorp/vault, vault/plugincatalog/plugin_catalog.go
                     new Known(
                             "plugin version mismatch|reported version \\(\\S+\\) did not match",
@@ -171,7 +176,7 @@ public final class PluginErrorGuide {
                     new Known(
                             "nil backend of type",
                             "The program started, but offered no plugin.",
-                            "Compare sha256sum {path} with the release that you meant to install."),
+                            "Compare the sha256sum of {path} with the release that you meant to install."),
                     // hashicorp/vault, vault/plugin_catalog.go
                     new Known(
                             "plugin connection not found for client",
@@ -250,7 +255,14 @@ public final class PluginErrorGuide {
     ///
     /// @param product the server that said it, whose commands the cure names
     public static Optional<Advice> explain(String words, Product product) {
-        String path = program(words).orElse("the program");
+        return explain(words, product, Optional.empty());
+    }
+
+    /// Explains a server's words about a known program.
+    ///
+    /// @param file its name in the catalog, for words that name no path
+    public static Optional<Advice> explain(String words, Product product, Optional<String> file) {
+        String path = program(words).or(() -> file).orElse("the program");
         return ALL.stream()
                 .filter(k -> k.text().matcher(words).find())
                 .findFirst()

@@ -51,6 +51,7 @@ class PluginErrorGuideTest {
                     mkdir /tmp/plugin-dir123: read-only file system | temporary files
                     Incompatible API version with plugin. Plugin version: 3, Client versions: [4 5] | plugin protocol
                     corp reported version (v1.2.4) did not match requested version (v1.2.3) | another version
+                    corp reported version (1.1.0) did not match requested version (v1.1.0) | without the v
                     node is not the leader | lost its lead
                     rpc error: code = Unavailable desc = error reading from server: EOF | process has ended
                     transport: Error while dialing: dial unix /tmp/plugin123: connect: connection refused | process has ended
@@ -81,6 +82,16 @@ class PluginErrorGuideTest {
                         .orElseThrow()
                         .cure()
                         .startsWith("On that node: chmod 755 /opt/plugins/corp."));
+    }
+
+    @Test
+    void theCatalogsFileIsNamedIfTheServerNamesNone() {
+        String cure =
+                PluginErrorGuide.explain(
+                                "checksums did not match", Product.OPENBAO, Optional.of("corp_v2"))
+                        .orElseThrow()
+                        .cure();
+        assertTrue(cure.startsWith("Compare the sha256sum of corp_v2 with"), cure);
     }
 
     @Test

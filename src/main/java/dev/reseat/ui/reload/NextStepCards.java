@@ -19,6 +19,7 @@ import dev.reseat.vault.ExternalMounts;
 import dev.reseat.vault.MountLocation;
 import dev.reseat.vault.Namespace;
 import dev.reseat.vault.NextStart;
+import dev.reseat.vault.PluginBuild;
 import dev.reseat.vault.PluginErrorGuide;
 import dev.reseat.vault.PluginErrorGuide.Advice;
 import java.util.Comparator;
@@ -123,6 +124,26 @@ final class NextStepCards {
         return Line.muted(all.isEmpty() ? "" : words, links);
     }
 
+    private static Optional<PluginBuild> expected(PlannedMount mount) {
+        return switch (mount.expectation()) {
+            case Expectation.Changes(var to) -> Optional.of(to);
+            case Expectation.SameBinary(var same) -> Optional.of(same);
+            case Expectation.Builtin _, Expectation.Unknown _ -> Optional.empty();
+        };
+    }
+
+    /// Finds the name of the file that a mount should start.
+    private Optional<String> file(PlannedMount mount) {
+        return now.cluster()
+                .filter(_ -> now.here())
+                .flatMap(cluster -> cluster.snapshot().catalog().known())
+                .flatMap(c ->
+                        expected(mount)
+                                .flatMap(to ->
+                                        c.row(mount.path().type(), mount.plugin(), to.version()))
+                                .flatMap(c::file));
+    }
+
     /// What the user does outside Reseat before a reload can help.
     private Line outside(NextStep step) {
         List<String> nodes =
@@ -134,12 +155,7 @@ final class NextStepCards {
         }
         Optional<PlannedMount> mount = RunFacts.broken(run, damage);
         Optional<Action> sum =
-                mount.map(m ->
-                                switch (m.expectation()) {
-                                    case Expectation.Changes(var to) -> to;
-                                    case Expectation.SameBinary(var same) -> same;
-                                    case Expectation.Builtin _, Expectation.Unknown _ -> null;
-                                })
+                mount.flatMap(NextStepCards::expected)
                         .filter(build -> !build.sha256().isEmpty())
                         .map(build ->
                                 Action.copy("run-copy-sum", build.sha256())
@@ -150,9 +166,11 @@ final class NextStepCards {
                         .filter(w -> !w.contains("backend is nil"))
                         .toList();
         boolean usual = messages.isEmpty() && sum.isPresent() && mount.orElseThrow().changes();
+        Optional<String> file = mount.flatMap(this::file);
         Optional<Advice> advice =
                 messages.stream()
-                        .flatMap(w -> PluginErrorGuide.explain(w, plan.traits().product()).stream())
+                        .flatMap(w ->
+                                PluginErrorGuide.explain(w, plan.traits().product(), file).stream())
                         .findFirst();
         if (!usual && advice.isEmpty()) {
             return Line.step(Messages.text("run.log", RunFacts.named(nodes)));
