@@ -52,6 +52,8 @@ record Caches(
 
     /// Adds what single entries have told to the list of the catalog.
     Catalog complete(Catalog listed) {
-        return listed.with(files, arguments.changed()).withSources(sources);
+        return listed.with(files, arguments.changed())
+                .withSources(sources)
+                .withLaunches(arguments.launches());
     }
 }

@@ -1,5 +1,6 @@
 package dev.reseat.client;
 
+import dev.reseat.vault.Launch;
 import dev.reseat.vault.Plugin;
 import dev.reseat.vault.PluginProgram;
 import java.util.Map;
@@ -10,15 +11,21 @@ import java.util.concurrent.ConcurrentHashMap;
 /// arguments can be secrets.
 final class KeptArguments {
     private final Map<Plugin, Integer> first = new ConcurrentHashMap<>();
+    private final Map<Plugin, Launch> launches = new ConcurrentHashMap<>();
     private final Set<Plugin> changed = ConcurrentHashMap.newKeySet();
 
     void read(Plugin row, PluginProgram program) {
+        launches.put(row, program.launch());
         Integer now = program.args().hashCode();
         if (now.equals(first.computeIfAbsent(row, _ -> now))) {
             changed.remove(row);
         } else {
             changed.add(row);
         }
+    }
+
+    Map<Plugin, Launch> launches() {
+        return Map.copyOf(launches);
     }
 
     /// Returns the rows whose arguments have changed since the first reading.

@@ -62,7 +62,8 @@ record MountAtNode(ReadClient client, Namespace namespace) {
                     : new MountReading.NotReadable(reply.notVault());
         }
         PluginBuild running =
-                new PluginBuild(
+                PluginBuild.reported(
+                        data.path("type").asString(""),
                         data.path("running_plugin_version").asString(""),
                         data.path("running_sha256").asString(""));
         return new MountReading.Own(

@@ -82,8 +82,10 @@ final class MountTable {
                 mount.path("description").asString(""),
                 mount.path("plugin_version").asString(""),
                 running.isString()
-                        ? new PluginBuild(
-                                running.asString(), mount.path("running_sha256").asString(""))
+                        ? PluginBuild.reported(
+                                mount.path("type").asString(""),
+                                running.asString(),
+                                mount.path("running_sha256").asString(""))
                         : null,
                 mount.path("deprecation_status").asString(""),
                 mount.path("config").path("override_pinned_version").asBoolean(false));

@@ -26,9 +26,8 @@ final class ProgramReader {
         // What is shortened or redacted would start another program.
         JsonNode row = client.ask(question).exactData();
         String command = row.path("command").asString("");
-        boolean container =
-                row.path("oci").asBoolean(false) || !row.path("oci_image").asString("").isEmpty();
-        if (command.isEmpty() && !container) {
+        String image = row.path("oci_image").asString("");
+        if (command.isEmpty() && image.isEmpty()) {
             throw new RequestFailedException(
                     new VaultFailure.NotFound(question.tried(), "the row names no program"));
         }
@@ -36,7 +35,8 @@ final class ProgramReader {
                 command,
                 ReadResponse.texts(row.path("args")),
                 row.path("sha256").asString(""),
-                container,
+                image,
+                row.path("runtime").asString(""),
                 source(row));
     }
 

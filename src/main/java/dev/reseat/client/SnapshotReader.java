@@ -52,6 +52,7 @@ record SnapshotReader(
         MountLists lists = new MountLists(connection.client(), at::node, namespace());
         TokenReader token = connection.tokenReader();
         RaftReader raft = new RaftReader(connection.client(), connection.at(), clock);
+        ReplicationReader replication = new ReplicationReader(connection.client(), connection.at());
         DatabaseReader databases =
                 new DatabaseReader(
                         connection.client(), at::node, namespace(), caches.connections());
@@ -72,6 +73,13 @@ record SnapshotReader(
                         },
                         () -> add(out, nodesAndTheirWays(), ClusterSnapshot::withNodes),
                         () -> add(out, part(raft::read), ClusterSnapshot::withRaft),
+                        () ->
+                                traits().globalScope() == ServerTraits.GlobalScope.DISPATCHED
+                                        ? add(
+                                                out,
+                                                part(replication::read),
+                                                ClusterSnapshot::withReplication)
+                                        : new Part.Awaited<>(),
                         () ->
                                 tokenLast
                                         ? new Part.Awaited<>()
@@ -102,9 +110,8 @@ record SnapshotReader(
             return;
         }
         out.publish(s -> {
-            List<Plugin> declarable = traits().declaresPlugins() ? externalRows(s) : List.of();
             ClusterSnapshot entitled =
-                    s.withRights(part(() -> token.rights(external(s), declarable)));
+                    s.withRights(part(() -> token.rights(external(s), externalRows(s))));
             return tokenLast ? entitled : withFiles(entitled, caches);
         });
         if (tokenLast) {
@@ -113,7 +120,7 @@ record SnapshotReader(
         out.publish(s -> s.withExternal(readExternal(s, at, caches)));
     }
 
-    /// Adds what only single entries tell: file names and sources. Two versions can't share a file, and standbys that run no
+    /// Adds what only single entries tell: file names, sources and launches. Two versions can't share a file, and standbys that run no
     /// plugins may need it.
     private ClusterSnapshot withFiles(ClusterSnapshot snapshot, Caches caches) {
         NodeAddress active = snapshot.active().map(Node::asked).orElse(connection.at());
@@ -122,12 +129,11 @@ record SnapshotReader(
                         .map(m -> Rights.entry(m.path().type(), m.plugin()))
                         .collect(Collectors.toSet());
         Optional<Rights> rights = snapshot.rights().known();
-        // Plugins without mounts matter only where they can be declared, and come last.
-        boolean all = traits().declaresPlugins();
+        // Plugins without mounts here come last.
         List<Plugin> asked =
                 externalRows(snapshot).stream()
                         .filter(p -> !caches.files().containsKey(p))
-                        .filter(p -> mounted.contains(entry(p)) || (all && rights.isPresent()))
+                        .filter(p -> mounted.contains(entry(p)) || rights.isPresent())
                         .filter(p ->
                                 rights.filter(r ->
                                                 r.lacks("read", entry(p))

@@ -125,6 +125,9 @@ final class StoredJson {
         List<String> impaired();
 
         @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        String runtime();
+
+        @JsonInclude(JsonInclude.Include.NON_EMPTY)
         List<String> silent();
 
         @JsonInclude(value = JsonInclude.Include.CUSTOM, valueFilter = SaysNothing.class)
@@ -180,6 +183,7 @@ final class StoredJson {
                 .addMixIn(ReloadEvent.CheckedAgain.class, IfAny.class)
                 .addMixIn(ReloadEvent.Surveyed.class, IfAny.class)
                 .addMixIn(Verdict.class, IfAny.class)
+                .addMixIn(ReloadTarget.CatalogEntry.class, IfAny.class)
                 .addMixIn(ReloadEvent.NotRead.class, IfAny.class)
                 .addMixIn(ReloadEvent.Stopped.class, IfAny.class)
                 .addMixIn(Probe.CannotTell.class, IfAny.class)
@@ -243,6 +247,11 @@ final class StoredJson {
         }
         nodes(plan);
         located(plan);
+        if (plan.path(CHOICE).path("target") instanceof ObjectNode entry
+                && entry.has("image")
+                && !entry.has("runtime")) {
+            entry.put("runtime", "");
+        }
         plan.path("nodes").forEach(OldWords::completeNode);
         plan.path("checks").forEach(check -> otherIfUnknown(check, "code", Check.Code.values()));
         eachUsual(

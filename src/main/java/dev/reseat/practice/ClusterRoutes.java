@@ -36,6 +36,15 @@ final class ClusterRoutes {
         return Replies.raw(status(call, "standbycode", usual), body);
     }
 
+    /// From Vault Enterprise's documents, for a cluster that replicates with no other.
+    static Answer replication(ApiCall call) {
+        var body = Replies.object();
+        var data = body.putObject("data");
+        data.putObject("dr").put("mode", "disabled");
+        data.putObject("performance").put("mode", "disabled");
+        return Replies.raw(200, body);
+    }
+
     private static Answer sealedHealth(ApiCall call) {
         var body = Replies.object().put("initialized", true).put("sealed", true);
         body.put("standby", true);

@@ -49,6 +49,7 @@ record Route(Pattern pattern, Where where, Action action) {
                 of("read sys/health", ANY_NODE_ANYBODY, ClusterRoutes::health),
                 of("read sys/seal-status", ANY_NODE_ANYBODY, ClusterRoutes::sealStatus),
                 of("read sys/leader", ANY_NODE_ANYBODY, ClusterRoutes::leader),
+                of("read sys/replication/status", ANY_NODE_ANYBODY, ClusterRoutes::replication),
                 of("read sys/ha-status", ACTIVE_ONLY, ClusterRoutes::haStatus),
                 of("update sys/step-down", ACTIVE_ONLY, ClusterRoutes::stepDown),
                 of("read sys/metrics", STANDBYS_TOO, ClusterRoutes::metrics),

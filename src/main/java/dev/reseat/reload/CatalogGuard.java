@@ -39,15 +39,20 @@ public final class CatalogGuard {
                                     : "Registering it too would leave the cluster without an active node after"
                                             + " the next restart or step-down. Change its plugin block instead."));
         }
-        if (entry.removes()) {
-            return Optional.empty();
-        }
         if (same.isPresent() && catalog.source(same.get()).isEmpty()) {
             return Optional.of(
                     ("%s is in the catalog, and Reseat couldn’t read whether the server’s configuration declares it."
-                                    + " If so, registering it would leave the cluster without an active node later."
+                                    + " If so, %s."
                                     + " Reading needs read and sudo on %s, and its file on the active node.")
-                            .formatted(entry.label(), Rights.entry(entry.type(), entry.name())));
+                            .formatted(
+                                    entry.label(),
+                                    entry.removes()
+                                            ? "it would come back at the next restart"
+                                            : "registering it would leave the cluster without an active node later",
+                                    Rights.entry(entry.type(), entry.name())));
+        }
+        if (entry.removes()) {
+            return Optional.empty();
         }
         // A declared version that somebody deregistered is missing until the next start. Only its
         // siblings show the danger.

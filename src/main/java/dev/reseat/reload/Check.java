@@ -56,6 +56,8 @@ public record Check(
         /// Nodes report under IDs that don't name them.
         REPORTS_UNNAMED,
         MANY_GLOBAL_REQUESTS,
+        REACHES_REPLICAS,
+        REPLICATION_UNREAD,
 
         // Nodes that the requests reach
         NO_ACTIVE_NODE,
@@ -115,6 +117,14 @@ public record Check(
         BUILTINS_RESTART,
         CONNECTIONS_REOPEN,
         TEST_READS,
+        /// The catalog entry has no sha256, so only the version is compared.
+        FILE_UNCHECKED,
+        /// A mount that follows the highest version is set to a fixed one.
+        REPLACES_LATEST,
+        /// The server runs its own engine for this type of mount, whatever the catalog has.
+        BUILTIN_ONLY,
+        /// Mounts from before Vault 1.0 may run the plugin. The server doesn't tell.
+        UNNAMED_MOUNTS,
 
         // Other mounts
         RESTARTS_NEIGHBORS,
@@ -148,6 +158,15 @@ public record Check(
         REPLACES_BUILTIN,
         ALREADY_REGISTERED,
         REPLACES_FILE,
+        /// Mounts that are set to `latest` will start the new version.
+        FOLLOWS_LATEST,
+        /// The new version has fewer arguments than the one in use.
+        ARGUMENTS_DROPPED,
+        /// The new version lacks the container, its runtime or its command.
+        CONTAINER_DROPPED,
+        /// Arguments and container of the version in use are unknown.
+        LAUNCH_UNREAD,
+        VARIABLES_UNREAD,
         VERSION_IN_USE,
         VERSION_PINNED,
         /// Mounts that Reseat hasn't read may be set to the version.
@@ -174,7 +193,10 @@ public record Check(
 
     /// Returns true if it still holds after a good reload, so that the verdict and the report repeat it.
     public boolean lasts() {
-        return code == Code.NEEDS_FILE || code == Code.ABSENT_NODES || code == Code.STARTS_LATER;
+        return code == Code.NEEDS_FILE
+                || code == Code.ABSENT_NODES
+                || code == Code.STARTS_LATER
+                || code == Code.FILE_UNCHECKED;
     }
 
     /// Returns true if it names the versions that the user can go back to.

@@ -40,7 +40,8 @@ public final class EventWords {
             case ReloadEvent.Sent e -> sent(plan.steps().get(e.step()), plan);
             case ReloadEvent.Answered e ->
                     answer(name(plan.steps().get(e.step()).asked(), plan), e.answer());
-            case ReloadEvent.Read e -> where(e, e.place(), run) + " runs " + build(e.build());
+            case ReloadEvent.Read e ->
+                    where(e, e.place(), run) + " runs " + build(e.build(), run.plan());
             case ReloadEvent.NotRead e ->
                     where(e, e.place(), run) + " couldn’t be read: " + e.why();
             case ReloadEvent.Probed e -> where(e, e.place(), run) + probe(e);
@@ -196,8 +197,8 @@ public final class EventWords {
                 + run.plan().mounts().get(place.mount()).path();
     }
 
-    private static String build(PluginBuild build) {
-        if (build.lastReloadFailed()) {
+    private static String build(PluginBuild build, ReloadPlan plan) {
+        if (plan.traits().failed(build)) {
             return build.label() + " without a sha256: the last reload failed";
         }
         return build.label() + (build.sha256().isEmpty() ? "" : " · sha256 " + build.shortSha());
@@ -210,7 +211,7 @@ public final class EventWords {
             case ReloadEvent.Requested e -> weight(e.answer());
             case ReloadEvent.Tried e ->
                     e.result() instanceof Probe.Serves ? Weight.GOOD : weight(e.result());
-            case ReloadEvent.Read e -> e.build().lastReloadFailed() ? Weight.BAD : Weight.PLAIN;
+            case ReloadEvent.Read e -> plan.traits().failed(e.build()) ? Weight.BAD : Weight.PLAIN;
             case ReloadEvent.NotRead _, ReloadEvent.GivenUp _ -> Weight.UNKNOWN;
             case ReloadEvent.Probed e -> weight(e.probe());
             case ReloadEvent.Tested e ->

@@ -42,7 +42,7 @@ public sealed interface Expectation {
     default String label() {
         return switch (this) {
             case Changes c -> c.to().label();
-            case SameBinary _ -> "same binary";
+            case SameBinary s -> s.build().withoutSum() ? "same version" : "same binary";
             case Builtin _ -> "builtin, restarted";
             case Unknown _ -> "unknown";
         };

@@ -126,12 +126,17 @@ final class Judge {
                         || cell.probe() instanceof Probe.CannotSave);
     }
 
-    private static CellState byReading(PlannedMount planned, Cell cell) {
+    /// Earlier rules took every missing sha256 for a failure.
+    private boolean failed(PluginBuild seen) {
+        return rules >= 9 ? plan.traits().failed(seen) : seen.withoutSum();
+    }
+
+    private CellState byReading(PlannedMount planned, Cell cell) {
         PluginBuild seen = cell.seen();
         if (seen == null) {
             return new CellState.Reloading();
         }
-        if (seen.lastReloadFailed()) {
+        if (failed(seen)) {
             // If an earlier reload had failed, unchanged values only mean that this one has no
             // result yet.
             return seen.equals(cell.before())
@@ -151,7 +156,8 @@ final class Judge {
                     new CellState.Proved(seen);
             case Expectation.SameBinary s when seen.equals(s.build()) ->
                     new CellState.DoneWithoutProof(
-                            "same binary as before, so a restart leaves no trace");
+                            (seen.withoutSum() ? "same version" : "same binary")
+                                    + " as before, so a restart leaves no trace");
             case Expectation.SameBinary _ -> new CellState.Reloading();
             case Expectation.Builtin _ ->
                     new CellState.DoneWithoutProof("builtin plugin, so a restart leaves no trace");
@@ -177,7 +183,7 @@ final class Judge {
         if (seen == null || cell.probe() == null) {
             return new CellState.Reloading();
         }
-        if (seen.lastReloadFailed()) {
+        if (failed(seen)) {
             return noSha(cell, seen);
         }
         // The server names each mount of a list that failed, so the others were reloaded.
@@ -260,7 +266,7 @@ final class Judge {
         if (seen == null || cell.probe() == null) {
             return new CellState.Reloading();
         }
-        if (seen.lastReloadFailed()) {
+        if (failed(seen)) {
             return noSha(cell, seen);
         }
         if (cell.probe() instanceof Probe.Serves && shows(planned, cell, seen)) {
@@ -283,7 +289,7 @@ final class Judge {
         if (seen == null || !cell.trouble().isEmpty() || !told) {
             return new CellState.NotSeen(cell.trouble().isEmpty() ? why : cell.trouble());
         }
-        if (seen.lastReloadFailed()) {
+        if (failed(seen)) {
             return noSha(cell, seen);
         }
         return switch (planned.expectation()) {

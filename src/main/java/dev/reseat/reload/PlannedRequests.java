@@ -81,6 +81,7 @@ public final class PlannedRequests {
         fields.put("sha256", quoted(r.build().sha256()));
         fields.put("command", r.command().isEmpty() ? "" : quoted(r.command()));
         fields.put("oci_image", r.image().isEmpty() ? "" : quoted(r.image()));
+        fields.put("runtime", r.runtime().isEmpty() ? "" : quoted(r.runtime()));
         fields.put("version", r.build().version().isEmpty() ? "" : quoted(r.build().version()));
         fields.put(
                 "args",

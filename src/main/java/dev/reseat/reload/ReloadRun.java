@@ -344,7 +344,7 @@ public final class ReloadRun {
                     }
                 }
                 PluginBuild before = mount.before();
-                if (before != null && !before.lastReloadFailed()) {
+                if (before != null && !plan.traits().failed(before)) {
                     builds.add(before);
                 }
             }

@@ -25,6 +25,7 @@ public sealed interface ReloadTarget {
     /// @param arguments number of arguments
     /// @param variables names of environment variables
     /// @param image container image; empty for a program
+    /// @param runtime the container's runtime; empty for the default
     record CatalogEntry(
             PluginType type,
             String name,
@@ -33,10 +34,29 @@ public sealed interface ReloadTarget {
             String command,
             int arguments,
             List<String> variables,
-            String image)
+            String image,
+            String runtime)
             implements ReloadTarget {
         public CatalogEntry {
             variables = List.copyOf(variables);
+        }
+
+        /// Creates an entry without a runtime of its own.
+        public CatalogEntry(
+                PluginType type,
+                String name,
+                PluginBuild build,
+                boolean removes,
+                String command,
+                int arguments,
+                List<String> variables,
+                String image) {
+            this(type, name, build, removes, command, arguments, variables, image, "");
+        }
+
+        public CatalogEntry withRuntime(String other) {
+            return new CatalogEntry(
+                    type, name, build, removes, command, arguments, variables, image, other);
         }
 
         /// Removes an entry that nothing uses any more.

@@ -102,7 +102,7 @@ final class VerdictSentences {
         for (Cell c : cells) {
             PluginBuild seen = c.seen();
             if (seen == null
-                    || seen.lastReloadFailed()
+                    || run.plan().traits().failed(seen)
                     || c.changed()
                     || !(c.probe() instanceof Probe.Serves)) {
                 return Optional.empty();

@@ -340,7 +340,7 @@ final class Watcher {
                     why instanceof VaultFailure.NotAccepted
                             || why instanceof VaultFailure.TokenWithheld;
             // This may be an earlier failure, with this reload still to come.
-            case MountReading.Own own when own.running().lastReloadFailed() ->
+            case MountReading.Own own when recorder.run().plan().traits().failed(own.running()) ->
                     !own.running().equals(before(mount));
             case MountReading.Own own -> {
                 boolean arrived =

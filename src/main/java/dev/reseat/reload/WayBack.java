@@ -103,6 +103,8 @@ public final class WayBack {
                                                 : new To(planned.pinned(), Pinning.SET);
                                 pins.put(planned.plugin(), pin);
                                 add(ways, pin, is);
+                            } else if (wasLatest(catalog.get(), planned) && !is.followsLatest()) {
+                                add(ways, new To(Mount.LATEST, Pinning.KEEP), is);
                             } else {
                                 add(ways, catalog.get(), is, before);
                             }
@@ -117,7 +119,7 @@ public final class WayBack {
                             if (pins.containsKey(is.plugin())) {
                                 add(ways, pins.get(is.plugin()), is);
                             } else {
-                                add(ways, catalog.get(), is, before(is, replaced));
+                                add(ways, catalog.get(), is, before(catalog.get(), is, replaced));
                             }
                         });
             }
@@ -130,11 +132,22 @@ public final class WayBack {
 
     /// A mount that isn't set to what it runs can return to that. One that ran the bad version already returns to what that
     /// version replaced elsewhere.
-    private static @Nullable PluginBuild before(Mount mount, Map<Start, PluginBuild> replaced) {
+    private static @Nullable PluginBuild before(
+            Catalog catalog, Mount mount, Map<Start, PluginBuild> replaced) {
         PluginBuild running = mount.running();
-        return running != null && !running.version().equals(mount.configuredVersion())
+        String set =
+                catalog.resolved(mount.path().type(), mount.plugin(), mount.configuredVersion());
+        return running != null && !running.version().equals(set)
                 ? running
-                : replaced.get(new Start(mount.plugin(), mount.configuredVersion()));
+                : replaced.get(new Start(mount.plugin(), set));
+    }
+
+    /// Returns true if a mount was set to `latest`, and that still stands for what it ran.
+    private static boolean wasLatest(Catalog catalog, PlannedMount mount) {
+        return mount.configuredVersion().equals(Mount.LATEST)
+                && catalog.row(mount.path().type(), mount.plugin(), Mount.LATEST)
+                        .filter(row -> row.build().equals(mount.before()))
+                        .isPresent();
     }
 
     private static void add(
@@ -175,21 +188,15 @@ public final class WayBack {
     private static boolean leads(Catalog catalog, Mount mount, PluginBuild before) {
         String next =
                 catalog.pin(mount).map(Catalog.Pin::version).orElse(mount.configuredVersion());
-        return !before.version().equals(next)
+        return !before.version().equals(catalog.resolved(mount.path().type(), mount.plugin(), next))
                 && inCatalog(catalog, mount.path(), mount.plugin(), before);
-    }
-
-    /// Returns true for a known build. After a failed reload, servers don't tell the binary.
-    public static boolean concerns(@Nullable PluginBuild before) {
-        return before != null && !before.lastReloadFailed();
     }
 
     /// Returns true if the catalog still has the version with the same sha256. A mount can't be set back to no version: every
     /// server refuses that.
     public static boolean inCatalog(
             Catalog catalog, MountPath mount, String plugin, PluginBuild before) {
-        return concerns(before)
-                && !before.version().isEmpty()
+        return !before.version().isEmpty()
                 && catalog.row(mount.type(), plugin, before.version())
                         .filter(row -> row.build().equals(before))
                         .isPresent();

@@ -162,7 +162,15 @@ public final class JournaledRuns implements Runs, RunHistory, AutoCloseable {
                 ? new RehearsalResult(
                         List.of(),
                         "Nothing was tried, because another rehearsal is still waiting for its server. Try again when that has answered or restarted.")
-                : withRehearsal(on, r -> r.run(plan, publish));
+                : withRehearsal(
+                        on,
+                        r ->
+                                r.run(
+                                        plan,
+                                        change ->
+                                                RegisteredVariables.has(
+                                                        this, plan.origin().address(), change),
+                                        publish));
     }
 
     /// One at a time, so that no rehearsal takes another's mount for a leftover. Keeps the connection open to the end, also if the

@@ -174,6 +174,7 @@ public final class Session {
         return plan.sendable()
                 && !changes.isEmpty()
                 && Rehearsal.objection(plan.traits()).isEmpty()
+                && plan.checks().stream().noneMatch(c -> c.code() == Check.Code.NO_REHEARSAL)
                 && Optional.ofNullable(newest)
                         .flatMap(now -> now.snapshot().rights().known())
                         .filter(r -> changes.stream().allMatch(c -> r.mayRehearse(c.type())))

@@ -38,7 +38,7 @@ public final class Assessment {
             return new Assessed(
                     mount,
                     NextStart.of(mount, catalog),
-                    nodes.of(mount, namespace, MountState.of(mount, catalog)),
+                    nodes.of(mount, namespace, MountState.of(mount, catalog, nodes.traits())),
                     namespace,
                     elsewhere);
         }

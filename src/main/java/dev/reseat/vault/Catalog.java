@@ -22,9 +22,11 @@ public final class Catalog {
 
     private final Optional<String> pinsUnread;
     private final Map<Key, Plugin> rows = new HashMap<>();
+    private final Map<Key, Plugin> builtins = new HashMap<>();
     private final Map<Key, Pin> pinned = new HashMap<>();
     private final Map<Plugin, String> files = new HashMap<>();
     private final Map<Plugin, EntrySource> sources = new HashMap<>();
+    private final Map<Plugin, Launch> launches = new HashMap<>();
     private final Set<Plugin> newArguments = new HashSet<>();
 
     /// A pinned version overrides the version that a mount is configured with (Vault from 1.16).
@@ -52,7 +54,12 @@ public final class Catalog {
             // Mounts of builtins are configured without a version.
             rows.putIfAbsent(new Key(p.type(), p.name(), p.build().version()), p);
             if (p.builtin()) {
+                builtins.put(new Key(p.type(), p.name(), ""), p);
                 rows.putIfAbsent(new Key(p.type(), p.name(), ""), p);
+            } else {
+                // The highest version comes last. Pre-releases count, builtins don't (observed with
+                // OpenBao 2.7.2).
+                rows.put(new Key(p.type(), p.name(), Mount.LATEST), p);
             }
         }
         for (Pin pin : pins) {
@@ -95,6 +102,7 @@ public final class Catalog {
         Catalog more = new Catalog(plugins, others, pinsUnread);
         more.files.putAll(files);
         more.sources.putAll(sources);
+        more.launches.putAll(launches);
         more.newArguments.addAll(newArguments);
         return more;
     }
@@ -115,6 +123,30 @@ public final class Catalog {
         Catalog more = copy(pins);
         more.sources.putAll(read);
         return more;
+    }
+
+    /// Returns a copy that knows how some rows start their programs.
+    public Catalog withLaunches(Map<Plugin, Launch> read) {
+        Catalog more = copy(pins);
+        more.launches.putAll(read);
+        return more;
+    }
+
+    /// Returns how a row starts its program. Empty if its single entry hasn't been read.
+    public Optional<Launch> launch(Plugin row) {
+        return Optional.ofNullable(launches.get(row));
+    }
+
+    /// Returns the version that a setting stands for. Only [Mount#LATEST] stands for another one.
+    public String resolved(PluginType type, String name, String setting) {
+        return setting.equals(Mount.LATEST)
+                ? row(type, name, setting).map(p -> p.build().version()).orElse(setting)
+                : setting;
+    }
+
+    /// Finds the server's own plugin of a name, also if an external row hides it.
+    public Optional<Plugin> builtin(PluginType type, String name) {
+        return Optional.ofNullable(builtins.get(new Key(type, name, "")));
     }
 
     /// Returns the source of a row. Empty if its single entry hasn't been read.

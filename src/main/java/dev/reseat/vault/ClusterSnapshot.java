@@ -6,6 +6,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// Everything that was read from a cluster, when, and why parts are missing. Parts arrive one by one; a newer snapshot
 /// replaces the whole older one.
@@ -17,6 +18,7 @@ import java.util.Set;
 /// @param databases connections of the database engines among the mounts; read after these
 /// @param raft the raft storage's view of the cluster members, if the storage is raft
 /// @param everywhere external mounts of all namespaces and nodes; read last, and not on every refresh
+/// @param replication read only from Vault Enterprise
 public record ClusterSnapshot(
         ServerTraits traits,
         String clusterName,
@@ -30,6 +32,7 @@ public record ClusterSnapshot(
         Part<Raft> raft,
         Part<Databases> databases,
         Part<ExternalMounts> everywhere,
+        Part<Replication> replication,
         Instant begunAt) {
 
     public static ClusterSnapshot awaited(
@@ -38,6 +41,7 @@ public record ClusterSnapshot(
                 traits,
                 clusterName,
                 namespace,
+                new Part.Awaited<>(),
                 new Part.Awaited<>(),
                 new Part.Awaited<>(),
                 new Part.Awaited<>(),
@@ -80,6 +84,22 @@ public record ClusterSnapshot(
         return programs;
     }
 
+    /// Finds the mounts of all namespaces that may run a row, although the server doesn't name their plugin.
+    public List<MountLocation> mayRun(Plugin row) {
+        if (row.builtin() || !row.build().version().isEmpty()) {
+            return List.of();
+        }
+        Stream<MountLocation> here =
+                mounts().stream()
+                        .filter(m -> row.mayRunAt(m.path(), m.plugin()))
+                        .map(m -> new MountLocation(namespace, m.path()));
+        Stream<MountLocation> elsewhere =
+                external().rows().stream()
+                        .filter(r -> row.mayRunAt(r.mount().path(), r.plugin()))
+                        .map(ExternalMounts.Row::mount);
+        return Stream.concat(here, elsewhere).distinct().sorted().toList();
+    }
+
     /// Returns true if every part has been read or is unreadable. [#everywhere()] doesn't count.
     public boolean complete() {
         return parts().stream().noneMatch(p -> p instanceof Part.Awaited<?>);
@@ -91,7 +111,7 @@ public record ClusterSnapshot(
 
     /// Returns a copy with corrected traits, for a server that behaves differently than its version suggests.
     public ClusterSnapshot withTraits(ServerTraits shown) {
-        return with(shown, everywhere);
+        return with(shown, everywhere, replication);
     }
 
     public ClusterSnapshot withCatalog(Part<Catalog> part) {
@@ -141,10 +161,17 @@ public record ClusterSnapshot(
     }
 
     public ClusterSnapshot withExternal(Part<ExternalMounts> part) {
-        return with(traits, part);
+        return with(traits, part, replication);
     }
 
-    private ClusterSnapshot with(ServerTraits newTraits, Part<ExternalMounts> newEverywhere) {
+    public ClusterSnapshot withReplication(Part<Replication> part) {
+        return with(traits, everywhere, part);
+    }
+
+    private ClusterSnapshot with(
+            ServerTraits newTraits,
+            Part<ExternalMounts> newEverywhere,
+            Part<Replication> newReplication) {
         return new ClusterSnapshot(
                 newTraits,
                 clusterName,
@@ -158,6 +185,7 @@ public record ClusterSnapshot(
                 raft,
                 databases,
                 newEverywhere,
+                newReplication,
                 begunAt);
     }
 
@@ -183,6 +211,7 @@ public record ClusterSnapshot(
                 newRaft,
                 newDatabases,
                 everywhere,
+                replication,
                 begunAt);
     }
 }

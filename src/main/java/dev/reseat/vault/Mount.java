@@ -21,6 +21,15 @@ public record Mount(
         @Nullable PluginBuild running,
         String deprecation,
         boolean overridesPin) {
+    /// The setting with which OpenBao from 2.7 starts the highest version in the catalog.
+    public static final String LATEST = "latest";
+
+    /// The type of all mounts of external plugins before Vault 1.0. They keep it through every upgrade.
+    static final String UNNAMED = "plugin";
+
+    /// Types of secrets engines for which servers never look into the catalog.
+    static final Set<String> OWN_ENGINES = Set.of("kv", "generic", "database");
+
     private static final Set<String> SINGLETONS =
             Set.of("system", "token", "cubbyhole", "identity", "agent_registry");
 
@@ -41,6 +50,25 @@ public record Mount(
     public boolean singleton() {
         String name = plugin.startsWith("ns_") ? plugin.substring(3) : plugin;
         return SINGLETONS.contains(name);
+    }
+
+    /// Returns true if servers run their own engine for every mount of this type, whatever the catalog has.
+    public static boolean alwaysBuiltin(PluginType type, String plugin) {
+        return type == PluginType.SECRET && OWN_ENGINES.contains(plugin);
+    }
+
+    /// Returns true if it runs the server's own engine, whatever version it is set to.
+    public boolean alwaysBuiltin() {
+        return builtin() && alwaysBuiltin(path.type(), plugin);
+    }
+
+    /// Returns true if it runs an unversioned plugin whose name the server doesn't tell.
+    public boolean unnamed() {
+        return plugin.equals(UNNAMED);
+    }
+
+    public boolean followsLatest() {
+        return configuredVersion.equals(LATEST);
     }
 
     /// Returns the mount as it would be with another configured version.

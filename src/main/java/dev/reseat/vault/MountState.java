@@ -36,12 +36,12 @@ public sealed interface MountState {
     record Differs(List<String> nodes, String why) implements MountState {}
 
     /// Compares the running build with the one that would start.
-    static MountState of(Mount mount, Part<Catalog> catalog) {
+    static MountState of(Mount mount, Part<Catalog> catalog, ServerTraits traits) {
         PluginBuild running = mount.running();
         if (running == null) {
             return new Unknown("this server doesn’t report what a mount runs");
         }
-        if (running.lastReloadFailed()) {
+        if (traits.failed(running) || lostSum(mount, running, catalog)) {
             return new LastReloadFailed(
                     "The server reports no sha256 for this external plugin, so its last reload failed and none"
                             + " has succeeded since. Only a probe can tell whether it responds.");
@@ -56,6 +56,17 @@ public sealed interface MountState {
         };
     }
 
+    /// Returns true if a mount reports no sha256 although its entry has one. Only a declared entry can have got it since.
+    private static boolean lostSum(Mount mount, PluginBuild running, Part<Catalog> catalog) {
+        return running.withoutSum()
+                && catalog.known()
+                        .flatMap(c ->
+                                c.row(mount.path().type(), mount.plugin(), running.version())
+                                        .filter(row -> !c.declared(row)))
+                        .filter(row -> !row.build().sha256().isEmpty())
+                        .isPresent();
+    }
+
     private static MountState compare(PluginBuild running, NextStart.Row next) {
         PluginBuild build = next.plugin().build();
         if (running.equals(build) || (running.builtin() && next.plugin().builtin())) {
@@ -68,6 +79,14 @@ public sealed interface MountState {
                                     running.label(),
                                     build.label(),
                                     next.pinned() ? ", which is pinned" : ""));
+        }
+        if (running.withoutSum() || build.withoutSum()) {
+            return new NeedsReload(
+                    "It started %s %s a sha256; the catalog now has %s for that version."
+                            .formatted(
+                                    running.label(),
+                                    running.withoutSum() ? "without" : "with",
+                                    build.withoutSum() ? "none" : "one"));
         }
         return new NeedsReload(
                 "It runs %s with sha256 %s…; the catalog now has %s… under the same version."

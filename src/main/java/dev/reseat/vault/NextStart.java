@@ -15,7 +15,11 @@ public sealed interface NextStart {
     record NoRow(String name, String version) implements NextStart {
         /// Returns what is missing: `docs v1.0.0` or `docs (unversioned)`.
         public String missing() {
-            return name + (version.isEmpty() ? " (unversioned)" : " " + version);
+            return switch (version) {
+                case "" -> name + " (unversioned)";
+                case Mount.LATEST -> name;
+                default -> name + " " + version;
+            };
         }
     }
 
@@ -24,6 +28,10 @@ public sealed interface NextStart {
 
     /// Derives the next build from the mount's configuration and the catalog.
     static NextStart of(Mount mount, Part<Catalog> catalog) {
+        if (mount.unnamed()) {
+            return new Unknown(
+                    "the server doesn’t name the plugin of a mount from before Vault 1.0");
+        }
         return switch (catalog) {
             case Part.Awaited<Catalog> _ -> new Unknown("the catalog hasn’t been read yet");
             case Part.Unreadable<Catalog> u ->
@@ -35,6 +43,11 @@ public sealed interface NextStart {
 
     private static NextStart inCatalog(Mount mount, Catalog catalog) {
         PluginType type = mount.path().type();
+        if (mount.alwaysBuiltin()) {
+            return catalog.builtin(type, mount.plugin())
+                    .<NextStart>map(own -> new Row(own, false))
+                    .orElse(new Unknown("builtin without a catalog entry"));
+        }
         if (!mount.overridesPin()
                 && catalog.mayBePinned(type, mount.plugin(), mount.configuredVersion())) {
             return new Unknown(

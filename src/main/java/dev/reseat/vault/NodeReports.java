@@ -72,7 +72,7 @@ public record NodeReports(List<NodeReport> all) {
     }
 
     private static String label(PluginBuild build, boolean versionTells) {
-        if (build.lastReloadFailed()) {
+        if (build.withoutSum()) {
             return build.label() + " without a sha256";
         }
         return versionTells || build.builtin()

@@ -31,6 +31,10 @@ final class NodeStates {
         }
     }
 
+    ServerTraits traits() {
+        return traits;
+    }
+
     /// Returns the mounts of all namespaces that are down, with the names of the nodes.
     Map<MountLocation, List<String>> down() {
         Map<MountLocation, List<String>> found = new HashMap<>();

@@ -21,8 +21,16 @@ public record Plugin(
                 && (builtin
                         ? running.builtin()
                         : build.equals(running)
-                                || (running.lastReloadFailed()
+                                || (running.withoutSum()
                                         && running.version().equals(build.version())));
+    }
+
+    /// Returns true if a mount whose plugin isn't named may run this row.
+    public boolean mayRunAt(MountPath mount, String plugin) {
+        return plugin.equals(Mount.UNNAMED)
+                && mount.type() == type
+                && !builtin
+                && build.version().isEmpty();
     }
 
     /// Its name with its version: `docs v1.0.0` or `docs unversioned`.

@@ -6,10 +6,17 @@ import java.util.regex.Pattern;
 /// The program of a catalog row.
 ///
 /// @param command the name of its file in the plugin directory
-/// @param sha256 hex, as registered
-/// @param container true if it runs from a container image, so that the command alone starts nothing
+/// @param sha256 hex, as registered; empty if its declaration has none
+/// @param image the container image that it runs in (Vault); empty for an ordinary process, also one that OpenBao has
+///     downloaded from an image
+/// @param runtime the name of the container's runtime; empty for the default
 public record PluginProgram(
-        String command, List<String> args, String sha256, boolean container, EntrySource source) {
+        String command,
+        List<String> args,
+        String sha256,
+        String image,
+        String runtime,
+        EntrySource source) {
     private static final Pattern MISSING =
             Pattern.compile("validating the command path|no such file", Pattern.CASE_INSENSITIVE);
 
@@ -17,8 +24,13 @@ public record PluginProgram(
         args = List.copyOf(args);
     }
 
-    public PluginProgram(String command, List<String> args, String sha256, boolean container) {
-        this(command, args, sha256, container, EntrySource.API);
+    /// Creates an ordinary program that was registered by a request.
+    public PluginProgram(String command, List<String> args, String sha256) {
+        this(command, args, sha256, "", "", EntrySource.API);
+    }
+
+    public Launch launch() {
+        return new Launch(args.size(), image, runtime);
     }
 
     /// Returns true if a server's words say that the program is missing or unreadable.

@@ -105,6 +105,18 @@ public record ServerTraits(
         return product == Product.OPENBAO;
     }
 
+    /// Returns true if a mount that reports this build had a failed reload, and no good one since. It may still serve. Where
+    /// entries need no sha256, a healthy mount of such an entry reports only its version.
+    public boolean failed(PluginBuild running) {
+        return running.withoutSum()
+                && (running.version().isEmpty() || !TraitsTable.sumsOptional(product, version));
+    }
+
+    /// Returns true if a mount can be set to [Mount#LATEST].
+    public boolean takesLatest() {
+        return TraitsTable.takesLatest(product, version);
+    }
+
     /// Returns true if a registration can name a container image.
     public boolean registersImages() {
         return TraitsTable.registersImages(product, version);

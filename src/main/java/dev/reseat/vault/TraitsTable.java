@@ -38,6 +38,24 @@ public final class TraitsTable {
         return product == Product.OPENBAO && (version.hidden() || version.atLeast(2, 5, 0));
     }
 
+    /// Observed with OpenBao 2.7.2, where a failed reload keeps the old sha256. Vault does that too from 1.19, and by its documents,
+    /// Enterprise registers official plugins without one.
+    static boolean sumsOptional(Product product, ServerVersion version) {
+        return switch (product) {
+            case OPENBAO -> version.hidden() || version.atLeast(2, 7, 0);
+            case VAULT_ENTERPRISE ->
+                    !version.hidden()
+                            && version.atLeast(1, 19, 0)
+                            && version.compareTo(VAULT_END) < 0;
+            case VAULT_COMMUNITY -> false;
+        };
+    }
+
+    /// Observed with OpenBao 2.7.2.
+    static boolean takesLatest(Product product, ServerVersion version) {
+        return product == Product.OPENBAO && (version.hidden() || version.atLeast(2, 7, 0));
+    }
+
     /// OpenBao takes images only in its configuration.
     static boolean registersImages(Product product, ServerVersion version) {
         return product != Product.OPENBAO && (version.hidden() || version.atLeast(1, 15, 0));

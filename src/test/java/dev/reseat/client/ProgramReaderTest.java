@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.reseat.vault.Catalog;
 import dev.reseat.vault.EntrySource;
+import dev.reseat.vault.Launch;
 import dev.reseat.vault.Namespace;
 import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.PluginProgram;
@@ -29,16 +30,21 @@ class ProgramReaderTest {
     @Test
     void aProgramHasACommand() {
         assertEquals(
-                new PluginProgram("docs", List.of("-v"), "ab", false),
+                new PluginProgram("docs", List.of("-v"), "ab"),
                 read("\"command\":\"docs\",\"args\":[\"-v\"],\"oci\":false"));
     }
 
-    /// Vault names the image, OpenBao only says that there is one.
+    /// Vault runs a plugin in its image. OpenBao only downloads the file from it.
     @Test
     void aContainerIsToldFromAProgram() {
-        PluginProgram container = new PluginProgram("", List.of(), "ab", true);
-        assertEquals(container, read("\"command\":\"\",\"oci_image\":\"registry/docs\""));
-        assertEquals(container, read("\"command\":\"\",\"args\":null,\"oci\":true"));
+        PluginProgram container =
+                new PluginProgram("", List.of(), "ab", "registry/docs", "runsc", EntrySource.API);
+        assertEquals(
+                container,
+                read("\"command\":\"\",\"oci_image\":\"registry/docs\",\"runtime\":\"runsc\""));
+        assertEquals(
+                new Launch(0, "", ""),
+                read("\"command\":\"d\",\"args\":null,\"oci\":true").launch());
     }
 
     @Test

@@ -7,17 +7,22 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.fakes.Example;
 import dev.reseat.fakes.Plans;
 import dev.reseat.reload.Check;
+import dev.reseat.reload.Pace;
 import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.ReloadScope;
+import dev.reseat.reload.ReloadTarget.CatalogEntry;
 import dev.reseat.reload.Remark;
 import dev.reseat.reload.Stop;
 import dev.reseat.reload.Verdict;
 import dev.reseat.reload.Verdicts;
 import dev.reseat.vault.NodeAddress;
+import dev.reseat.vault.PluginType;
 import dev.reseat.vault.Probe;
 import dev.reseat.vault.TestRead;
 import dev.reseat.vault.TestResult;
@@ -284,17 +289,20 @@ class StoredJsonTest {
                         Code OTHER READ_ONLY MAY_RELOAD LACKS_RIGHT RIGHTS_UNREAD TOKEN_UNREAD TOKEN_EXPIRES \
                         TOKEN_USES_LIMITED TOKEN_WITHHELD UNKNOWN_SERVER MIXED_SERVER_VERSIONS NO_NAMESPACES \
                         GLOBAL_IGNORED GLOBAL_NOT_DONE RELOADS_ALL_NODES REPORTS_UNNAMED MANY_GLOBAL_REQUESTS \
+                        REACHES_REPLICAS REPLICATION_UNREAD \
                         NO_ACTIVE_NODE NODES_UNREAD NODES_PARTLY_READ UNLISTED_MEMBERS NODE_SILENT NODE_NOT_ALONE \
                         ASKED_ELSEWHERE UNSEEN_NODES UNSEEN_OUTSIDE_PLAN ABSENT_NODES OTHER_NODES_KEEP \
                         STARTS_LATER STANDBYS_RUN_NOTHING NEEDS_FILE NEEDS_RESTART STANDBYS_KEEP_VERSION \
                         STANDBY_RELOADS_ACTIVE STANDBY_MAY_RESTART SETTING_SPREADS RELOAD_SPREADS STARTS_ON_NODES \
                         FAILS_ON_NODE START_UNKNOWN NO_REHEARSAL NO_MOUNTS MOUNTS_UNREAD MOUNTS_PARTLY_READ \
                         NOT_IN_CATALOG SHARED_FILE FAILURE_STAYS_DOWN STOPS_AT_FIRST_FAILURE CANNOT_SAVE \
-                        MAY_NOT_SAVE BUILTINS_RESTART CONNECTIONS_REOPEN TEST_READS RESTARTS_NEIGHBORS \
+                        MAY_NOT_SAVE BUILTINS_RESTART CONNECTIONS_REOPEN TEST_READS \
+                        FILE_UNCHECKED REPLACES_LATEST BUILTIN_ONLY UNNAMED_MOUNTS RESTARTS_NEIGHBORS \
                         REGISTERED_AGAIN NAMESPACES_UNREAD NEIGHBORS_UNREAD BREAKS_OTHER_MOUNT WAY_BACK \
                         WAY_BACK_NEEDS_RIGHT NO_WAY_BACK OVERWRITES_SETTING HAS_SUCCESSOR NO_SUCCESSOR \
                         SUCCESSOR_UNCHECKED SUCCESSOR_CANNOT_START SUCCESSOR_NEEDS_FILES CATALOG_CHANGE_FORBIDDEN \
                         NEVER_DECLARE DECLARATIONS_UNREAD REPLACES_BUILTIN ALREADY_REGISTERED REPLACES_FILE \
+                        FOLLOWS_LATEST ARGUMENTS_DROPPED CONTAINER_DROPPED LAUNCH_UNREAD VARIABLES_UNREAD \
                         VERSION_IN_USE VERSION_PINNED USES_UNREAD\
                         """,
                         "Detail NONE NOT_SENT HELD UNFINISHED PARTLY_VERIFIED UNCONFIRMED",
@@ -343,5 +351,21 @@ class StoredJsonTest {
                 JacksonException.class,
                 () -> StoredJson.event("{\"kind\":\"teleported\",\"number\":1}"));
         assertThrows(JacksonException.class, () -> StoredJson.event("{\"number\":1}"));
+    }
+
+    @Test
+    void aRuntimeIsStoredOnlyIfThereIsOne() {
+        CatalogEntry plain =
+                new CatalogEntry(
+                        PluginType.SECRET, "docs", Plans.NEW, false, "", 0, List.of(), "image");
+        for (CatalogEntry entry : List.of(plain, plain.withRuntime("runsc"))) {
+            ReloadPlan plan =
+                    Plans.of(
+                            Example.snapshot(Example.VAULT_1_20, List.of(), List.of()),
+                            new ReloadChoice(entry, ReloadScope.LOCAL, Pace.CAREFUL));
+            String json = StoredJson.of(plan);
+            assertEquals(!entry.runtime().isEmpty(), json.contains("\"runtime\":"), json);
+            assertEquals(plan, StoredJson.plan(json));
+        }
     }
 }

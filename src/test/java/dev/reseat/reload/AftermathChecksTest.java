@@ -114,7 +114,7 @@ class AftermathChecksTest {
         ReloadPlan heal =
                 local(
                         Example.snapshot(
-                                BAO_2_7,
+                                Example.BAO_2_6,
                                 List.of(mount("docs/", "docs", "v1.0.0", build("v1.0.0", ""))),
                                 ROWS));
 

@@ -66,7 +66,7 @@ class CatalogChangeTest {
     }
 
     private static Part<PluginProgram> listed(PluginBuild build) {
-        return Example.known(new PluginProgram("docs-2", List.of(), build.sha256(), false));
+        return Example.known(new PluginProgram("docs-2", List.of(), build.sha256()));
     }
 
     @Test
@@ -183,7 +183,8 @@ class CatalogChangeTest {
     @Test
     void anEntryThatOnlyAnotherNamespaceUsesCannotBeRemoved() {
         ClusterSnapshot root =
-                Example.snapshot(BAO_2_7, List.of(), List.of(Example.row("docs/", "docs", OLD)));
+                Example.snapshot(
+                        Example.BAO_2_4, List.of(), List.of(Example.row("docs/", "docs", OLD)));
         ExternalMounts certs = Example.external(Example.running("bao-0", "team", "certs/", OLD));
 
         ReloadPlan used = removal(root.withExternal(Example.known(certs)));

@@ -112,7 +112,7 @@ class CatalogGuardTest {
         assertStops(plan(BAO_2_7, REGISTER, unread(SECOND)), UNREAD);
         assertWarns(plan(BAO_2_7, REGISTER, unread(FIRST)), UNREAD);
         assertWarns(plan(BAO_2_7, REGISTER, Example.denied("read on sys/plugins/catalog")), UNREAD);
-        assertWarns(plan(BAO_2_7, REMOVE, unread(SECOND)), UNREAD);
+        assertStops(plan(BAO_2_7, REMOVE, unread(SECOND)), UNREAD);
     }
 
     @Test

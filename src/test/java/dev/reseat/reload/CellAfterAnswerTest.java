@@ -12,7 +12,6 @@ import static dev.reseat.fakes.RecordedCalls.DOWN;
 import static dev.reseat.fakes.RecordedCalls.SERVES;
 import static dev.reseat.reload.CellStories.CHANGES;
 import static dev.reseat.reload.CellStories.EMPTY;
-import static dev.reseat.reload.CellStories.NO_SHA;
 import static dev.reseat.reload.CellStories.SAME;
 import static dev.reseat.reload.CellStories.answered;
 import static dev.reseat.reload.CellStories.assertState;
@@ -90,7 +89,7 @@ class CellAfterAnswerTest {
                         "same version, other sha, and nothing more comes",
                         answered(DONE).read(build("v2.0.0", "beef")).givenUp("15 s"),
                         "DoneWithoutProof"),
-                row("no sha shows", answered(DONE).read(NO_SHA), "Failed"),
+                row("no sha shows", answered(DONE).read(CellStories.EMPTY), "Failed"),
                 row("new build but down", answered(DONE).read(NEW).probed(DOWN), "Down"),
                 row(
                         "down, then healed",

@@ -65,7 +65,10 @@ class SharedProcessesTest {
                         List.of(mount("fine/", "docs", OLD))));
         assertEquals(
                 List.of(),
-                neighbors(BAO_2_7, ReloadScope.LOCAL, List.of(mount("dead/", "docs", FAILED))),
+                neighbors(
+                        BAO_2_7,
+                        ReloadScope.LOCAL,
+                        List.of(mount("dead/", "docs", Example.build("", "")))),
                 "what stays dead has no process");
     }
 

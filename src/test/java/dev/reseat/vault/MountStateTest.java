@@ -25,6 +25,8 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class MountStateTest {
+    private static final ServerTraits BAO =
+            TraitsTable.of(Product.OPENBAO, ServerVersion.of("2.6.1"));
     private static final PluginBuild V1 = build("v1.0.0");
     private static final PluginBuild V2 = build("v2.0.0");
     private static final PluginBuild V1_OTHER = build("v1.0.0", "ffffffffffff");
@@ -90,14 +92,16 @@ class MountStateTest {
     @MethodSource("states")
     void stateFollowsFromMountAndCatalog(
             String name, Mount mount, Part<Catalog> catalog, Class<? extends MountState> state) {
-        assertInstanceOf(state, MountState.of(mount, catalog), name);
+        assertInstanceOf(state, MountState.of(mount, catalog, BAO), name);
     }
 
     @Test
     void needsReloadSaysWhatRunsAndWhatWouldRun() {
-        var tuned = assertInstanceOf(NeedsReload.class, MountState.of(docs("v2.0.0", V1), ROWS));
-        var pinned = assertInstanceOf(NeedsReload.class, MountState.of(docs(V1), PINNED));
-        var sameVersion = assertInstanceOf(NeedsReload.class, MountState.of(docs(V1_OTHER), ROWS));
+        var tuned =
+                assertInstanceOf(NeedsReload.class, MountState.of(docs("v2.0.0", V1), ROWS, BAO));
+        var pinned = assertInstanceOf(NeedsReload.class, MountState.of(docs(V1), PINNED, BAO));
+        var sameVersion =
+                assertInstanceOf(NeedsReload.class, MountState.of(docs(V1_OTHER), ROWS, BAO));
 
         assertEquals("It runs v1.0.0; its next start would run v2.0.0.", tuned.why());
         assertEquals(

@@ -107,7 +107,7 @@ class NounsTest {
         PluginBuild build = new PluginBuild(version, sha);
 
         assertEquals(builtin, build.builtin());
-        assertEquals(failed, build.lastReloadFailed());
+        assertEquals(failed, build.withoutSum());
         assertEquals(label, build.label());
         assertEquals(shortSha, build.shortSha());
     }

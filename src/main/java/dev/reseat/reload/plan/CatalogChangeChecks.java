@@ -37,6 +37,9 @@ record CatalogChangeChecks(Assessment assessment, CheckList found) {
             removal(entry);
         } else {
             registration(entry);
+            catalog().ifPresent(c -> new LaunchChecks(assessment, c, found).registration(entry));
+            LatestMounts.following(assessment, entry.type(), entry.name(), entry.build().version())
+                    .ifPresent(text -> found.warn(Risk.HITS_OTHERS, Code.FOLLOWS_LATEST, text));
         }
     }
 
@@ -54,25 +57,20 @@ record CatalogChangeChecks(Assessment assessment, CheckList found) {
                                     + " and declared, no node becomes active after a restart or step-down.")
                             .formatted(entry.label()));
         }
-        if (traits().declaresPlugins() && catalog().filter(c -> sourcesKnown(c, entry)).isEmpty()) {
+        if (!entry.removes()
+                && traits().declaresPlugins()
+                && catalog().filter(c -> sourcesKnown(c, entry)).isEmpty()) {
             found.warn(
                     Risk.NODE_RESTARTS,
                     Code.DECLARATIONS_UNREAD,
-                    entry.removes()
-                            ? ("Reseat couldn’t read whether the server’s configuration declares %s. If it does, remove"
-                                            + " its plugin block instead.")
-                                    .formatted(entry.label())
-                            : ("Reseat couldn’t read whether the server’s configuration declares %s. If it has a plugin"
-                                            + " block for it, add one for this version instead of registering it.")
-                                    .formatted(entry.name()));
+                    ("Reseat couldn’t read whether the server’s configuration declares %s. If it has a plugin"
+                                    + " block for it, add one for this version instead of registering it.")
+                            .formatted(entry.name()));
         }
     }
 
-    /// A removal concerns only its own version, a registration all of them.
     private static boolean sourcesKnown(Catalog catalog, ReloadTarget.CatalogEntry entry) {
         return catalog.versions(entry.type(), entry.name()).stream()
-                .filter(p ->
-                        !entry.removes() || p.build().version().equals(entry.build().version()))
                 .allMatch(p -> catalog.source(p).isPresent());
     }
 
@@ -99,7 +97,13 @@ record CatalogChangeChecks(Assessment assessment, CheckList found) {
     private void registration(ReloadTarget.CatalogEntry r) {
         Optional<Plugin> same =
                 catalog().flatMap(c -> c.row(r.type(), r.name(), r.build().version()));
-        if (same.filter(Plugin::builtin).isPresent()) {
+        if (Mount.alwaysBuiltin(r.type(), r.name())) {
+            found.warn(
+                    Risk.NO_EFFECT,
+                    Code.BUILTIN_ONLY,
+                    EntryChecks.builtinOnly(r.name())
+                            + " With this entry, the server may also refuse new mounts of that type.");
+        } else if (same.filter(Plugin::builtin).isPresent()) {
             found.warn(
                     Risk.HITS_OTHERS,
                     Code.REPLACES_BUILTIN,
@@ -130,8 +134,10 @@ record CatalogChangeChecks(Assessment assessment, CheckList found) {
                     other.fullName()
                             + " uses the file "
                             + r.command()
-                            + " too, but with another sha256. Only one of them can start. Give the new file"
-                            + " another name.");
+                            + (other.build().withoutSum()
+                                    ? " too, and would start the new program unchecked."
+                                    : " too, but with another sha256. Only one of them can start.")
+                            + " Give the new file another name.");
         }
     }
 
@@ -146,8 +152,9 @@ record CatalogChangeChecks(Assessment assessment, CheckList found) {
                             .formatted(r.label()));
         }
         Set<MountLocation> using = new TreeSet<>();
+        boolean last = catalog().filter(c -> c.versions(r.type(), r.name()).size() > 1).isEmpty();
         for (Assessed a : assessment.mounts()) {
-            if (uses(a, r)) {
+            if (uses(a, r, last)) {
                 using.add(a.location());
             }
         }
@@ -166,6 +173,18 @@ record CatalogChangeChecks(Assessment assessment, CheckList found) {
                             + Plurals.some(using.stream().map(MountLocation::fullPath).toList())
                             + ", which couldn’t start again without it.");
         }
+        List<MountLocation> unnamed =
+                snapshot.mayRun(new Plugin(r.type(), r.name(), r.build(), false, ""));
+        if (!unnamed.isEmpty()) {
+            found.warn(
+                    Risk.FAILS,
+                    Code.UNNAMED_MOUNTS,
+                    "%s may run %s, and couldn’t start again without it. The server doesn’t name the plugin of mounts from before Vault 1.0."
+                            .formatted(
+                                    Plurals.some(
+                                            unnamed.stream().map(MountLocation::fullPath).toList()),
+                                    r.label()));
+        }
         catalog()
                 .flatMap(c -> c.pin(r.type(), r.name()))
                 .filter(pin -> pin.version().equals(r.build().version()))
@@ -182,11 +201,14 @@ record CatalogChangeChecks(Assessment assessment, CheckList found) {
         }
     }
 
-    private static boolean uses(Assessed mount, ReloadTarget.CatalogEntry r) {
+    /// @param last true if the plugin has no other version for `latest` to stand for
+    private static boolean uses(Assessed mount, ReloadTarget.CatalogEntry r, boolean last) {
         PluginBuild running = mount.mount().running();
         return mount.mount().path().type() == r.type()
                 && mount.mount().plugin().equals(r.name())
+                && !mount.mount().alwaysBuiltin()
                 && (mount.mount().configuredVersion().equals(r.build().version())
+                        || (last && mount.mount().followsLatest())
                         || r.build().equals(running));
     }
 }

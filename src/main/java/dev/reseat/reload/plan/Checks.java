@@ -48,6 +48,7 @@ final class Checks {
             case ReloadTarget.ActiveNode _ -> {
                 token();
                 new NodeChecks(snapshot, plan, found).stepDown();
+                StandbyFiles.ofPlainStandbys(snapshot, found).ifPresent(StandbyFiles::forStepDown);
             }
             case ReloadTarget.CatalogEntry entry -> {
                 token();
@@ -73,6 +74,8 @@ final class Checks {
         new HarmChecks(assessment, plan, found, findings).add();
         new NeighborChecks(snapshot, plan, found).add();
         new PinChecks(assessment, plan, found).add();
+        new EntryChecks(assessment, plan, found).add();
+        new ReplicationChecks(snapshot, plan, found).add();
         List<String> foreign =
                 WayBack.overwritten(plan).stream()
                         .map(m ->

@@ -82,6 +82,10 @@ record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, Findi
                     .ifPresent(row -> {
                         String file = catalog.get().file(row).orElse("");
                         for (Plugin other : catalog.get().rivals(file, row.build().sha256())) {
+                            if (row.build().withoutSum() || other.build().withoutSum()) {
+                                // An entry without a sha256 starts whatever the file holds.
+                                continue;
+                            }
                             shared.add(
                                     "%s and %s use one file, %s, so only one of them can start."
                                             .formatted(row.fullName(), other.fullName(), file));
@@ -164,7 +168,7 @@ record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, Findi
         }
         List<String> failed =
                 plan.mounts().stream()
-                        .filter(m -> m.before() != null && m.before().lastReloadFailed())
+                        .filter(m -> m.before() != null && plan.traits().failed(m.before()))
                         .map(m -> m.path().value())
                         .filter(path -> !stuck.contains(path))
                         .toList();
@@ -274,7 +278,7 @@ record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, Findi
             PluginBuild before = m.before();
             // Nobody wants to go back to a build with which the mount is down.
             boolean down = assessment.mount(m.path()).filter(Assessment.Assessed::down).isPresent();
-            if (before != null && m.changes() && WayBack.concerns(before) && !down) {
+            if (before != null && m.changes() && !plan.traits().failed(before) && !down) {
                 String build = m.plugin() + " " + before.label();
                 if (catalog.filter(
                                 c ->

@@ -44,7 +44,7 @@ record NeighborChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found
         for (PlannedMount m : external) {
             PluginBuild before = m.before();
             if (before != null
-                    && !before.lastReloadFailed()
+                    && !before.withoutSum()
                     && m.expectation() instanceof Expectation.Changes(var to)
                     && to.version().equals(before.version())) {
                 again.add(m.plugin() + " " + before.label());

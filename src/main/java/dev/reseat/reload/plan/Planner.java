@@ -71,15 +71,17 @@ public final class Planner {
     }
 
     /// Creates the plan. Never fails: problems become checks or left-out mounts of the plan.
-    public ReloadPlan plan(Assessment assessment, ReloadChoice choice, Destination connection) {
+    public ReloadPlan plan(Assessment assessment, ReloadChoice wanted, Destination connection) {
         ClusterSnapshot snapshot = assessment.snapshot();
         ServerTraits traits = snapshot.traits();
         List<LeftOut> leftOut = new ArrayList<>();
+        List<Assessed> chosen = chosen(assessment, wanted.target(), leftOut);
+        ReloadChoice choice = LatestMounts.keeping(wanted, chosen);
         List<PlannedMount> mounts = new ArrayList<>();
         List<PlannedNode> nodes =
                 new ArrayList<>(ExpectedNodes.of(snapshot, choice, connection.entry()));
         NodeBuilds builds = new NodeBuilds(snapshot);
-        List<Assessed> chosen = chosen(assessment, choice.target(), leftOut);
+
         Optional<Part<Catalog>> aimed = aimed(snapshot, choice, chosen);
         for (Assessed a : chosen) {
             NextStart next =

@@ -80,7 +80,7 @@ final class SharedProcesses {
     /// them.
     private boolean hasProcess(Row row) {
         return plan.traits().afterFailure() != AfterFailure.STAYS_DEAD
-                || !row.running().lastReloadFailed();
+                || !plan.traits().failed(row.running());
     }
 
     private boolean inside(Row row) {

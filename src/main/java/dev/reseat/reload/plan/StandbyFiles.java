@@ -7,15 +7,20 @@ import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.Plurals;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.Risk;
+import dev.reseat.vault.Catalog;
 import dev.reseat.vault.ClusterSnapshot;
+import dev.reseat.vault.EntrySource;
 import dev.reseat.vault.Mount;
 import dev.reseat.vault.NextStart;
 import dev.reseat.vault.Node;
+import dev.reseat.vault.NodeRole;
 import dev.reseat.vault.Part;
 import dev.reseat.vault.Plugin;
 import dev.reseat.vault.Raft;
+import dev.reseat.vault.ServerTraits;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -32,6 +37,28 @@ final class StandbyFiles {
 
     /// Empty if the list of nodes is incomplete.
     private final List<String> standbys;
+
+    /// Returns those for the standbys of Vault Enterprise that aren't known to be performance standbys. By its documents, only
+    /// these run plugins. Empty if there are none.
+    static Optional<StandbyFiles> ofPlainStandbys(ClusterSnapshot snapshot, CheckList found) {
+        List<String> plain =
+                snapshot.nodes().known().orElse(List.of()).stream()
+                        .filter(n ->
+                                n.role() == NodeRole.STANDBY && !ExpectedNodes.absent(snapshot, n))
+                        .map(Node::name)
+                        .toList();
+        return plain.isEmpty()
+                        || snapshot.traits().standbys()
+                                != ServerTraits.Standbys.SHOW_REPLICATED_STATE
+                ? Optional.empty()
+                : Optional.of(new StandbyFiles(snapshot, found, plain));
+    }
+
+    private StandbyFiles(ClusterSnapshot snapshot, CheckList found, List<String> standbys) {
+        this.snapshot = snapshot;
+        this.found = found;
+        this.standbys = standbys;
+    }
 
     StandbyFiles(ClusterSnapshot snapshot, CheckList found) {
         this.snapshot = snapshot;
@@ -65,13 +92,16 @@ final class StandbyFiles {
         return programs;
     }
 
-    /// Adds one check for each program that the plan starts anew.
     void forReload(ReloadPlan plan) {
-        Set<Plugin> programs = newPrograms(plan);
-        if (programs.isEmpty()) {
+        if (newPrograms(plan).isEmpty()) {
             found.pass(Code.STANDBYS_RUN_NOTHING, "Standbys don’t run plugins on this server.");
         }
-        for (Plugin p : programs) {
+        forNewPrograms(plan);
+    }
+
+    /// Adds one check for each program that the plan starts anew.
+    void forNewPrograms(ReloadPlan plan) {
+        for (Plugin p : newPrograms(plan)) {
             String text =
                     "%s %s %s too (%s), or its mounts go down when the active node changes. Reseat can’t check that."
                             .formatted(
@@ -127,7 +157,22 @@ final class StandbyFiles {
 
     private String described(Plugin row) {
         String file = file(row);
-        return (file.equals("FILE") ? "" : file + ", ") + "sha256 " + row.build().shortSha() + "…";
+        String where = fromImage(row) ? "from its image, " : file.equals("FILE") ? "" : file + ", ";
+        return where
+                + (row.build().withoutSum()
+                        ? "no sha256"
+                        : "sha256 " + row.build().shortSha() + "…");
+    }
+
+    /// Returns true if each node gets the program from an image, so that there is no file to copy.
+    private boolean fromImage(Plugin row) {
+        Optional<Catalog> catalog = snapshot.catalog().known();
+        return catalog.flatMap(c -> c.source(row))
+                        .filter(EntrySource.DECLARED_IMAGE::equals)
+                        .isPresent()
+                || catalog.flatMap(c -> c.launch(row))
+                        .filter(l -> !l.image().isEmpty())
+                        .isPresent();
     }
 
     /// Adds a warning about all programs, because the next active node starts every mount.
@@ -159,6 +204,7 @@ final class StandbyFiles {
                                     + ".",
                             programs.stream()
                                     .map(p -> command(p, named()))
+                                    .filter(command -> !command.isEmpty())
                                     .collect(Collectors.joining("\n"))));
         }
     }
@@ -174,7 +220,15 @@ final class StandbyFiles {
     /// Copies to another name first, because a server may start the file meanwhile. Words in capitals are left to the user: no API
     /// tells them.
     private String command(Plugin row, List<String> nodes) {
+        if (fromImage(row)) {
+            return "";
+        }
         String file = file(row);
+        String check =
+                row.build().withoutSum()
+                        ? ""
+                        : "echo \"%s  %s.new\" | sha256sum -c && "
+                                .formatted(row.build().sha256().replaceAll("\\W", ""), file);
         String hosts =
                 nodes.stream()
                         .map(n -> "SSH_HOST_OF_" + n.replaceAll("[^\\w.-]+", "_"))
@@ -183,9 +237,9 @@ final class StandbyFiles {
         cd PLUGIN_DIRECTORY
         for host in %1$s; do
           scp -p %2$s "$host:PLUGIN_DIRECTORY/%2$s.new" &&
-          ssh "$host" 'cd PLUGIN_DIRECTORY && echo "%3$s  %2$s.new" | sha256sum -c && mv %2$s.new %2$s'
+          ssh "$host" 'cd PLUGIN_DIRECTORY && %3$smv %2$s.new %2$s'
         done\
         """
-                .formatted(hosts, file, row.build().sha256().replaceAll("\\W", ""));
+                .formatted(hosts, file, check);
     }
 }

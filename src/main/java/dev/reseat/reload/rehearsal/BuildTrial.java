@@ -57,7 +57,7 @@ final class BuildTrial {
     /// Looks for the programs on each node, which changes nothing there. Returns false if no trial is needed, or if one could
     /// do harm.
     boolean prepare() {
-        if (first.lastReloadFailed()) {
+        if (cluster.traits().failed(first)) {
             endAll("a trial begins with the version that runs now, and the server reports none");
             return false;
         }
@@ -69,10 +69,11 @@ final class BuildTrial {
             if (old instanceof Part.Unreadable<PluginProgram> u && silent(u.why())) {
                 reached.remove(node);
                 end(node, new CannotTell(u.why().brief()));
+            } else if (obstacle(first, old).isPresent()) {
+                endAll(obstacle(first, old).orElseThrow());
             } else if (alone()) {
                 program = firstProgram = found(node, old);
             } else if (old instanceof Part.Known<PluginProgram> k
-                    && !k.value().container()
                     && k.value().sha256().equals(first.sha256())) {
                 firstProgram = k.value();
                 program =
@@ -93,9 +94,13 @@ final class BuildTrial {
             case Part.Unreadable<PluginProgram>(VaultFailure.Rejected why) ->
                     "that can’t start again (" + why.words() + ")";
             case Part.Unreadable<PluginProgram> u -> u.why().brief();
-            case Part.Known<PluginProgram> k when k.value().container() -> ProgramRow.CONTAINER;
+
             default -> "the catalog has another program for it";
         };
+    }
+
+    private static Optional<String> obstacle(PluginBuild build, Part<PluginProgram> read) {
+        return read.known().flatMap(row -> Unrehearsable.why(build, row));
     }
 
     private boolean alone() {
@@ -114,7 +119,11 @@ final class BuildTrial {
     private @Nullable PluginProgram found(PlannedNode node, Part<PluginProgram> read) {
         Outcome outcome = ProgramRow.outcome(read, change.to());
         if (outcome instanceof Awaited && read instanceof Part.Known<PluginProgram> k) {
-            return k.value();
+            Optional<String> obstacle = obstacle(change.to(), read);
+            if (obstacle.isEmpty()) {
+                return k.value();
+            }
+            outcome = new CannotTell(obstacle.get());
         }
         end(node, outcome);
         return null;

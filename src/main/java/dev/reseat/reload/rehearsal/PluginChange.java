@@ -7,6 +7,7 @@ import dev.reseat.vault.Plugin;
 import dev.reseat.vault.PluginBuild;
 import dev.reseat.vault.PluginType;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -21,10 +22,17 @@ public record PluginChange(PluginType type, String plugin, PluginBuild from, Plu
     /// Lists the builds that the plan would newly start, each once. Empty if all mounts keep their binary.
     public static List<PluginChange> of(ReloadPlan plan) {
         List<PluginChange> all = new ArrayList<>();
+        each(plan).forEach(change -> add(all, change));
+        return all;
+    }
+
+    /// Lists each pair of a running and a new build once.
+    public static Set<PluginChange> each(ReloadPlan plan) {
+        Set<PluginChange> all = new LinkedHashSet<>();
         for (PlannedMount m : plan.mounts()) {
             if (m.expectation() instanceof Expectation.Changes(var to) && !to.builtin()) {
                 PluginBuild from = Objects.requireNonNull(m.before());
-                add(all, new PluginChange(m.path().type(), m.plugin(), from, to));
+                all.add(new PluginChange(m.path().type(), m.plugin(), from, to));
             }
         }
         return all;

@@ -22,8 +22,6 @@ import java.util.concurrent.Executor;
 /// is missing. Vault says the same when a plugin is registered.
 public final class ProgramRow {
 
-    static final String CONTAINER = "it runs in a container, which a rehearsal can’t start";
-
     private ProgramRow() {}
 
     /// Asks each node of a plan for these builds, all at once. Blocks.
@@ -59,8 +57,8 @@ public final class ProgramRow {
     /// Returns what the row says about the start of a build. [Awaited] if nothing speaks against it.
     static Outcome outcome(Part<PluginProgram> row, PluginBuild build) {
         return switch (row) {
-            case Part.Known<PluginProgram> k when k.value().container() ->
-                    new CannotTell(CONTAINER);
+            case Part.Known<PluginProgram> k when !k.value().image().isEmpty() ->
+                    new CannotTell(Unrehearsable.why(build, k.value()).orElseThrow());
             case Part.Known<PluginProgram> k when k.value().sha256().equals(build.sha256()) ->
                     new Awaited();
             case Part.Unreadable<PluginProgram>(VaultFailure.Rejected why)

@@ -6,7 +6,10 @@ import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.RunClock;
 import dev.reseat.reload.rehearsal.RehearsalResult.Awaited;
+import dev.reseat.reload.rehearsal.RehearsalResult.CannotTell;
+import dev.reseat.reload.rehearsal.RehearsalResult.Outcome;
 import dev.reseat.reload.rehearsal.RehearsalResult.Trial;
+import dev.reseat.reload.rehearsal.RehearsalResult.WouldFail;
 import dev.reseat.vault.Cluster;
 import dev.reseat.vault.Node;
 import dev.reseat.vault.NodeAddress;
@@ -16,6 +19,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /// Finds out whether new builds of plugins start on every node, while the live mounts go on. Blocks.
 public final class Rehearsal {
@@ -63,6 +67,16 @@ public final class Rehearsal {
     ///
     /// @param publish receives the result so far after each change
     public RehearsalResult run(ReloadPlan plan, Consumer<RehearsalResult> publish) {
+        return run(plan, _ -> false, publish);
+    }
+
+    /// Tries builds of which some are known to have environment variables. The catalog doesn't reveal them, so the trial has none.
+    ///
+    /// @param hasVariables asked only about a build that didn't start
+    public RehearsalResult run(
+            ReloadPlan plan,
+            Predicate<PluginChange> hasVariables,
+            Consumer<RehearsalResult> publish) {
         List<PlannedNode> nodes = nodes();
         if (nodes.isEmpty()) {
             return result.leaving(
@@ -80,7 +94,14 @@ public final class Rehearsal {
                             change,
                             nodes,
                             (node, outcome) -> {
-                                result = result.with(new Trial(change, node, outcome));
+                                Outcome fair =
+                                        outcome instanceof WouldFail(String words)
+                                                        && !TrialWords.aboutFile(words)
+                                                        && hasVariables.test(change)
+                                                ? new CannotTell(
+                                                        "it didn’t start without its environment variables, which a rehearsal can’t pass on")
+                                                : outcome;
+                                result = result.with(new Trial(change, node, fair));
                                 publish.accept(result);
                             });
             if (trial.prepare()) {

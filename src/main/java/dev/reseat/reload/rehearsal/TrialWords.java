@@ -200,6 +200,10 @@ public final class TrialWords {
         return Plurals.some(at.stream().map(t -> t.node().name()).toList());
     }
 
+    static boolean aboutFile(String words) {
+        return FILE.matcher(words).find();
+    }
+
     /// Explains a server's words, or quotes their beginning.
     public static String explained(String words, Product product) {
         String flat = words.strip().replaceAll("\\s+", " ");
@@ -207,6 +211,6 @@ public final class TrialWords {
         return PluginErrorGuide.explain(words, product)
                         .map(PluginErrorGuide.Advice::sentences)
                         .orElse("The server says: " + quoted)
-                + (FILE.matcher(words).find() ? "" : NO_ENVIRONMENT);
+                + (aboutFile(words) ? "" : NO_ENVIRONMENT);
     }
 }

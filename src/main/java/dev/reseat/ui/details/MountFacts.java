@@ -18,6 +18,7 @@ import dev.reseat.vault.MountState;
 import dev.reseat.vault.NextStart;
 import dev.reseat.vault.NodeReports;
 import dev.reseat.vault.PluginBuild;
+import dev.reseat.vault.ServerTraits;
 import dev.reseat.vault.Topic;
 import dev.reseat.vault.reasons.Reason;
 import dev.reseat.vault.reasons.Reasoning;
@@ -46,7 +47,8 @@ record MountFacts(
         List<MountPath> sharing,
         ConnectionFacts connections,
         Optional<NextStep> heal,
-        boolean first)
+        boolean first,
+        ServerTraits traits)
         implements Content {
     static MountFacts of(Assessment assessment, Assessed assessed, NodeReports words) {
         BadgeText order = new BadgeText(Messages.text("mounts.state.inOrder"), Tone.NEUTRAL, "");
@@ -62,7 +64,8 @@ record MountFacts(
                         ? ConnectionFacts.ofEngine(assessment.snapshot(), assessed.mount().path())
                         : ConnectionFacts.NONE,
                 NextStep.heal(assessment, assessed),
-                assessed.down() || assessment.down() == 0);
+                assessed.down() || assessment.down() == 0,
+                assessment.snapshot().traits());
     }
 
     private static List<Fact> facts(Assessment assessment, Assessed assessed) {
@@ -93,7 +96,7 @@ record MountFacts(
     /// Lists mounts with the same external build. If the plugin is multiplexed, they share one process. The server doesn't report
     /// whether it is.
     private static List<MountPath> sharing(Assessment assessment, Mount mount) {
-        if (!mount.external()) {
+        if (!mount.external() || mount.unnamed()) {
             return List.of();
         }
         return assessment.mounts().stream()

@@ -147,7 +147,7 @@ final class NodeReportsCard {
     }
 
     private State running(PluginBuild runs) {
-        if (runs.lastReloadFailed()) {
+        if (mount.traits().failed(runs)) {
             return new State(Tone.DANGER, Messages.text("details.node.failed", runs.label()));
         }
         if (!(mount.assessed().next() instanceof NextStart.Row row)) {

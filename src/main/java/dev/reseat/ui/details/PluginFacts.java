@@ -3,6 +3,7 @@ package dev.reseat.ui.details;
 import static java.util.stream.Collectors.joining;
 
 import dev.reseat.reload.NextStep;
+import dev.reseat.reload.Plurals;
 import dev.reseat.ui.kit.Action;
 import dev.reseat.ui.kit.Card;
 import dev.reseat.ui.kit.Fact;
@@ -16,7 +17,9 @@ import dev.reseat.vault.Assessment;
 import dev.reseat.vault.Assessment.Assessed;
 import dev.reseat.vault.Catalog;
 import dev.reseat.vault.Mount;
+import dev.reseat.vault.MountLocation;
 import dev.reseat.vault.MountPath;
+import dev.reseat.vault.NextStart;
 import dev.reseat.vault.Plugin;
 import dev.reseat.vault.PluginType;
 import dev.reseat.vault.Topic;
@@ -51,7 +54,13 @@ record PluginFacts(
     ///
     /// @param running mounts with exactly this build
     /// @param declared true if it comes from the server's configuration
-    record Version(Plugin row, List<Assessed> running, boolean pinned, boolean declared) {}
+    /// @param perhaps mounts that may run it, although the server doesn't name their plugin
+    record Version(
+            Plugin row,
+            List<Assessed> running,
+            boolean pinned,
+            boolean declared,
+            List<MountLocation> perhaps) {}
 
     /// Returns empty if neither the catalog nor any mount contains the plugin.
     static Optional<PluginFacts> of(Assessment assessment, DetailsTarget.OfPlugin plugin) {
@@ -80,7 +89,9 @@ record PluginFacts(
         return Optional.of(
                 new PluginFacts(
                         plugin,
-                        mark(rows, catalog.isPresent()),
+                        rows.isEmpty() && unnamed(mounts)
+                                ? new BadgeText(Messages.text("board.unnamed"), Tone.NEUTRAL, "")
+                                : mark(rows, catalog.isPresent()),
                         pin,
                         rows.stream()
                                 .map(r ->
@@ -90,7 +101,8 @@ record PluginFacts(
                                                         .filter(a -> r.runsAt(a.mount()))
                                                         .toList(),
                                                 !pin.isEmpty() && pin.equals(r.build().version()),
-                                                catalog.filter(c -> c.declared(r)).isPresent()))
+                                                catalog.filter(c -> c.declared(r)).isPresent(),
+                                                assessment.snapshot().mayRun(r)))
                                 .toList(),
                         mounts,
                         MissingItem.unreadable(assessment.snapshot().catalog()).orElse(""),
@@ -102,11 +114,18 @@ record PluginFacts(
                                 mounts.stream().filter(Assessed::down).toList(),
                                 _ -> true),
                         assessment.down() == 0 || mounts.stream().anyMatch(Assessed::down),
-                        assessment.snapshot().traits().hasVersions()));
+                        assessment.snapshot().traits().hasVersions() && !unnamed(mounts)));
     }
 
     private static boolean isSetTo(Assessed mount, Plugin row) {
-        return mount.mount().configuredVersion().equals(row.build().version());
+        return mount.mount().configuredVersion().equals(row.build().version())
+                || (mount.mount().followsLatest()
+                        && mount.next() instanceof NextStart.Row(var next, _)
+                        && next.equals(row));
+    }
+
+    private static boolean unnamed(List<Assessed> mounts) {
+        return mounts.stream().anyMatch(a -> a.mount().unnamed());
     }
 
     private static int rank(Assessed mount) {
@@ -144,7 +163,12 @@ record PluginFacts(
                         .filter(a -> versions.stream().noneMatch(v -> v.row().runsAt(a.mount())))
                         .toList();
         cards.add(
-                Card.section("details-others", Messages.text("details.plugin.others"))
+                Card.section(
+                                "details-others",
+                                Messages.text(
+                                        unnamed(mounts)
+                                                ? "details.plugin.mounts"
+                                                : "details.plugin.others"))
                         .with(mounts(panel, "details-others-more", others)));
         cards.add(connections.card(panel, false));
         cards.add(
@@ -166,7 +190,11 @@ record PluginFacts(
                         : Messages.text(
                                 down ? "details.plugin.down" : "details.plugin.due", urgent.size());
         String missing =
-                versions.isEmpty() && catalog.isEmpty() ? Messages.text("details.noRows") : "";
+                unnamed(mounts)
+                        ? Messages.text("details.plugin.unnamed")
+                        : versions.isEmpty() && catalog.isEmpty()
+                                ? Messages.text("details.noRows")
+                                : "";
         Card card =
                 Card.headline("details-why", Tone.NEUTRAL, title)
                         .with(Line.plain(catalog), Line.plain(missing));
@@ -192,9 +220,10 @@ record PluginFacts(
                                 Facts.deprecation(row.deprecation()))
                         .filter(s -> !s.isEmpty())
                         .collect(joining(" · "));
+        boolean ignored = !row.builtin() && Mount.alwaysBuiltin(row.type(), row.name());
         boolean unused = version.running().isEmpty() && row.type() != PluginType.DATABASE;
         List<MountPath> others =
-                row.build().version().isEmpty() || row.type() == PluginType.DATABASE
+                row.build().version().isEmpty() || row.type() == PluginType.DATABASE || ignored
                         ? List.of()
                         : paths(
                                 mounts.stream()
@@ -218,7 +247,25 @@ record PluginFacts(
         return Card.framed(id, Tone.NEUTRAL, name)
                 .with(
                         Line.muted(about),
-                        Line.muted(unused ? Messages.text("details.plugin.unused") : ""),
+                        Line.muted(
+                                unused && version.perhaps().isEmpty()
+                                        ? Messages.text("details.plugin.unused")
+                                        : ""),
+                        Line.muted(
+                                version.perhaps().isEmpty()
+                                        ? ""
+                                        : Messages.text(
+                                                "details.plugin.perhaps",
+                                                Plurals.some(
+                                                        version.perhaps().stream()
+                                                                .map(MountLocation::fullPath)
+                                                                .toList()))),
+                        Line.muted(
+                                ignored ? Messages.text("details.plugin.ignored", row.name()) : ""),
+                        Line.muted(
+                                row.build().withoutSum() && versioned
+                                        ? Messages.text("details.plugin.noSha256")
+                                        : ""),
                         Line.muted(
                                 unused && version.declared()
                                         ? Messages.text("details.plugin.declared.remove")

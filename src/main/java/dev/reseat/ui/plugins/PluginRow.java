@@ -92,7 +92,10 @@ record PluginRow(
     @Override
     public String refusal() {
         boolean database = plugin.type() == PluginType.DATABASE;
-        return Messages.text(database ? "plugins.database.why" : "plugins.unused.why");
+        return Messages.text(
+                database
+                        ? "plugins.database.why"
+                        : running == null ? "plugins.unnamed.why" : "plugins.unused.why");
     }
 
     @Override

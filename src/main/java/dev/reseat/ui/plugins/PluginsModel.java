@@ -148,7 +148,9 @@ public final class PluginsModel {
         @Nullable Integer count =
                 plugin.type() == PluginType.DATABASE
                         ? connections(plugin, snapshot)
-                        : Integer.valueOf(running.size());
+                        : running.isEmpty() && !snapshot.mayRun(plugin).isEmpty()
+                                ? null
+                                : Integer.valueOf(running.size());
         List<MountPath> reloadable =
                 mounts.stream()
                         .map(Assessed::mount)

@@ -142,7 +142,10 @@ public final class PlanWords {
     static Change change(PlannedMount mount) {
         PluginBuild runs = mount.before();
         return switch (mount.expectation()) {
-            case Expectation.Changes(var to) when runs != null && runs.lastReloadFailed() ->
+            case Expectation.Changes(var to)
+                    when runs != null
+                            && runs.withoutSum()
+                            && (runs.version().isEmpty() || runs.version().equals(to.version())) ->
                     new Change(Messages.text("reload.change.starts"), to.label(), true);
             case Expectation.Changes(var to) ->
                     new Change(

@@ -221,7 +221,7 @@ public final class RunFacts {
         if (seen == null || cell.state() instanceof CellState.Down) {
             return CellBadge.of(run, mount, node).word();
         }
-        if (seen.lastReloadFailed()) {
+        if (run.plan().traits().failed(seen)) {
             return Messages.text("reload.reading.failed");
         }
         PluginBuild before = cell.before();

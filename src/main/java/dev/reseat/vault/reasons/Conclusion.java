@@ -51,7 +51,7 @@ record Conclusion(Evidence e) {
         String name = e.mount().plugin();
         String wanted =
                 e.assessed().next() instanceof NextStart.NoRow n && !n.version().isEmpty()
-                        ? name + " " + n.version()
+                        ? n.missing()
                         : "the unversioned " + name;
         String others =
                 e.rows().stream()

@@ -51,7 +51,18 @@ final class ReasonSteps {
                 version.isEmpty()
                         ? "No version is set, so the mount uses the unversioned catalog entry"
                         : "The mount is set to " + version;
-        if (e.pin().isEmpty() && e.newer().isPresent()) {
+        if (e.mount().unnamed()) {
+            passes(About.CONFIGURED, "The mount is older than plugin versions.");
+        } else if (e.mount().alwaysBuiltin()
+                && !version.isEmpty()
+                && !version.contains("+builtin")) {
+            explains(
+                    About.CONFIGURED,
+                    "%s, but the server always runs its own %s."
+                            .formatted(set, e.mount().plugin()));
+        } else if (e.mount().followsLatest()) {
+            passes(About.CONFIGURED, set + ", so it starts the highest version in the catalog.");
+        } else if (e.pin().isEmpty() && e.newer().isPresent()) {
             String kept = version.isEmpty() ? "" : ", so a reload keeps it there";
             explains(
                     About.CONFIGURED,
@@ -117,11 +128,17 @@ final class ReasonSteps {
 
     private void build() {
         Optional<PluginBuild> running = e.running();
-        if (!e.sameVersion() || running.isEmpty() || running.get().lastReloadFailed()) {
+        if (!e.sameVersion() || running.isEmpty() || e.traits().failed(running.get())) {
             return;
         }
         PluginBuild next = e.next().orElseThrow();
-        if (next.equals(running.get())) {
+        if (next.withoutSum()) {
+            unseen(
+                    About.BUILD,
+                    "Its catalog entry has no sha256, so the server doesn’t check the file.");
+        } else if (running.get().withoutSum()) {
+            explains(About.BUILD, "Its catalog entry has got a sha256 since the mount started.");
+        } else if (next.equals(running.get())) {
             passes(About.BUILD, "The running version and sha256 match the catalog.");
         } else {
             explains(

@@ -4,6 +4,7 @@ import static dev.reseat.fakes.Example.BAO_2_4;
 import static dev.reseat.fakes.Example.BAO_2_7;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.Example;
@@ -23,6 +24,7 @@ import dev.reseat.reload.rehearsal.RehearsalResult.Outcome;
 import dev.reseat.reload.rehearsal.RehearsalResult.Starts;
 import dev.reseat.reload.rehearsal.RehearsalResult.WouldFail;
 import dev.reseat.vault.Answer;
+import dev.reseat.vault.EntrySource;
 import dev.reseat.vault.FailedRequest;
 import dev.reseat.vault.MountReading;
 import dev.reseat.vault.Namespace;
@@ -68,8 +70,7 @@ class RehearsalTest {
 
     private static Part<PluginProgram> program(String version) {
         PluginBuild build = version.equals(Plans.OLD.version()) ? Plans.OLD : Plans.NEW;
-        return Example.known(
-                new PluginProgram("docs-" + version, List.of(), build.sha256(), false));
+        return Example.known(new PluginProgram("docs-" + version, List.of(), build.sha256()));
     }
 
     /// The build of the latest request that set one. Each node starts it at once.
@@ -221,9 +222,21 @@ class RehearsalTest {
                 version.equals(Plans.OLD.version())
                         ? program(version)
                         : Example.known(
-                                new PluginProgram("", List.of(), Plans.NEW.sha256(), true)));
+                                new PluginProgram(
+                                        "",
+                                        List.of(),
+                                        Plans.NEW.sha256(),
+                                        "registry/docs",
+                                        "",
+                                        EntrySource.API)));
 
-        rehearse().forEach(o -> assertEquals(new CannotTell(ProgramRow.CONTAINER), o));
+        rehearse()
+                .forEach(o ->
+                        assertEquals(
+                                new CannotTell(
+                                        Plans.NEW.label()
+                                                + " runs in a container, which a rehearsal can’t start"),
+                                o));
         assertEquals(List.of(), sent());
     }
 
@@ -377,5 +390,43 @@ class RehearsalTest {
     private static String objection(String version) {
         return Rehearsal.objection(TraitsTable.of(Product.OPENBAO, ServerVersion.of(version)))
                 .orElse("");
+    }
+
+    @Test
+    void aVersionWithVariablesThatDoesNotStartWithoutThemIsUnknown() {
+        assertInstanceOf(CannotTell.class, tried("HTTPS_PROXY must be set", true));
+        assertInstanceOf(WouldFail.class, tried("HTTPS_PROXY must be set", false));
+        assertInstanceOf(WouldFail.class, tried("checksums did not match", true));
+    }
+
+    private Outcome tried(String words, boolean variables) {
+        ReloadPlan older = Plans.changing(Example.VAULT_1_20, ReloadScope.LOCAL, Pace.CAREFUL, 1);
+        ScriptedCluster vault =
+                alone(older).answers(DONE, new Answer.Failed(500, words, List.of()), DONE);
+        return outcomes(
+                        new Rehearsal(vault, HERE, clock, kept, journal::begin)
+                                .run(older, _ -> variables, _ -> {}))
+                .getFirst();
+    }
+
+    @Test
+    void aDownloadedProgramIsLookedForButNotCopied() {
+        cluster.programs((_, version) ->
+                program(version)
+                        .map(p ->
+                                new PluginProgram(
+                                        p.command(),
+                                        p.args(),
+                                        p.sha256(),
+                                        "",
+                                        "",
+                                        EntrySource.DECLARED_IMAGE)));
+
+        rehearse()
+                .forEach(o ->
+                        assertTrue(o.toString().contains("downloaded from an image"), o::toString));
+        assertEquals(List.of(), cluster.sends());
+        outcomes(ProgramRow.ofAll(cluster, plan, PluginChange.of(plan), Runnable::run))
+                .forEach(o -> assertEquals(new RehearsalResult.Awaited(), o));
     }
 }

@@ -39,7 +39,9 @@ class MountFilterTest {
     @Test
     void withoutTheCatalogTheNumberIsUnknownOrOnlyTheLeast() {
         ClusterSnapshot unread =
-                SampleCluster.full().withCatalog(Example.denied("read on sys/plugins/catalog"));
+                SampleCluster.full()
+                        .withTraits(Example.BAO_2_6)
+                        .withCatalog(Example.denied("read on sys/plugins/catalog"));
         assertEquals(List.of("All 26", "Needs reload 1+"), titles(unread));
         assertEquals(
                 "Needs reload: unknown", MountFilter.title("Needs reload", List.of(6, 0), 1, 6));

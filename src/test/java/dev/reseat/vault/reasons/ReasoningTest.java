@@ -175,8 +175,8 @@ class ReasoningTest {
                         "a builtin that an external plugin hides",
                         new MountCase(
                                 BAO_2_7,
-                                mount("kv/", "kv", builtin()),
-                                List.of(row("kv/", "kv", build(""))),
+                                mount("pki/", "pki", builtin()),
+                                List.of(row("pki/", "pki", build(""))),
                                 List.of(),
                                 NodeReports.NONE),
                         "Why is it still builtin?",

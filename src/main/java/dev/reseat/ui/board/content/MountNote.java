@@ -53,7 +53,12 @@ public record MountNote(@Nullable Glyph glyph, BadgeText mark) {
     /// Returns the note about a mount that stays at an older version, because it is set to it.
     static Optional<MountNote> setTo(Assessed assessed, String newest) {
         String asked = assessed.mount().configuredVersion();
-        return pinned(assessed) || asked.isEmpty() || newest.isEmpty() || asked.equals(newest)
+        return pinned(assessed)
+                        || asked.isEmpty()
+                        || newest.isEmpty()
+                        || asked.equals(newest)
+                        || assessed.mount().followsLatest()
+                        || assessed.mount().alwaysBuiltin()
                 ? Optional.empty()
                 : Optional.of(
                         new MountNote(

@@ -3,6 +3,7 @@ package dev.reseat.ui.board.content;
 import dev.reseat.ui.text.BadgeText;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.MountTrouble;
+import dev.reseat.ui.text.Tone;
 import dev.reseat.vault.PluginBuild;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -65,12 +66,32 @@ record PluginCards(CatalogRows catalog, BoardConnections connections) {
         };
     }
 
+    /// Returns the card of the mounts whose plugins the server doesn't name. No catalog entry is missing for them.
+    private static PluginCard unnamed(PluginName name, List<BoardMount> mounts) {
+        return new PluginCard(
+                name,
+                true,
+                new BadgeText(
+                        Messages.text("board.unnamed"),
+                        Tone.NEUTRAL,
+                        Messages.text("details.plugin.unnamed")),
+                List.of(),
+                "",
+                List.copyOf(mounts),
+                MountTrouble.of(mounts.stream().map(BoardMount::assessed).toList()),
+                true);
+    }
+
     private PluginCard card(PluginName name, List<BoardMount> mounts, boolean asked) {
         boolean external =
                 catalog.external(name)
                         || mounts.stream().anyMatch(m -> m.assessed().mount().external())
                         || (catalog.of(name).isEmpty() && asked);
         PluginVersions versions = catalog.versions(name, external);
+        if (mounts.stream().anyMatch(m -> m.assessed().mount().unnamed())
+                && catalog.of(name).isEmpty()) {
+            return unnamed(name, mounts);
+        }
         String detail = versions.detail();
         return new PluginCard(
                 name,

@@ -62,7 +62,9 @@ public record PluginVersions(
             return builds.stream().map(PluginBuild::label).collect(Collectors.joining(", "));
         }
         if (builds.size() == 1) {
-            return Messages.text("board.sha256", builds.getFirst().shortSha());
+            return builds.getFirst().withoutSum()
+                    ? Messages.text("board.noSha256")
+                    : Messages.text("board.sha256", builds.getFirst().shortSha());
         }
         return "";
     }

@@ -18,6 +18,9 @@ import dev.reseat.vault.Part;
 import dev.reseat.vault.Plugin;
 import dev.reseat.vault.PluginBuild;
 import dev.reseat.vault.PluginType;
+import dev.reseat.vault.Product;
+import dev.reseat.vault.ServerVersion;
+import dev.reseat.vault.TraitsTable;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -43,7 +46,10 @@ class MountNoteTest {
                 new Assessment.Assessed(
                         mount,
                         NextStart.of(mount, part),
-                        MountState.of(mount, part),
+                        MountState.of(
+                                mount,
+                                part,
+                                TraitsTable.of(Product.OPENBAO, ServerVersion.of("2.6.1"))),
                         Namespace.ROOT,
                         false);
         return glyphs(

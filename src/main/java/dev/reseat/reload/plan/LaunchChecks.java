@@ -1,0 +1,104 @@
+package dev.reseat.reload.plan;
+
+import dev.reseat.reload.Check.Code;
+import dev.reseat.reload.Plurals;
+import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.ReloadTarget.CatalogEntry;
+import dev.reseat.reload.Risk;
+import dev.reseat.reload.rehearsal.PluginChange;
+import dev.reseat.vault.Assessment;
+import dev.reseat.vault.Catalog;
+import dev.reseat.vault.Launch;
+import dev.reseat.vault.Plugin;
+import java.util.Optional;
+
+/// Checks that a new version doesn't silently lose the arguments, variables or container of the one in use.
+record LaunchChecks(Assessment assessment, Catalog catalog, CheckList found) {
+    /// A version that is registered again is compared with itself, because the request replaces its whole entry.
+    void registration(CatalogEntry entry) {
+        Optional<Plugin> same =
+                catalog.row(entry.type(), entry.name(), entry.build().version())
+                        .filter(p -> !p.builtin());
+        Optional<Plugin> model =
+                same.or(() -> Inheritance.inUse(assessment, entry.type(), entry.name()));
+        if (model.isEmpty()) {
+            return;
+        }
+        Plugin from = model.get();
+        String to = same.isPresent() ? "this registration" : entry.build().label();
+        Launch next = new Launch(entry.arguments(), entry.image(), entry.runtime());
+        catalog.launch(from)
+                .ifPresentOrElse(
+                        now -> compare(from, now, to, next, !entry.command().isEmpty()),
+                        () ->
+                                found.warn(
+                                        Risk.SIDE_EFFECT,
+                                        Code.LAUNCH_UNREAD,
+                                        "Reseat couldn’t read whether %s has arguments or runs in a container. The new entry has only what you enter."
+                                                .formatted(from.fullName())));
+        if (same.isPresent()) {
+            found.warn(
+                    Risk.NO_WAY_BACK,
+                    Code.VARIABLES_UNREAD,
+                    "This erases the environment variables of %s, which the server doesn’t reveal. Enter all of them again."
+                            .formatted(from.fullName()));
+        } else if (entry.variables().isEmpty()) {
+            found.note(Code.VARIABLES_UNREAD, Inheritance.variables(from));
+        }
+    }
+
+    /// Compares the entries between which mounts move, whoever has registered or declared them.
+    void move(ReloadPlan plan) {
+        for (PluginChange change : PluginChange.each(plan)) {
+            Optional<Plugin> from =
+                    catalog.row(change.type(), change.plugin(), change.from().version());
+            Optional<Plugin> to =
+                    catalog.row(change.type(), change.plugin(), change.to().version());
+            Optional<Launch> now = from.flatMap(catalog::launch);
+            Optional<Launch> next = to.flatMap(catalog::launch);
+            if (now.isPresent() && next.isPresent()) {
+                compare(
+                        from.orElseThrow(),
+                        now.get(),
+                        change.to().label(),
+                        next.get(),
+                        to.flatMap(catalog::file).isPresent());
+            }
+        }
+    }
+
+    /// @param command true if the next entry names a command
+    private void compare(Plugin from, Launch now, String to, Launch next, boolean command) {
+        if (next.arguments() < now.arguments()) {
+            found.warn(
+                    Risk.SIDE_EFFECT,
+                    Code.ARGUMENTS_DROPPED,
+                    "%s has %s, but %s has %s."
+                            .formatted(
+                                    from.fullName(),
+                                    Plurals.of(now.arguments(), "argument"),
+                                    to,
+                                    next.arguments() == 0 ? "none" : "only " + next.arguments()));
+        }
+        if (now.image().isEmpty()) {
+            return;
+        }
+        if (next.image().isEmpty()) {
+            lost(from, "runs in a container", to);
+            return;
+        }
+        if (!now.runtime().isEmpty() && next.runtime().isEmpty()) {
+            lost(from, "uses the runtime " + now.runtime(), to);
+        }
+        catalog.file(from)
+                .filter(_ -> !command)
+                .ifPresent(file -> lost(from, "starts " + file + " in its container", to));
+    }
+
+    private void lost(Plugin from, String what, String to) {
+        found.warn(
+                Risk.SIDE_EFFECT,
+                Code.CONTAINER_DROPPED,
+                "%s %s, but %s doesn’t.".formatted(from.fullName(), what, to));
+    }
+}

@@ -1,0 +1,59 @@
+package dev.reseat.reload.plan;
+
+import dev.reseat.reload.Check.Code;
+import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.ReloadScope;
+import dev.reseat.reload.Risk;
+import dev.reseat.reload.rehearsal.PluginChange;
+import dev.reseat.vault.ClusterSnapshot;
+import dev.reseat.vault.Replication;
+import dev.reseat.vault.ServerTraits;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Checks what a reload means for the rest of a Vault Enterprise installation. All of it is from documents.
+record ReplicationChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) {
+    void add() {
+        if (plan.traits().globalScope() != ServerTraits.GlobalScope.DISPATCHED) {
+            return;
+        }
+        StandbyFiles.ofPlainStandbys(snapshot, found)
+                .ifPresent(files -> files.forNewPrograms(plan));
+        boolean global = plan.choice().scope() == ReloadScope.GLOBAL;
+        Optional<Replication> known = snapshot.replication().known();
+        if (known.isPresent()) {
+            others(known.get(), global);
+        } else if (global) {
+            found.note(
+                    Code.REPLICATION_UNREAD,
+                    "A global reload also reaches replicated clusters. Reseat couldn’t read whether there are any.");
+        }
+    }
+
+    private void others(Replication replication, boolean global) {
+        List<String> reached = global ? replication.performance() : List.of();
+        boolean changes = !PluginChange.of(plan).isEmpty();
+        if (!reached.isEmpty()) {
+            found.warn(
+                    Risk.HITS_OTHERS,
+                    Code.REACHES_REPLICAS,
+                    "By Vault’s documents, this also reloads the replicated clusters: %s. Reseat can’t check them.%s"
+                            .formatted(
+                                    String.join(", ", reached),
+                                    changes ? " Their nodes need the new program first." : ""));
+        }
+        List<String> later =
+                Stream.concat(
+                                replication.performance().stream().filter(_ -> !global),
+                                replication.recovery().stream())
+                        .distinct()
+                        .toList();
+        if (changes && !later.isEmpty()) {
+            found.note(
+                    Code.NEEDS_FILE,
+                    "These replicated clusters aren’t reloaded, but need the new program before they next start it: %s."
+                            .formatted(String.join(", ", later)));
+        }
+    }
+}

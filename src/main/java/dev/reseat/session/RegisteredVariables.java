@@ -1,0 +1,43 @@
+package dev.reseat.session;
+
+import dev.reseat.reload.Journal;
+import dev.reseat.reload.JournalException;
+import dev.reseat.reload.ReloadTarget.CatalogEntry;
+import dev.reseat.reload.Verdict;
+import dev.reseat.reload.rehearsal.PluginChange;
+import java.util.List;
+
+/// Finds out from the history whether a version has environment variables. No server tells.
+final class RegisteredVariables {
+    private static final System.Logger LOG = System.getLogger(RegisteredVariables.class.getName());
+
+    /// A rehearsal follows its registration closely, and each run has to be read whole.
+    private static final int RUNS = 50;
+
+    private RegisteredVariables() {}
+
+    /// Returns true if the newest registration of this build at an address named variables. Blocks.
+    static boolean has(RunHistory history, String address, PluginChange change) {
+        try {
+            List<Journal.Summary> here =
+                    history.recent(RUNS).stream()
+                            .filter(r -> r.where().address().equals(address))
+                            .toList();
+            return history.runs(here)
+                    .filter(run -> run.verdict().filter(Verdict::good).isPresent())
+                    .map(run -> run.plan().choice().target())
+                    .filter(CatalogEntry.class::isInstance)
+                    .map(CatalogEntry.class::cast)
+                    .filter(e ->
+                            e.type() == change.type()
+                                    && e.name().equals(change.plugin())
+                                    && e.build().equals(change.to()))
+                    .findFirst()
+                    .filter(e -> !e.variables().isEmpty())
+                    .isPresent();
+        } catch (JournalException e) {
+            LOG.log(System.Logger.Level.WARNING, "no history of registrations", e);
+            return false;
+        }
+    }
+}
