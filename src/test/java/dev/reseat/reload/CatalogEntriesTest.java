@@ -83,8 +83,15 @@ class CatalogEntriesTest {
     void aMissingSumIsAFailureOnlyIfTheEntryHadOne() {
         Mount bare = mount("docs/", "docs", "v1.0.0", BARE_OLD);
         assertInstanceOf(MountState.InOrder.class, state(bao(bare, BARE_OLD)));
+        assertInstanceOf(MountState.LastReloadFailed.class, state(bao(bare, OLD)));
+        Plugin summed = row("docs/", "docs", OLD);
+        Catalog declared =
+                new Catalog(List.of(summed), List.of())
+                        .withSources(Map.of(summed, EntrySource.DECLARED_FILE));
         assertInstanceOf(
-                MountState.NeedsReload.class, state(bao(bare, OLD)), "its block has got a sum");
+                MountState.NeedsReload.class,
+                state(bao(bare).withCatalog(known(declared))),
+                "its block has got a sum");
         assertInstanceOf(
                 MountState.LastReloadFailed.class,
                 state(snapshot(Example.BAO_2_6, List.of(bare), OLD)));
