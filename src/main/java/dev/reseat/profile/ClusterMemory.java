@@ -5,8 +5,10 @@ import dev.reseat.vault.Namespace;
 import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.TestRead;
 import java.util.Collection;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -64,19 +66,31 @@ public record ClusterMemory(Remembered store, ClusterIdentity cluster, NodeAddre
         }
     }
 
-    /// Returns the address that the user gave a node. It holds only beside the same entered address, because a restored copy has
-    /// its source's ID and node names.
-    public Optional<NodeAddress> addressOf(String node) {
-        return store.read(nodeKey(node)).filter(text -> !text.isEmpty()).map(NodeAddress::new);
+    /// Returns the addresses that the user gave nodes, by name. They hold only beside the same entered address, because a restored
+    /// copy has its source's ID and node names.
+    public Map<String, NodeAddress> given() {
+        Map<String, NodeAddress> given = new TreeMap<>();
+        store.read(givenKey()).stream()
+                .flatMap(String::lines)
+                .map(line -> line.split(" ", 2))
+                .filter(parts -> parts.length == 2)
+                .forEach(parts -> given.put(parts[1], new NodeAddress(parts[0])));
+        return given;
     }
 
     /// Stores a node's address, or forgets it if none is given.
-    public void giveAddress(String node, Optional<NodeAddress> given) {
-        store.keep(nodeKey(node), given.map(NodeAddress::value).orElse(""));
+    public void giveAddress(String node, Optional<NodeAddress> at) {
+        Map<String, NodeAddress> given = given();
+        at.ifPresentOrElse(a -> given.put(node, a), () -> given.remove(node));
+        store.keep(
+                givenKey(),
+                given.entrySet().stream()
+                        .map(e -> e.getValue() + " " + e.getKey())
+                        .collect(Collectors.joining("\n")));
     }
 
-    private String nodeKey(String node) {
-        return "node address " + cluster.key() + " " + address + " " + node;
+    private String givenKey() {
+        return "node addresses " + cluster.key() + " " + address;
     }
 
     /// Returns the read that the user named to test a mount.

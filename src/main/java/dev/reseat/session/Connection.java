@@ -8,6 +8,7 @@ import dev.reseat.reload.ReloadPlan;
 import dev.reseat.vault.Cluster;
 import dev.reseat.vault.Namespace;
 import dev.reseat.vault.NodeAddress;
+import dev.reseat.vault.ServerAddress;
 import dev.reseat.vault.signin.Environment;
 import java.util.Comparator;
 import java.util.Optional;
@@ -73,6 +74,43 @@ public record Connection(
     /// Returns what the user has said about this cluster.
     public ClusterMemory memory(Remembered store) {
         return ClusterMemory.met(store, identity, address);
+    }
+
+    /// Applies what the user has said about this cluster's nodes earlier: their addresses, and which of them get the token.
+    public Connection recalling(Remembered store) {
+        ClusterMemory memory = memory(store);
+        cluster.accept(memory.accepted());
+        memory.given().forEach(cluster::route);
+        return owning(memory.ownNodes());
+    }
+
+    /// Gives a node an address, now and whenever the user connects to this cluster in the same way.
+    ///
+    /// @param typed empty to remove the address
+    /// @return why it was refused, as a sentence; empty if it wasn't
+    public Optional<String> route(String node, String typed, Remembered store) {
+        Optional<NodeAddress> at =
+                Optional.of(typed).filter(t -> !t.isBlank()).map(NodeAddress::typed);
+        Optional<String> problem =
+                at.flatMap(
+                        a -> ServerAddress.problemWith(typed).or(() -> objection(node, a, store)));
+        if (problem.isEmpty()) {
+            cluster.route(node, at.orElse(null));
+            memory(store).giveAddress(node, at);
+        }
+        return problem;
+    }
+
+    private Optional<String> objection(String node, NodeAddress at, Remembered store) {
+        if (at.unencrypted() && !address.unencrypted()) {
+            return Optional.of("Use https, because your token goes to this address too.");
+        }
+        return memory(store).given().entrySet().stream()
+                .filter(e -> e.getValue().equals(at) && !e.getKey().equals(node))
+                .findFirst()
+                .map(e ->
+                        "You gave this address to %s. Remove it there first."
+                                .formatted(e.getKey()));
     }
 
     /// Returns true if changes need the connection's name: it is production, or a tunnel that may lead there.

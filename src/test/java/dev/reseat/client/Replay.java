@@ -10,8 +10,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import mockwebserver3.Dispatcher;
 import mockwebserver3.MockResponse;
 import mockwebserver3.MockResponseBody;
@@ -37,6 +39,7 @@ final class Replay implements AutoCloseable {
     private final MockWebServer server = new MockWebServer();
     private final AtomicReference<Map<String, MockResponse>> answers =
             new AtomicReference<>(Map.of());
+    private final Map<String, Supplier<MockResponse>> changing = new ConcurrentHashMap<>();
     private final NodeAddress address;
     private final List<RecordedRequest> asked = new CopyOnWriteArrayList<>();
 
@@ -68,6 +71,11 @@ final class Replay implements AutoCloseable {
         var map = new HashMap<>(answers.get());
         map.put(key(method, path), answer);
         answers.set(map);
+    }
+
+    /// Adds an answer that is made anew for each request.
+    void play(String method, String path, Supplier<MockResponse> answer) {
+        changing.put(key(method, path), answer);
     }
 
     /// Adds an answer with JSON.
@@ -122,7 +130,9 @@ final class Replay implements AutoCloseable {
     }
 
     private MockResponse answer(String method, HttpUrl url) {
-        return answers.get().getOrDefault(key(method, url.encodedPath()), unsupported());
+        String key = key(method, url.encodedPath());
+        return changing.getOrDefault(key, () -> answers.get().getOrDefault(key, unsupported()))
+                .get();
     }
 
     private static String key(String method, String path) {

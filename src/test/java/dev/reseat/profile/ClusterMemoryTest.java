@@ -8,6 +8,7 @@ import dev.reseat.vault.Namespace;
 import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.TestRead;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -55,12 +56,10 @@ class ClusterMemoryTest {
     void aNodesAddressReachesNeitherAnotherClusterNorARestoredCopy() {
         met("prod", FORWARD).giveAddress("bao-1", Optional.of(NODE));
 
-        assertEquals(Optional.of(NODE), met("prod", FORWARD).addressOf("bao-1"));
-        assertEquals(Optional.empty(), met("staging", FORWARD).addressOf("bao-1"));
-        assertEquals(
-                Optional.empty(),
-                met("prod", new NodeAddress("https://copy.invalid")).addressOf("bao-1"));
+        assertEquals(Map.of("bao-1", NODE), met("prod", FORWARD).given());
+        assertEquals(Map.of(), met("staging", FORWARD).given());
+        assertEquals(Map.of(), met("prod", new NodeAddress("https://copy.invalid")).given());
         met("prod", FORWARD).giveAddress("bao-1", Optional.empty());
-        assertEquals(Optional.empty(), met("prod", FORWARD).addressOf("bao-1"));
+        assertEquals(Map.of(), met("prod", FORWARD).given());
     }
 }

@@ -9,6 +9,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
@@ -48,6 +49,17 @@ public final class TcpRelay {
     TcpRelay(int port, int target) {
         this.port = port;
         this.target = target;
+    }
+
+    /// Opens a port that no node publishes, as a user's own forward does.
+    public static TcpRelay to(ServerNode node) {
+        TcpRelay forward = new TcpRelay(LoopbackPorts.free(1).getFirst(), node.address().getPort());
+        forward.open();
+        return forward;
+    }
+
+    public URI address() {
+        return URI.create("http://127.0.0.1:" + port);
     }
 
     int port() {

@@ -7,6 +7,7 @@ import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.Risk;
 import dev.reseat.vault.ClusterSnapshot;
 import dev.reseat.vault.Node;
+import dev.reseat.vault.NodeRole;
 import dev.reseat.vault.Part;
 import dev.reseat.vault.Raft;
 import java.util.ArrayList;
@@ -77,7 +78,11 @@ record UnseenChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) 
                                     reasons.iterator().next(),
                                     reasons.size() > 1 ? ", …" : ""));
         }
-        if (!beside.isEmpty()) {
+        // A standby that doesn't tell its name is one of them.
+        PlannedNode first = plan.nodes().getFirst();
+        boolean unnamed =
+                first.role() == NodeRole.STANDBY && first.name().equals(first.asked().value());
+        if (!beside.isEmpty() && !unnamed) {
             found.note(
                     Code.UNSEEN_OUTSIDE_PLAN,
                     beside,

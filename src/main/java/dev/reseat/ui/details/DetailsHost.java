@@ -27,4 +27,10 @@ public interface DetailsHost {
 
     /// Lets the token go to a node that only the cluster has named.
     void accept(NodeAddress node);
+
+    /// Reads the cluster again, because a node has got another address.
+    void routesChanged();
+
+    /// Disconnects, and offers to reach the cluster through Kubernetes or SSH.
+    void changeRoute();
 }

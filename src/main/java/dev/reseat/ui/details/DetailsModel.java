@@ -48,6 +48,7 @@ public final class DetailsModel {
     final MountHistory past;
     final RawJsonModel raw;
     final TestReadModel testRead;
+    final NodeRouteModel route;
 
     final DetailsHistory opening;
     private final Selection selection;
@@ -96,6 +97,7 @@ public final class DetailsModel {
         this.past = new MountHistory(host);
         this.raw = new RawJsonModel(host);
         this.testRead = new TestReadModel(host);
+        this.route = new NodeRouteModel(host.remembered(), () -> host().routesChanged());
         opening.openedProperty()
                 .addListener((_, _, _) -> {
                     raw.forget();
@@ -118,6 +120,7 @@ public final class DetailsModel {
         }
         openNode()
                 .ifPresentOrElse(n -> uptime.show(n, snapshot(), connection.get()), uptime::forget);
+        route.show(openNode(), connection.get());
         past.show(
                 connection
                         .get()

@@ -1,6 +1,7 @@
 package dev.reseat.ui.details;
 
 import dev.reseat.ui.kit.Badge;
+import dev.reseat.ui.kit.Card;
 import dev.reseat.ui.kit.CardStack;
 import dev.reseat.ui.kit.CardView;
 import dev.reseat.ui.kit.Icon;
@@ -8,6 +9,7 @@ import dev.reseat.ui.kit.PanelWidgets;
 import dev.reseat.ui.kit.TabStops;
 import dev.reseat.ui.kit.Visibility;
 import dev.reseat.ui.text.Messages;
+import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import javafx.beans.value.ObservableValue;
@@ -27,6 +29,10 @@ public final class DetailsView extends VBox {
     private final Badge badge = new Badge();
     private final ScrollPane scroll;
     private final CardStack cards = new CardStack("details-cards", this::focusContent);
+
+    /// A node's own cards, which stand above the field for its address.
+    private final CardStack own = new CardStack("details-cards", this::focusContent);
+
     private final TestReadPart test;
     private final RawPart raw;
     private final CardView footer = new CardView("details-footer");
@@ -39,7 +45,10 @@ public final class DetailsView extends VBox {
         title.setId("details-title");
         title.setMaxWidth(Double.MAX_VALUE);
         HBox.setHgrow(title, Priority.ALWAYS);
-        scroll = PanelWidgets.scroll(PanelWidgets.column("details", cards, test, raw));
+        scroll =
+                PanelWidgets.scroll(
+                        PanelWidgets.column(
+                                "details", own, new NodeRoutePart(model.route), cards, test, raw));
         scroll.setId("details-scroll");
         scroll.setFocusTraversable(false);
         VBox.setVgrow(scroll, Priority.ALWAYS);
@@ -80,7 +89,7 @@ public final class DetailsView extends VBox {
                 .ifPresent(s -> {
                     Content content = s.content();
                     boolean another = !s.name().equals(title.getText());
-                    boolean followed = another && holdsFocus(cards);
+                    boolean followed = another && (holdsFocus(cards) || holdsFocus(own));
                     if (another) {
                         scroll.setVvalue(0);
                     }
@@ -88,7 +97,16 @@ public final class DetailsView extends VBox {
                     badge.show(content.mark().word(), content.mark().tone());
                     setAccessibleText(
                             Messages.text("details.say", s.name(), content.mark().word()));
-                    cards.show(model.cards());
+                    List<Card> all = model.cards();
+                    int above =
+                            content instanceof NodeFacts
+                                    ? (int)
+                                            all.stream()
+                                                    .takeWhile(c -> !c.id().equals("details-past"))
+                                                    .count()
+                                    : 0;
+                    own.show(all.subList(0, above));
+                    cards.show(all.subList(above, all.size()));
                     Visibility.show(test, content instanceof MountFacts m && m.testable());
                     Visibility.show(raw, !content.topics().isEmpty());
                     footer.show(model.footer());

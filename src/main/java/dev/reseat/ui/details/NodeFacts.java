@@ -89,8 +89,17 @@ record NodeFacts(
     }
 
     private static String word(Assessment assessment, Node node, Optional<String> noWord) {
+        if (node.active() && !node.unrouted()) {
+            return (Messages.text("details.word.active")
+                    + (node.way() == Node.Way.PASSED_ON
+                            ? " " + Messages.text("node.passedOn", node.asked())
+                            : ""));
+        }
         if (node.active()) {
-            return Messages.text("details.word.active");
+            return Messages.text(
+                    assessment.snapshot().traits().othersRunPlugins()
+                            ? "details.word.unrouted"
+                            : "details.word.active");
         }
         if (noWord.isPresent()
                 && assessment.snapshot().traits().standbys() == Standbys.ANSWER_FOR_THEMSELVES) {
@@ -136,6 +145,14 @@ record NodeFacts(
                             accept,
                             () -> panel.model().host().accept(node.apiAddress())));
         }
+        if (node.unrouted() && !mark.bad()) {
+            return card.with(Line.muted(Messages.text("details.route.ways")))
+                    .with(
+                            Action.recommended(
+                                    "details-route-tunnel",
+                                    Messages.text("details.route.tunnel"),
+                                    () -> panel.model().host().changeRoute()));
+        }
         if (why.isPresent() && !node.withheld() && !node.active()) {
             String hide = Messages.text("details.hide");
             return card.with(Action.link("details-hide", hide, () -> panel.model().hide(node)));
@@ -147,7 +164,7 @@ record NodeFacts(
         if (node.seal().closed()) {
             return Messages.text("details.node.closed", node.seal().label());
         }
-        if (node.withheld()) {
+        if (node.withheld() && !(node.trouble() instanceof VaultFailure.AddressShared)) {
             return Messages.text("details.node.withheld");
         }
         if (node.troubled().isPresent()) {

@@ -1,6 +1,7 @@
 package dev.reseat.ui.text;
 
 import dev.reseat.vault.Assessment;
+import dev.reseat.vault.ClusterSnapshot;
 import dev.reseat.vault.Node;
 import dev.reseat.vault.NodeMounts;
 import dev.reseat.vault.VaultFailure;
@@ -52,6 +53,14 @@ public final class NodeBadge {
         if (node.seal().closed()) {
             return new BadgeText(node.seal().label(), Tone.DANGER, "");
         }
+        Instant echo = node.lastEcho();
+        boolean heard = echo != null && Duration.between(echo, readAt).compareTo(STALE) <= 0;
+        if (lacksRoute(node) && (heard || node.active())) {
+            return new BadgeText(
+                    Messages.text("node.noRoute"),
+                    Tone.NEUTRAL,
+                    Messages.text("node.noRoute.why", node.troubled().orElseThrow().what()));
+        }
         if (node.troubled().isPresent()) {
             VaultFailure why = node.troubled().get();
             String reason = why.what() + " " + why.advice();
@@ -59,11 +68,30 @@ public final class NodeBadge {
                     ? new BadgeText(Messages.text("node.notRead"), Tone.NEUTRAL, reason)
                     : new BadgeText(Messages.text("node.notReached"), Tone.ATTENTION, reason);
         }
-        Instant echo = node.lastEcho();
-        if (echo != null && Duration.between(echo, readAt).compareTo(STALE) > 0) {
+        if (echo != null && !heard) {
             return new BadgeText(
                     Messages.text("node.lateEcho"), Tone.ATTENTION, Durations.text(echo, readAt));
         }
-        return new BadgeText(Messages.text("node.answers"), Tone.SUCCESS, "");
+        return node.way() == Node.Way.PASSED_ON
+                ? new BadgeText(
+                        Messages.text("node.answers"),
+                        Tone.SUCCESS,
+                        Messages.text("node.passedOn", node.asked()))
+                : new BadgeText(Messages.text("node.answers"), Tone.SUCCESS, "");
+    }
+
+    private static boolean lacksRoute(Node node) {
+        return node.unrouted()
+                && (node.trouble() instanceof VaultFailure.Unreachable
+                        || node.trouble() instanceof VaultFailure.TimedOut
+                        || node.trouble() instanceof VaultFailure.AddressShared);
+    }
+
+    /// Returns the nodes that serve, as far as the cluster tells, but have no route from here.
+    public static List<Node> withoutRoute(ClusterSnapshot snapshot) {
+        Instant readAt = snapshot.nodes().whenRead().orElse(Instant.EPOCH);
+        return snapshot.nodes().known().orElse(List.of()).stream()
+                .filter(n -> lacksRoute(n) && !of(n, readAt).bad())
+                .toList();
     }
 }

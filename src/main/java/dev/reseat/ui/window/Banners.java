@@ -1,6 +1,7 @@
 package dev.reseat.ui.window;
 
 import dev.reseat.reload.Journal;
+import dev.reseat.reload.Plurals;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.RunId;
@@ -13,14 +14,18 @@ import dev.reseat.ui.kit.Card;
 import dev.reseat.ui.kit.Line;
 import dev.reseat.ui.reload.RunFacts;
 import dev.reseat.ui.state.BackgroundRuns;
+import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.ui.text.BadgeText;
 import dev.reseat.ui.text.ClusterNotices;
 import dev.reseat.ui.text.CommonAddress;
 import dev.reseat.ui.text.Messages;
+import dev.reseat.ui.text.NodeBadge;
 import dev.reseat.ui.text.Notice;
 import dev.reseat.ui.text.RunCount;
 import dev.reseat.ui.text.Tone;
 import dev.reseat.ui.text.VerdictBadge;
+import dev.reseat.vault.Assessment;
+import dev.reseat.vault.Node;
 import dev.reseat.vault.NodeAddress;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -45,6 +50,8 @@ final class Banners {
     private final Set<Notice> closed = new HashSet<>();
     private final ReadOnlyObjectWrapper<List<Card>> cards = new ReadOnlyObjectWrapper<>(List.of());
 
+    private boolean routesDismissed;
+
     /// @param open shows the page of a run
     Banners(WindowModel model, ExternalRequest asked, Consumer<RunId> open) {
         this.model = model;
@@ -65,6 +72,7 @@ final class Banners {
     }
 
     private void update() {
+        routesDismissed &= !beforeSigningIn();
         cards.set(all());
     }
 
@@ -85,15 +93,56 @@ final class Banners {
             return all;
         }
         NodeAddresses addresses = model.addresses();
+        List<NodeAddress> open = addresses.askedProperty().get();
+        if (!open.isEmpty()) {
+            // without an answer, no other node is read
+            all.add(question(open));
+        }
         addresses.elsewhereProperty().get().map(this::elsewhere).ifPresent(all::add);
         List<Notice> unread = unread();
         closed.retainAll(unread);
         unread.stream().filter(n -> !closed.contains(n)).map(this::closable).forEach(all::add);
-        List<NodeAddress> open = addresses.askedProperty().get();
-        if (!open.isEmpty()) {
-            all.add(question(open));
+        if (open.isEmpty()) {
+            withoutRoute().ifPresent(all::add);
         }
         return all;
+    }
+
+    /// Offers a route where standbys run plugins. Elsewhere the active node alone has results, and standbys pass requests on to it.
+    private Optional<Card> withoutRoute() {
+        return model.snapshots()
+                .shownProperty()
+                .get()
+                .map(Assessment::snapshot)
+                .filter(s -> s.traits().othersRunPlugins())
+                .map(NodeBadge::withoutRoute)
+                .filter(nodes -> !nodes.isEmpty() && !routesDismissed)
+                .map(nodes ->
+                        Card.banner(
+                                        "shell-routes",
+                                        Tone.NEUTRAL,
+                                        Messages.text(
+                                                "shell.routes",
+                                                nodes.size(),
+                                                Plurals.some(
+                                                        nodes.stream().map(Node::name).toList())))
+                                .with(Line.plain(Messages.text("shell.routes.about", nodes.size())))
+                                .with(
+                                        Action.plain(
+                                                "shell-routes-open",
+                                                Messages.text("shell.routes.open"),
+                                                () ->
+                                                        model.opening()
+                                                                .open(
+                                                                        new DetailsTarget.OfNode(
+                                                                                nodes.getFirst()
+                                                                                        .apiAddress()))),
+                                        Action.close(
+                                                "shell-routes-close",
+                                                () -> {
+                                                    routesDismissed = true;
+                                                    update();
+                                                })));
     }
 
     /// Returns true for a reload that ended badly while nobody saw it.

@@ -45,8 +45,7 @@ public final class NodeAddresses {
     /// Begins a connection with the answers that the user gave earlier.
     void begin(Connection signedIn) {
         ClusterMemory memory = signedIn.memory(remembered);
-        Connection made = signedIn.owning(memory.ownNodes());
-        made.cluster().accept(memory.accepted());
+        Connection made = signedIn.recalling(remembered);
         Optional<NodeAddress> place = made.tunnelTo();
         if (made.environment() == Environment.LOCAL) {
             memory.elsewhere(place.isPresent());

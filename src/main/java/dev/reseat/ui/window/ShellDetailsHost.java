@@ -57,4 +57,14 @@ record ShellDetailsHost(WindowModel shell, Workspace workspace, ReloadFeature re
     public void accept(NodeAddress node) {
         shell.addresses().accept(List.of(node));
     }
+
+    @Override
+    public void routesChanged() {
+        shell.readAgain();
+    }
+
+    @Override
+    public void changeRoute() {
+        shell.disconnect();
+    }
 }

@@ -38,6 +38,15 @@ public record NodeCard(
 
     private static NodeCard of(Node node, BadgeText seen, Instant now, boolean runsPlugins) {
         Instant echo = node.lastEcho();
+        if (node.unrouted() && !seen.bad()) {
+            return new NodeCard(
+                    node.apiAddress(),
+                    node.name(),
+                    node.role().label(),
+                    seen,
+                    seen.word(),
+                    runsPlugins);
+        }
         if (node.troubled().isPresent() && echo != null) {
             return new NodeCard(
                     node.apiAddress(),

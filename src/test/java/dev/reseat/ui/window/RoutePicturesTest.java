@@ -1,0 +1,109 @@
+package dev.reseat.ui.window;
+
+import static dev.reseat.ui.window.Gallery.picture;
+import static dev.reseat.ui.window.Gallery.small;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.reseat.fakes.Example;
+import dev.reseat.fakes.FakeClock;
+import dev.reseat.fakes.LivingCluster;
+import dev.reseat.vault.ClusterSnapshot;
+import dev.reseat.vault.FailedRequest;
+import dev.reseat.vault.Mount;
+import dev.reseat.vault.Node;
+import dev.reseat.vault.NodeAddress;
+import dev.reseat.vault.VaultFailure;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestFactory;
+
+/// OpenBao behind a forward to one standby.
+@Tag("pictures")
+class RoutePicturesTest {
+    private static final NodeAddress FORWARD = new NodeAddress("https://localhost:8200");
+
+    private static ClusterSnapshot behindForward() {
+        ClusterSnapshot whole = new LivingCluster(Example.BAO_2_7, 8, new FakeClock()).snapshot();
+        return whole.withNodes(
+                whole.nodes()
+                        .map(nodes ->
+                                nodes.stream()
+                                        .map(n ->
+                                                n.name().equals("bao-1")
+                                                        ? n.routed(FORWARD, Node.Way.OWN)
+                                                        : Node.listed(
+                                                                        n.name(),
+                                                                        n.apiAddress(),
+                                                                        n.role(),
+                                                                        n.version(),
+                                                                        n.active()
+                                                                                ? null
+                                                                                : whole.nodes()
+                                                                                        .whenRead()
+                                                                                        .orElseThrow(),
+                                                                        n.clusterAddress())
+                                                                .routed(
+                                                                        n.apiAddress(),
+                                                                        Node.Way.NONE)
+                                                                .failed(
+                                                                        new VaultFailure
+                                                                                .Unreachable(
+                                                                                new FailedRequest(
+                                                                                        "GET",
+                                                                                        n
+                                                                                                .apiAddress(),
+                                                                                        "/v1/sys/health"),
+                                                                                "no such host")))
+                                        .toList()));
+    }
+
+    private static SampleWindow window() {
+        return SampleWindow.staging(behindForward()).go(Screen.BOARD);
+    }
+
+    private static void choose(SampleWindow window) {
+        window.choose(behindForward().mounts().stream().map(Mount::path).limit(2).toList());
+    }
+
+    @TestFactory
+    Stream<DynamicTest> pictures() {
+        return Stream.of(
+                picture(
+                        "route-details",
+                        RoutePicturesTest::window,
+                        w -> w.press("#shell-routes-open"),
+                        "bao-0, bao-2 aren’t reachable from here",
+                        "Why is it not reachable from here?",
+                        "Use Kubernetes or SSH…"),
+                small(
+                        "route-given",
+                        RoutePicturesTest::window,
+                        w -> {
+                            w.press("#shell-routes-open")
+                                    .write("#details-route-address", "https://localhost:8201")
+                                    .press("#details-route-use");
+                            assertEquals(
+                                    Map.of("bao-0", new NodeAddress("https://localhost:8201")),
+                                    w.cluster.routes());
+                        }),
+                picture(
+                        "route-refused",
+                        RoutePicturesTest::window,
+                        w -> {
+                            w.press("#shell-routes-open")
+                                    .write(
+                                            "#details-route-address",
+                                            "http://bao-0.example.com:8200")
+                                    .press("#details-route-use");
+                            assertEquals(Map.of(), w.cluster.routes());
+                        },
+                        "Use https, because your token goes to this address too."),
+                picture(
+                        "route-plan",
+                        RoutePicturesTest::window,
+                        RoutePicturesTest::choose,
+                        "Reseat can’t check bao-0, bao-2 (not reachable from here)"));
+    }
+}
