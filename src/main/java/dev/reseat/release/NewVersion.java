@@ -1,13 +1,17 @@
 package dev.reseat.release;
 
+import dev.reseat.reload.plan.Inheritance;
+import dev.reseat.reload.plan.LatestMounts;
 import dev.reseat.vault.Assessment;
 import dev.reseat.vault.Catalog;
+import dev.reseat.vault.Cluster;
 import dev.reseat.vault.EntrySource;
 import dev.reseat.vault.Plugin;
 import dev.reseat.vault.PluginType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Fits a new version of a plugin to the versions that a cluster has. Pure.
 ///
@@ -28,13 +32,32 @@ public record NewVersion(PluginType type, String name, Assessment cluster) {
         return way() == EntrySource.DECLARED_IMAGE || cluster.snapshot().traits().registersImages();
     }
 
-    /// Fills in a form for a program.
+    /// Reads the settings that the new version takes over. Empty if the plugin has no external version. Blocks.
+    public Optional<Inheritance> inherit(Cluster server) {
+        return Inheritance.read(server, cluster, type, name);
+    }
+
+    /// Fills in a form for a program, with the arguments of the version in use.
     ///
     /// @param version empty for the one that the program tells
-    public VersionForm form(Program program, String version) {
+    public VersionForm form(Program program, String version, Optional<Inheritance> inherited) {
         String number = version.isBlank() ? program.version() : version;
+        String arguments = inherited.map(VersionForm::argumentsOf).orElse("");
         return new VersionForm(
-                type, name, number, program.sha256(), fileName(program, number), "", "", "");
+                type,
+                name,
+                number,
+                program.sha256(),
+                fileName(program, number),
+                arguments,
+                "",
+                "",
+                inherited);
+    }
+
+    /// Names the mounts that start a form's version as soon as it is in the catalog, as sentences. Empty if there are none.
+    public Optional<String> followers(VersionForm form) {
+        return LatestMounts.following(cluster, type, name, form.listedVersion());
     }
 
     /// Returns why a form can't get into the catalog, as a sentence. Empty if it can.
@@ -99,11 +122,13 @@ public record NewVersion(PluginType type, String name, Assessment cluster) {
         return all;
     }
 
-    /// Finds the highest version whose file is known.
+    /// Finds the version in use. If its file is unknown, takes the highest whose file is known.
     private Optional<Old> old() {
         return catalog()
                 .flatMap(c ->
-                        c.versions(type, name).stream()
+                        Stream.concat(
+                                        Inheritance.inUse(cluster, type, name).stream(),
+                                        c.versions(type, name).stream())
                                 .flatMap(row -> old(c, row).stream())
                                 .findFirst());
     }

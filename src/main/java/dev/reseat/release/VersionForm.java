@@ -5,10 +5,13 @@ import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget.CatalogEntry;
 import dev.reseat.reload.SecretValues;
+import dev.reseat.reload.plan.Inheritance;
 import dev.reseat.vault.EntrySource;
+import dev.reseat.vault.HiddenCharacters;
 import dev.reseat.vault.PluginBlock;
 import dev.reseat.vault.PluginBuild;
 import dev.reseat.vault.PluginType;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -22,6 +25,7 @@ import java.util.regex.Pattern;
 /// @param arguments one in each line
 /// @param variables `NAME=value` in each line
 /// @param image container image in place of a program; may be empty
+/// @param inherited the settings of the version in use, if they were read
 public record VersionForm(
         PluginType type,
         String name,
@@ -30,12 +34,33 @@ public record VersionForm(
         String command,
         String arguments,
         String variables,
-        String image) {
+        String image,
+        Optional<Inheritance> inherited) {
     private static final Pattern VERSION =
             Pattern.compile("v?\\d+\\.\\d+\\.\\d+(-[0-9A-Za-z.-]+)?(\\+[0-9A-Za-z.-]+)?");
     private static final Pattern SUM = Pattern.compile("(sha256:)?[0-9a-fA-F]{64}");
     private static final Pattern BLANK = Pattern.compile("[\\s\\p{Z}]");
     private static final Pattern VARIABLE = Pattern.compile("[A-Za-z_]\\w*=.*");
+
+    /// Returns the arguments of the version in use as a form has them, with signs for line breaks and other hidden characters.
+    public static String argumentsOf(Inheritance inherited) {
+        return String.join(
+                "\n", inherited.arguments().stream().map(HiddenCharacters::inName).toList());
+    }
+
+    /// Says what is taken over from the version in use, and what can't be. Empty if there is no such version.
+    public String inheritance() {
+        return inherited
+                .map(old ->
+                        new Inheritance(
+                                        old.from(),
+                                        old.arguments(),
+                                        old.image(),
+                                        entry().runtime(),
+                                        old.unread())
+                                .sentences())
+                .orElse("");
+    }
 
     /// Returns why this can't get into the catalog in that way, as a sentence. Empty if it can.
     Optional<String> problem(EntrySource way) {
@@ -91,15 +116,17 @@ public record VersionForm(
     /// Returns the entry without the values of arguments and variables.
     public CatalogEntry entry() {
         String sum = sha256.strip().toLowerCase(Locale.ROOT).replaceFirst("^sha256:", "");
-        return new CatalogEntry(
-                type,
-                name,
-                new PluginBuild(listedVersion(), sum),
-                false,
-                image.isBlank() ? command.strip() : "",
-                lines(arguments).size(),
-                List.copyOf(values().keySet()),
-                image.strip());
+        CatalogEntry entry =
+                new CatalogEntry(
+                        type,
+                        name,
+                        new PluginBuild(listedVersion(), sum),
+                        false,
+                        image.isBlank() ? command.strip() : "",
+                        exactArguments().size(),
+                        List.copyOf(values().keySet()),
+                        image.strip());
+        return inherited.map(from -> from.completed(entry)).orElse(entry);
     }
 
     /// Returns the block that declares this version instead.
@@ -110,18 +137,29 @@ public record VersionForm(
                 entry().build(),
                 command.strip(),
                 image.strip(),
-                lines(arguments),
+                exactArguments(),
                 lines(variables));
     }
 
     public SecretValues secrets() {
-        return SecretValues.of(lines(arguments), values());
+        return SecretValues.of(exactArguments(), values());
     }
 
     /// Leaves out the values, because they can be secrets.
     @Override
     public String toString() {
         return "form for " + name + " " + version;
+    }
+
+    /// Returns those that were taken over as the server has them. If the user changed none, empty ones stay too.
+    private List<String> exactArguments() {
+        List<String> old = inherited.map(Inheritance::arguments).orElse(List.of());
+        if (inherited.filter(from -> argumentsOf(from).equals(arguments)).isPresent()) {
+            return old;
+        }
+        Map<String, String> exact = new HashMap<>();
+        old.forEach(argument -> exact.put(HiddenCharacters.inName(argument), argument));
+        return lines(arguments).stream().map(line -> exact.getOrDefault(line, line)).toList();
     }
 
     private Map<String, String> values() {

@@ -23,6 +23,7 @@ import dev.reseat.vault.MountPath;
 import dev.reseat.vault.signin.Environment;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import javafx.application.Platform;
@@ -37,6 +38,8 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @RealPlugins
 @ResourceLock(value = "windows", mode = ResourceAccessMode.READ)
 class ReleaseInWindowRealTest {
+    private static final List<String> ARGUMENTS = List.of("-tls-skip-verify=false", "two\nlines");
+
     @TempDir private Path folder;
 
     /// Packs a version like HashiCorp does, with the checksum list beside it.
@@ -88,7 +91,21 @@ class ReleaseInWindowRealTest {
         Toolkit.start();
         try (DevServer server = DevServer.start("release-to-" + to.version(), binary);
                 App app = Toolkit.on(() -> OpenProgram.app(folder, Map.of(), Platform::runLater))) {
-            server.install(present);
+            present.installInto(server.node().pluginDirectory());
+            String entry = "sys/plugins/catalog/secret/" + from.name();
+            server.api()
+                    .post(
+                            entry,
+                            Map.of(
+                                    "version",
+                                    from.version(),
+                                    "sha256",
+                                    from.sha256(),
+                                    "command",
+                                    command(from),
+                                    "args",
+                                    ARGUMENTS))
+                    .ok();
             server.setUp().mount("published", present);
             server.api().put("published/greeting", Map.of("word", "hello")).ok();
             Path plugins = server.node().pluginDirectory();
@@ -148,6 +165,14 @@ class ReleaseInWindowRealTest {
                             .data()
                             .path("running_sha256")
                             .asString());
+            List<String> registered = new ArrayList<>();
+            server.api()
+                    .get(entry + "?version=" + to.version())
+                    .ok()
+                    .data()
+                    .path("args")
+                    .forEach(a -> registered.add(a.asString()));
+            assertEquals(ARGUMENTS, registered);
             assertEquals(
                     "hello",
                     server.api().get("published/greeting").ok().data().path("word").asString());

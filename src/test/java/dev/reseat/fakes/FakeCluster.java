@@ -13,6 +13,8 @@ import dev.reseat.vault.Node;
 import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.Part;
 import dev.reseat.vault.PluginBuild;
+import dev.reseat.vault.PluginProgram;
+import dev.reseat.vault.PluginType;
 import dev.reseat.vault.Probe;
 import dev.reseat.vault.RawJson;
 import dev.reseat.vault.ReloadStatus;
@@ -40,6 +42,7 @@ public final class FakeCluster extends PartialCluster {
     private int nodeReadings;
     private final List<Namespace> entered = new ArrayList<>();
     private @Nullable AllNamespaces all;
+    private volatile PluginProgram program = new PluginProgram("plugin", List.of(), "");
     private boolean closed;
     private boolean readOnly;
     private NodeAddress entry = SampleCluster.ADDRESS;
@@ -70,6 +73,18 @@ public final class FakeCluster extends PartialCluster {
 
     public boolean closed() {
         return closed;
+    }
+
+    /// Gives every catalog entry this program.
+    public FakeCluster program(PluginProgram now) {
+        program = now;
+        return this;
+    }
+
+    @Override
+    public Part<PluginProgram> readProgram(
+            NodeAddress node, PluginType type, String plugin, String version) {
+        return Example.known(program);
     }
 
     /// Makes the connection read-only.

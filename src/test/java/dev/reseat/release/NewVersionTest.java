@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.reload.ReloadTarget.CatalogEntry;
+import dev.reseat.reload.plan.Inheritance;
 import dev.reseat.vault.Assessment;
 import dev.reseat.vault.Catalog;
 import dev.reseat.vault.Plugin;
@@ -53,7 +54,15 @@ class NewVersionTest {
 
     private static VersionForm form(String version, String sum, String command) {
         return new VersionForm(
-                PluginType.AUTH, "sso", version, sum, command, "-v", "KEY=s3cret", "");
+                PluginType.AUTH,
+                "sso",
+                version,
+                sum,
+                command,
+                "-v",
+                "KEY=s3cret",
+                "",
+                Optional.empty());
     }
 
     @ParameterizedTest
@@ -92,7 +101,7 @@ class NewVersionTest {
             throws ReleaseException {
         Program program = program("sso_1.2.0_linux_arm64.zip", zip(file(inside, PROGRAM)));
         NewVersion next = after(was, old);
-        VersionForm form = next.form(program, "");
+        VersionForm form = next.form(program, "", Optional.empty());
 
         assertEquals(Optional.empty(), next.problem(form));
         assertEquals(new PluginBuild("v1.2.0", program.sha256()), form.entry().build());
@@ -105,8 +114,60 @@ class NewVersionTest {
         Program program = program("sso", PROGRAM);
         NewVersion next = after("v0.9.2", "sso-0.9.2");
         assertEquals("sso", next.fileName(program, "1.2.0"));
-        assertEquals("sso-1.2.0", next.nameToSave(program, next.form(program, "1.2.0")));
+        assertEquals(
+                "sso-1.2.0",
+                next.nameToSave(program, next.form(program, "1.2.0", Optional.empty())));
         assertEquals("sso_v1.2.0", after("v0.9.2", "sso").fileName(program, "1.2.0"));
+    }
+
+    private static Optional<Inheritance> inherited(String... arguments) {
+        Plugin from = new Plugin(PluginType.AUTH, "sso", new PluginBuild("v0.9.2", ""), false, "");
+        return Optional.of(new Inheritance(from, List.of(arguments), "corp/sso", "runsc", ""));
+    }
+
+    @Test
+    void argumentsAreTakenOverExactly() throws ReleaseException {
+        Program program = program("sso_1.2.0", PROGRAM);
+        NewVersion next = after("v0.9.2", "sso");
+        VersionForm form = next.form(program, "", inherited("-banner", "", "a\nb"));
+        assertEquals(List.of("-banner", "", "a\nb"), form.block().arguments());
+        assertEquals(3, form.entry().arguments());
+
+        VersionForm edited =
+                new VersionForm(
+                        PluginType.AUTH,
+                        "sso",
+                        "1.2.0",
+                        "",
+                        "",
+                        form.arguments() + "\n-v",
+                        "",
+                        "",
+                        form.inherited());
+        assertEquals(List.of("-banner", "a\nb", "-v"), edited.block().arguments());
+        assertFalse(form.inheritance().contains("runsc"), form::inheritance);
+    }
+
+    @Test
+    void onlyAnImageGetsTheRuntimeOfTheVersionInUse() throws ReleaseException {
+        VersionForm image =
+                new VersionForm(
+                        PluginType.AUTH,
+                        "sso",
+                        "1.2.0",
+                        "ab".repeat(32),
+                        "",
+                        "",
+                        "",
+                        "corp/sso",
+                        inherited());
+        assertEquals("runsc", image.entry().runtime());
+        assertEquals(
+                "",
+                after("v0.9.2", "sso")
+                        .form(program("sso", PROGRAM), "1.2.0", inherited())
+                        .entry()
+                        .runtime());
     }
 
     @Test

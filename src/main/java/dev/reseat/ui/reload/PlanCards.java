@@ -26,10 +26,12 @@ public final class PlanCards {
     private PlanCards() {}
 
     /// Returns what the user should know about a plan that reloads nothing.
-    public static List<Card> all(ReloadPlan plan) {
+    ///
+    /// @param said notes that the dialog shows elsewhere
+    public static List<Card> all(ReloadPlan plan, List<Check> said) {
         return Stream.concat(
                         Stream.concat(stops(plan).stream(), risks(plan, List.of()).stream()),
-                        Stream.of(passed(plan, List.of())))
+                        Stream.of(passed(plan, said)))
                 .filter(c -> !c.empty())
                 .toList();
     }

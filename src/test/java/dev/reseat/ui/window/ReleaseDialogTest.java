@@ -9,9 +9,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.fakes.Example;
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.fakes.Shipped;
+import dev.reseat.reload.ReloadTarget.CatalogEntry;
 import dev.reseat.ui.kit.FileQuestion;
+import dev.reseat.vault.EntrySource;
+import dev.reseat.vault.PluginProgram;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -19,6 +23,8 @@ import java.util.stream.Stream;
 import javafx.event.EventHandler;
 import javafx.scene.Node;
 import javafx.scene.Scene;
+import javafx.scene.control.Label;
+import javafx.scene.control.TextArea;
 import javafx.scene.control.TextField;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -102,6 +108,44 @@ class ReleaseDialogTest {
             assertTrue(card(window).contains("doesn’t match its sum in sums"), card(window));
             assertEquals(List.of("", "", ""), fields(window));
             assertTrue(window.laidOut().lookup("#version-register").isDisabled());
+        });
+    }
+
+    /// Opens the dialog for a plugin whose version in use has an argument and runs in a container.
+    static SampleWindow inheriting(SampleWindow window) {
+        window.cluster.program(
+                new PluginProgram(
+                        "",
+                        List.of("-ca-cert=/etc/ssl/corp.pem"),
+                        "",
+                        "corp/sso",
+                        "runsc",
+                        EntrySource.API));
+        return dialog(window);
+    }
+
+    @Test
+    void argumentsAreShownUnfoldedAndAProgramIsNotRegisteredAsTheOldImage() {
+        Path program = file("corp-sso_v1.2.0", PROGRAM).in(folder);
+        Toolkit.run(() -> {
+            SampleWindow window =
+                    SampleWindow.staging(SampleCluster.full().withTraits(Example.VAULT_1_15));
+            new Scene(window.parts.window(), 1280, 800);
+            Node root = inheriting(window).laidOut();
+            String said = ((Label) root.lookup("#version-inherited")).getText();
+            assertTrue(
+                    said.contains("1 argument") && said.contains("variables aren’t taken over"),
+                    said);
+            assertEquals(
+                    "-ca-cert=/etc/ssl/corp.pem",
+                    ((TextArea) root.lookup("#version-arguments")).getText());
+            assertEquals("corp/sso", ((TextField) root.lookup("#version-image")).getText());
+
+            answer(window, "#version-choose", program).press("#version-register");
+            CatalogEntry sent = (CatalogEntry) window.runs.started().getFirst().choice().target();
+            assertEquals(
+                    List.of("corp-sso_v1.2.0", 1, ""),
+                    List.of(sent.command(), sent.arguments(), sent.image()));
         });
     }
 

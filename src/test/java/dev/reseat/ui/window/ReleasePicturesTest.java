@@ -42,6 +42,7 @@ class ReleasePicturesTest {
                 zip(file("amd64/corp-sso", elf(AMD64, "")), file("arm64/corp-sso", elf(ARM64, "")));
         return Stream.of(
                 picture("release-archive", choose(good), "Linux, amd64", "Register v1.2.0"),
+                picture("release-inherited", ReleaseDialogTest::inheriting, "Taken over from"),
                 small("release-archive-small", choose(good), "The archive matches"),
                 small("release-changed", choose(changed), "doesn’t match its sum"),
                 small("release-several", choose(file("all.zip", both)), "There are 2 programs"),

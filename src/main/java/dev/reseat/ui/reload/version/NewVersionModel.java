@@ -5,6 +5,7 @@ import dev.reseat.release.NewVersion;
 import dev.reseat.release.VersionForm;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadRun;
+import dev.reseat.reload.plan.Inheritance;
 import dev.reseat.session.Approval;
 import dev.reseat.session.Connection;
 import dev.reseat.session.Refusal;
@@ -42,6 +43,12 @@ public final class NewVersionModel {
     private final ReadOnlyObjectWrapper<Step> step =
             new ReadOnlyObjectWrapper<>(new Step.Editing(""));
 
+    private final ReadOnlyObjectWrapper<Inherited> inherited =
+            new ReadOnlyObjectWrapper<>(Inherited.NONE);
+
+    /// Counts how often the dialog was opened or closed, so that a late answer is dropped.
+    private int shown;
+
     /// The version that the form describes, if the catalog has lacked it since.
     private Optional<String> awaited = Optional.empty();
 
@@ -49,6 +56,13 @@ public final class NewVersionModel {
     ///
     /// @param registered receives the version once it is in the catalog
     public record Subject(PluginType type, String name, Consumer<String> registered) {}
+
+    /// The settings of the version in use.
+    ///
+    /// @param awaited true while they are read; nothing is registered or copied until then
+    record Inherited(boolean awaited, Optional<Inheritance> settings) {
+        static final Inherited NONE = new Inherited(false, Optional.empty());
+    }
 
     sealed interface Step {
         /// The user fills in the form.
@@ -90,7 +104,22 @@ public final class NewVersionModel {
         awaited = Optional.empty();
         step.set(new Step.Editing(""));
         release.clear();
+        shown++;
+        inherited.set(Inherited.NONE);
         subject.set(next);
+        rules().ifPresent(rules -> connection.get().ifPresent(c -> inherit(rules, c)));
+    }
+
+    private void inherit(NewVersion rules, Connection from) {
+        int asked = shown;
+        inherited.set(new Inherited(true, Optional.empty()));
+        threads.ask(
+                () -> rules.inherit(from.cluster()),
+                settings -> {
+                    if (asked == shown) {
+                        inherited.set(new Inherited(false, settings));
+                    }
+                });
     }
 
     ReleaseModel release() {
@@ -125,7 +154,7 @@ public final class NewVersionModel {
     }
 
     Optional<Declaration> declaration(VersionForm form) {
-        return rules().flatMap(r -> r.declaration(form));
+        return rules().filter(_ -> !inherited.get().awaited()).flatMap(r -> r.declaration(form));
     }
 
     /// Notes the version that the form shows, or that the catalog has changed. Goes on once a missing version is declared.
@@ -155,7 +184,7 @@ public final class NewVersionModel {
     /// Plans the registration that a form describes. Empty if that isn't complete.
     Optional<ReloadPlan> plan(VersionForm form) {
         return session.get()
-                .filter(_ -> problem(form).isEmpty())
+                .filter(_ -> !inherited.get().awaited() && problem(form).isEmpty())
                 .flatMap(on -> shownProperty().get().map(now -> on.draft(now, form.choice())));
     }
 
@@ -243,6 +272,10 @@ public final class NewVersionModel {
 
     ReadOnlyObjectProperty<Optional<Assessment>> shownProperty() {
         return snapshots.shownProperty();
+    }
+
+    ReadOnlyObjectProperty<Inherited> inheritedProperty() {
+        return inherited.getReadOnlyProperty();
     }
 
     ReadOnlyObjectProperty<Step> stepProperty() {

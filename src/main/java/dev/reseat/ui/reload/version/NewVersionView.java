@@ -3,7 +3,9 @@ package dev.reseat.ui.reload.version;
 import dev.reseat.release.Declaration;
 import dev.reseat.release.Program;
 import dev.reseat.release.VersionForm;
+import dev.reseat.reload.Check;
 import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.plan.Inheritance;
 import dev.reseat.ui.kit.Card;
 import dev.reseat.ui.kit.CardStack;
 import dev.reseat.ui.kit.FileQuestion;
@@ -70,6 +72,7 @@ public final class NewVersionView extends Overlay {
     private String proposed = "";
 
     private final CardStack shipped = new CardStack("reload-part", this::requestFocus);
+    private final Label inherited = PanelWidgets.words("");
     private final Label reading = PanelWidgets.words("", "muted");
     private final CardStack cards = new CardStack("reload-part", this::requestFocus);
 
@@ -104,6 +107,7 @@ public final class NewVersionView extends Overlay {
                                 new HBox(10, number, file),
                                 PanelWidgets.field(Messages.text("version.sum"), sum),
                                 download,
+                                inherited,
                                 options,
                                 cards));
         VBox card =
@@ -121,6 +125,9 @@ public final class NewVersionView extends Overlay {
             e.consume();
         });
         card.setOnDragDropped(this::drop);
+        inherited.setId("version-inherited");
+        Visibility.whileSaying(inherited);
+        model.inheritedProperty().addListener((_, _, now) -> showInherited(now));
         version.textProperty().subscribe(this::followVersion);
         model.release().stateProperty().addListener((_, _, now) -> showRelease(now));
         inputs().forEach(i -> i.textProperty().addListener((_, _, _) -> showState()));
@@ -178,6 +185,7 @@ public final class NewVersionView extends Overlay {
             // the values of variables can be secrets
             inputs().forEach(TextInputControl::clear);
             copied = null;
+            options.open(false);
             shipped.show(List.of());
             cards.show(List.of());
             close();
@@ -187,6 +195,26 @@ public final class NewVersionView extends Overlay {
         body.setVvalue(0);
         showState();
         open();
+    }
+
+    /// Fills in the settings of the version in use, before those that the user has typed meanwhile.
+    private void showInherited(NewVersionModel.Inherited now) {
+        now.settings()
+                .ifPresent(from -> {
+                    String old = VersionForm.argumentsOf(from);
+                    String typed = arguments.getText();
+                    arguments.setText(
+                            old.isEmpty() || typed.isEmpty() ? old + typed : old + "\n" + typed);
+                    if (taken.isEmpty() && image.getText().isEmpty()) {
+                        image.setText(from.image());
+                    }
+                    options.open(options.isOpen() || !(old + image.getText()).isEmpty());
+                });
+        showState();
+    }
+
+    private Optional<Inheritance> inheritance() {
+        return model.inheritedProperty().get().settings();
     }
 
     private void showRelease(ReleaseModel.State now) {
@@ -212,6 +240,12 @@ public final class NewVersionView extends Overlay {
         taken = program;
         if (!told.isEmpty() || !typed) {
             version.setText(told);
+        }
+        // A program's sum isn't that of the old version's image. The plan warns that the container
+        // is dropped.
+        if (program.isPresent()
+                && inheritance().filter(from -> from.image().equals(image.getText())).isPresent()) {
+            image.clear();
         }
         sum.setText(program.map(Program::sha256).orElse(""));
         propose();
@@ -249,7 +283,8 @@ public final class NewVersionView extends Overlay {
                                 command.getText(),
                                 arguments.getText(),
                                 variables.getText(),
-                                image()));
+                                image(),
+                                inheritance()));
     }
 
     /// A field that is hidden doesn't count.
@@ -281,6 +316,10 @@ public final class NewVersionView extends Overlay {
     private void showState(VersionForm form) {
         EntrySource way = model.way();
         showFields(way);
+        inherited.setText(
+                model.inheritedProperty().get().awaited()
+                        ? Messages.text("version.inherited.reading")
+                        : form.inheritance());
         name.askFor(model.guarded(form));
         NewVersionModel.Step step = model.stepProperty().get();
         ReleaseModel.State release = model.release().stateProperty().get();
@@ -325,7 +364,11 @@ public final class NewVersionView extends Overlay {
                         sends ? "version.registering" : "version.register",
                         model.problem(form).isPresent() ? "" : form.listedVersion()));
         register.setDisable(sends || model.approval(form, name.input().getText()).isEmpty());
-        return plan.map(PlanCards::all).orElse(List.of());
+        return plan.map(p -> PlanCards.all(p, saidAbove(p))).orElse(List.of());
+    }
+
+    private static List<Check> saidAbove(ReloadPlan plan) {
+        return plan.checks().stream().filter(c -> c.code() == Check.Code.VARIABLES_UNREAD).toList();
     }
 
     private List<Card> showDeclaration(VersionForm form) {
@@ -339,7 +382,15 @@ public final class NewVersionView extends Overlay {
         register.setText(
                 Messages.text(usable ? "version.declare.use" : copy, form.listedVersion()));
         register.setDisable(!usable && !missing);
-        return now.map(d -> new DeclarationCard(d).card()).stream().toList();
+        String followers =
+                model.rules().filter(_ -> missing).flatMap(r -> r.followers(form)).orElse("");
+        Card latest =
+                Card.framed("version-latest", Tone.ATTENTION, "")
+                        .with(new Line(Line.Mark.WARNING, followers));
+        return Stream.concat(
+                        Stream.of(latest).filter(card -> !card.empty()),
+                        now.map(d -> new DeclarationCard(d).card()).stream())
+                .toList();
     }
 
     /// Says what is wrong with the form, the last failure first. A form that nobody has filled in yet has no mistake.

@@ -70,7 +70,15 @@ class NewVersionModelTest {
 
     private static VersionForm form(String version, String sum, String command) {
         return new VersionForm(
-                PluginType.AUTH, "corp-sso", version, sum, command, "-v", "KEY=s3cret-value", "");
+                PluginType.AUTH,
+                "corp-sso",
+                version,
+                sum,
+                command,
+                "-v",
+                "KEY=s3cret-value",
+                "",
+                Optional.empty());
     }
 
     @Test
@@ -221,7 +229,8 @@ class NewVersionModelTest {
                         "sso",
                         "a\"]}\\",
                         "KEY=${x}",
-                        "registry.example/sso");
+                        "registry.example/sso",
+                        Optional.empty());
 
         assertEquals(
                 """
