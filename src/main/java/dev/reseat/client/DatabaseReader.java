@@ -29,7 +29,7 @@ import tools.jackson.databind.JsonNode;
 /// Reads the connections of database engines, first their names and then their configurations. Reads a few at a time, up to
 /// a maximum number, and skips cached ones.
 ///
-/// The answers also contain the connection's address and user. Only the plugin's name and versions are used.
+/// The answers also contain the connection's address and user. Only the plugin's name, its versions and `verify_connection` are used.
 record DatabaseReader(
         ReadClient client, Supplier<NodeAddress> at, Namespace namespace, KeptConnections kept) {
     /// Maximum number of engines and of connections per reading, because each costs a request.
@@ -44,7 +44,8 @@ record DatabaseReader(
     }
 
     private Databases read(List<Mount> mounts, Instant now) {
-        List<Mount> engines = mounts.stream().filter(m -> m.plugin().equals("database")).toList();
+        List<Mount> engines =
+                mounts.stream().filter(m -> m.plugin().equals(Databases.ENGINE)).toList();
         kept.retain(engines);
         List<Mount> asked = engines.subList(0, Math.min(engines.size(), MOST));
         AtomicInteger left = new AtomicInteger(MOST);
@@ -82,13 +83,8 @@ record DatabaseReader(
         if (unlisted.isPresent()) {
             return unlisted.get();
         }
-        String path = mount.path().value() + "config";
         try {
-            ReadRequest q = ReadRequest.get(at.get(), path).needs("list on " + path).in(namespace);
-            List<String> names =
-                    ReadResponse.texts(client.keys(q).path("keys")).stream()
-                            .filter(ServerJson::whole)
-                            .toList();
+            List<String> names = names(mount.path());
             return kept.of(mount, names).orElseGet(() -> configured(mount, names, now, left));
         } catch (RequestFailedException u) {
             List<Closed> closed = List.of(new Closed(mount.path(), u.why()));
@@ -122,22 +118,34 @@ record DatabaseReader(
         if (denied.get()) {
             return c;
         }
-        String path = c.engine().value() + "config/" + c.name();
         try {
-            ReadRequest q = ReadRequest.get(at.get(), path).in(namespace);
-            JsonNode data = client.ask(q).data();
-            return new DatabaseConnection(
-                    c.engine(),
-                    c.name(),
-                    data.path("plugin_name").asString(""),
-                    data.path("plugin_version").asString(""),
-                    told(data));
+            return connection(c.engine(), c.name());
         } catch (RequestFailedException u) {
             if (!(u.why() instanceof VaultFailure.Denied) || denied.compareAndSet(false, true)) {
                 closed.add(new Closed(c.engine(), u.why()));
             }
             return c;
         }
+    }
+
+    List<String> names(MountPath engine) throws RequestFailedException {
+        String path = engine.value() + "config";
+        ReadRequest q = ReadRequest.get(at.get(), path).needs("list on " + path).in(namespace);
+        return ReadResponse.texts(client.keys(q).path("keys")).stream()
+                .filter(ServerJson::whole)
+                .toList();
+    }
+
+    DatabaseConnection connection(MountPath engine, String name) throws RequestFailedException {
+        ReadRequest q = ReadRequest.get(at.get(), engine.value() + "config/" + name).in(namespace);
+        JsonNode data = client.ask(q).data();
+        return new DatabaseConnection(
+                engine,
+                name,
+                data.path("plugin_name").asString(""),
+                data.path("plugin_version").asString(""),
+                told(data),
+                data.path("verify_connection").asBoolean(true));
     }
 
     private static @Nullable String told(JsonNode data) {

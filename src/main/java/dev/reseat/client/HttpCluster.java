@@ -7,6 +7,7 @@ import dev.reseat.vault.Answer;
 import dev.reseat.vault.Catalog;
 import dev.reseat.vault.Cluster;
 import dev.reseat.vault.ClusterSnapshot;
+import dev.reseat.vault.DatabaseConnection;
 import dev.reseat.vault.ExternalMounts;
 import dev.reseat.vault.FailedRequest;
 import dev.reseat.vault.MountLocation;
@@ -278,6 +279,23 @@ final class HttpCluster implements Cluster {
                                         c.source(row)
                                                 .ifPresent(s -> caches.sources().put(row, s))));
         return read;
+    }
+
+    @Override
+    public Part<List<String>> listConnections(NodeAddress node, MountPath engine) {
+        return part(() -> databases(node).names(engine));
+    }
+
+    @Override
+    public Part<DatabaseConnection> readConnection(
+            NodeAddress node, MountPath engine, String name) {
+        caches.connections().forget(engine);
+        return part(() -> databases(node).connection(engine, name));
+    }
+
+    private DatabaseReader databases(NodeAddress node) {
+        return new DatabaseReader(
+                connection.client(), () -> node, namespace(), caches.connections());
     }
 
     @Override

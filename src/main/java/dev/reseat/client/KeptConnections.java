@@ -58,6 +58,10 @@ final class KeptConnections {
         engines.put(engine.mount().path(), engine);
     }
 
+    synchronized void forget(MountPath engine) {
+        engines.remove(engine);
+    }
+
     synchronized void retain(List<Mount> mounts) {
         engines.keySet().retainAll(mounts.stream().map(Mount::path).toList());
     }

@@ -1,14 +1,18 @@
 package dev.reseat.history;
 
 import dev.reseat.reload.Cell;
+import dev.reseat.reload.CellState;
+import dev.reseat.reload.ConnectionResult;
+import dev.reseat.reload.ConnectionResults;
 import dev.reseat.reload.ReloadRun;
 import dev.reseat.vault.CsvField;
 import dev.reseat.vault.PluginBuild;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Renders one row per cell as CSV with CRLF. Every field is quoted and safe for spreadsheets.
+/// Renders one row per cell, and per database connection with trouble, as CSV with CRLF. Every field is quoted and safe for spreadsheets.
 final class CsvReport {
     private static final List<String> HEAD =
             List.of(
@@ -26,9 +30,33 @@ final class CsvReport {
     private CsvReport() {}
 
     static String of(ReloadRun run) {
-        return run.placedCells()
-                .map(CsvReport::line)
+        return Stream.concat(run.placedCells().map(CsvReport::line), connections(run))
                 .collect(Collectors.joining("", CsvField.line(HEAD), ""));
+    }
+
+    /// Only connections with trouble have a row, so that scripts which count mounts keep working.
+    private static Stream<String> connections(ReloadRun run) {
+        return ConnectionResults.of(run).all().stream()
+                .filter(at -> at.result().down() || at.result().open())
+                .map(at -> {
+                    ConnectionResult r = at.result();
+                    CellState state =
+                            r.down()
+                                    ? new CellState.Down(r.words())
+                                    : new CellState.NotSeen(r.words());
+                    return CsvField.line(
+                            List.of(
+                                    r.connection().toString(),
+                                    at.node(),
+                                    state.word(),
+                                    "",
+                                    "",
+                                    r.version(),
+                                    "",
+                                    "",
+                                    "",
+                                    r.words().isEmpty() ? r.state().shown() : r.words()));
+                });
     }
 
     private static String line(ReloadRun.Placed placed) {

@@ -42,6 +42,7 @@ final class JsonTypeNames {
                     new NamedType(ReloadEvent.Requested.class, "requested"),
                     new NamedType(ReloadEvent.Tried.class, "tried"),
                     new NamedType(ReloadEvent.Listed.class, "listed"),
+                    new NamedType(ReloadEvent.ConnectionsChecked.class, "connections-checked"),
                     new NamedType(ReloadEvent.Stopped.class, STOPPED),
                     new NamedType(ReloadEvent.Closed.class, CLOSED),
                     new NamedType(Answer.Done.class, "done"),
@@ -68,6 +69,7 @@ final class JsonTypeNames {
                     new NamedType(Step.Reload.class, "reload"),
                     new NamedType(Step.SetVersion.class, "set-version"),
                     new NamedType(Step.StepDown.class, "step-down"),
+                    new NamedType(Step.PinConnections.class, "pin-connections"),
                     new NamedType(Step.ChangeCatalog.class, "change-catalog"),
                     new NamedType(Step.MoveConnection.class, "move-connection"));
 

@@ -7,6 +7,8 @@ import static dev.reseat.history.RunReports.why;
 import dev.reseat.reload.Cell;
 import dev.reseat.reload.CellState;
 import dev.reseat.reload.Check;
+import dev.reseat.reload.ConnectionResult;
+import dev.reseat.reload.ConnectionResults;
 import dev.reseat.reload.Damage;
 import dev.reseat.reload.EventWords;
 import dev.reseat.reload.Journal;
@@ -18,6 +20,7 @@ import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.ReloadScope;
+import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.RunName;
 import dev.reseat.reload.Step;
 import dev.reseat.reload.StepState;
@@ -74,6 +77,7 @@ final class MarkdownReport {
             report.cells();
             report.unseen();
         }
+        report.connections(stored.events());
         report.outside();
         report.leftovers();
         report.explained();
@@ -172,12 +176,7 @@ final class MarkdownReport {
         out.heading(2, "Requests");
         for (ReloadEvent e : events) {
             if (e instanceof ReloadEvent.Requested r) {
-                out.item(
-                        words(r.request() + " to " + r.asked().value())
-                                + ", answered "
-                                + time.format(r.at())
-                                + ": "
-                                + ended(r.answer()));
+                out.item(requested(r));
             }
         }
     }
@@ -250,6 +249,48 @@ final class MarkdownReport {
                         ? untouched(run.steps().get(run.stepOf(placed.place())))
                         : why(state);
         return state.shown() + (why.isEmpty() ? "" : ": " + why);
+    }
+
+    private void connections(List<ReloadEvent> events) {
+        ConnectionResults results = ConnectionResults.of(run);
+        if (results.all().isEmpty() && results.untold().isEmpty()) {
+            return;
+        }
+        out.heading(2, "Database connections");
+        if (!results.all().isEmpty()) {
+            Map<ReloadTarget.Connections.Config, String> before = new HashMap<>();
+            plan.connections().forEach(c -> before.put(c.config(), c.before()));
+            out.head(List.of("Connection", "Node", "State", "Plugin", "Before", "After", "Why"));
+            for (ConnectionResults.AtNode at : results.all()) {
+                ConnectionResult r = at.result();
+                out.row(
+                        List.of(
+                                words(r.connection().toString()),
+                                words(at.node()),
+                                r.state().shown(),
+                                words(r.plugin()),
+                                words(before.getOrDefault(r.connection(), "")),
+                                words(r.version()),
+                                words(r.words())));
+            }
+        }
+        if (!results.untold().isEmpty()) {
+            out.paragraph(
+                    "Not all were checked: " + words(String.join(", ", results.untold())) + ".");
+        }
+        for (ReloadEvent e : events) {
+            if (e instanceof ReloadEvent.Requested r) {
+                out.paragraph("Opened by " + requested(r));
+            }
+        }
+    }
+
+    private String requested(ReloadEvent.Requested r) {
+        return words(r.request() + " to " + r.asked().value())
+                + ", answered "
+                + time.format(r.at())
+                + ": "
+                + ended(r.answer());
     }
 
     private void outside() {
@@ -336,6 +377,7 @@ final class MarkdownReport {
             case Step.Reload r -> Plurals.of(r.mounts().size(), "mount");
             case Step.SetVersion s -> s.subject(plan) + " to be " + s.change();
             case Step.StepDown _ -> "step down";
+            case Step.PinConnections _ -> "move of the pin";
             case Step.MoveConnection c -> c.subject(plan);
             case Step.ChangeCatalog _ -> RunName.of(plan);
         };

@@ -214,6 +214,15 @@ final class StoredJson {
     }
 
     private static void eachUsual(JsonNode plan, Usual change) {
+        if (plan instanceof ObjectNode whole) {
+            change.of(whole, "connections", MAPPER.createArrayNode());
+        }
+        JsonNode target = plan.path(CHOICE).path("target");
+        if (target instanceof ObjectNode move && move.has("connections")) {
+            change.of(move, "leftOut", MAPPER.createArrayNode());
+            change.of(move, "earlier", MAPPER.createArrayNode());
+            change.of(move, "back", move.booleanNode(false));
+        }
         USUAL.forEachEntry((name, fields) -> {
             JsonNode parts = plan.path(name);
             for (JsonNode part : parts.isArray() ? parts : List.of(parts)) {

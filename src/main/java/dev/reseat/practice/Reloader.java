@@ -102,6 +102,9 @@ final class Reloader {
 
     /// Stops the old process before starting the new one, so a failure leaves nothing running.
     private Optional<String> reload(Mount mount) throws InterruptedException {
+        if (node.isActive()) {
+            node.cluster().databases().close(mount);
+        }
         var backend = node.backend(mount);
         backend.route.writeLock().lockInterruptibly();
         try {

@@ -14,6 +14,7 @@ public final class AttentionNeeded {
 
     private static boolean dispatched(ReloadRun run, Verdict verdict) {
         return verdict.word() == Verdict.Word.DISPATCHED
+                && !ConnectionResults.of(run).open()
                 && StopConditions.after(run, run.steps().size() - 1).isEmpty();
     }
 
@@ -22,6 +23,7 @@ public final class AttentionNeeded {
                 && run.stopped().filter(s -> s.cause() == ReloadEvent.Cause.PERSON).isPresent()
                 && Leftovers.of(run).entries().stream()
                         .allMatch(e -> e.by() == Leftovers.By.EARLIER)
-                && !Unconfirmed.any(run);
+                && !Unconfirmed.any(run)
+                && !ConnectionResults.of(run).open();
     }
 }

@@ -126,6 +126,18 @@ public record Check(
         /// Mounts from before Vault 1.0 may run the plugin. The server doesn't tell.
         UNNAMED_MOUNTS,
 
+        // Database connections
+        CONNECTIONS_CLOSE,
+        CONNECTIONS_UNREAD,
+        /// Reseat opens connections after the reload, to see whether their plugins start.
+        CONNECTIONS_TRIED,
+        /// No answer of the server tells beforehand that a connection's plugin starts again.
+        CONNECTIONS_MAY_FAIL,
+        /// The server opens connections with a new version, and doesn't test them.
+        CONNECTIONS_UNTESTED,
+        CONNECTIONS_PINNED,
+        NO_CONNECTIONS,
+
         // Other mounts
         RESTARTS_NEIGHBORS,
         /// The version has another binary now, which all mounts of its process will run.

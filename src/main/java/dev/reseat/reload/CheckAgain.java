@@ -102,6 +102,7 @@ public final class CheckAgain {
             // Another active node has started every mount by itself.
             down.values().removeIf(d -> !d.node().equals(nodes.getFirst().name()));
         }
+        connections(nodes);
         List<DownMount> found = down.values().stream().sorted(DownMount.BY_NODE).toList();
         silent.forEach((why, mounts) ->
                 untold.add(
@@ -126,6 +127,27 @@ public final class CheckAgain {
         }
         recorder.record(
                 (n, at) -> new ReloadEvent.CheckedAgain(n, at, looked.get(), found, gaps, faults));
+    }
+
+    private void connections(List<PlannedNode> nodes) {
+        if (!recorder.run().plan().changesSettings()) {
+            new ConnectionWatcher(cluster, recorder, clock, () -> true).again(nodes);
+        } else if (!nodes.isEmpty()) {
+            new MoveWatcher(cluster, recorder, new RateLimit(clock)).again(nodes.getFirst());
+        }
+        ConnectionResults results = ConnectionResults.of(recorder.run());
+        results.untold().forEach(engine -> untold.add("connections of " + engine));
+        for (ConnectionResults.AtNode at : results.all()) {
+            ConnectionResult r = at.result();
+            if (r.open()) {
+                untold.add(r.connection().toString());
+            } else {
+                looked.incrementAndGet();
+            }
+            if (r.down()) {
+                impaired.add(r.connection() + " is down on " + at.node());
+            }
+        }
     }
 
     /// Returns true if only the active node knows what is down, because standbys run no plugins.
@@ -284,6 +306,7 @@ public final class CheckAgain {
     /// Returns true if a run touched anything that can be checked again.
     public static boolean finds(ReloadRun run) {
         return !run.outside().down().isEmpty()
+                || !run.connectionChecks().isEmpty()
                 || run.plan().steps().stream()
                         .anyMatch(s ->
                                 !s.checked().isEmpty() && run.steps().get(s.number()).touched());

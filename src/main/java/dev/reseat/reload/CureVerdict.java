@@ -118,48 +118,115 @@ final class CureVerdict {
                 : label + " is still in the catalog.";
     }
 
-    /// The server answers once the new version has connected. If it can't, the connection stays as it was, and no other is moved.
+    /// The server answers once the new version has started. If that fails, the connection stays as it was, unless a pin decides its
+    /// version: then it is down. No other one is moved after that.
     private Verdict connections(ReloadTarget.Connections moved) {
-        int sent = sent().size();
-        String last = moved.connections().get(sent - 1).toString();
+        Step last = sent().getLast();
+        String subject =
+                last instanceof Step.MoveConnection c
+                        ? c.subject(plan)
+                        : "the pin of " + moved.plugin();
         Optional<Verdict> trouble =
                 trouble(
-                        plan.steps().get(sent - 1),
-                        last + " keeps its version",
-                        "It’s unknown whether " + last + " has moved");
-        int done = trouble.isPresent() ? sent - 1 : sent;
-        int left = plan.steps().size() - sent;
+                        last,
+                        last instanceof Step.MoveConnection
+                                ? subject + " keeps its version"
+                                : "Nothing was moved, because " + subject + " couldn’t be changed",
+                        "It’s unknown whether " + subject + " has moved");
+        ConnectionResults results = ConnectionResults.of(run);
+        List<Step> moves =
+                plan.steps().stream().filter(Step.MoveConnection.class::isInstance).toList();
+        long done =
+                moves.stream()
+                        .filter(s -> state(s) instanceof StepState.Ended(_, Answer.Done _))
+                        .count();
+        long left = moves.stream().filter(s -> s.number() > last.number()).count();
         String now =
-                "%s now %s %s %s."
-                        .formatted(
-                                Plurals.of(done, "connection"),
-                                done == 1 ? "uses" : "use",
-                                moved.plugin(),
-                                moved.version());
-        String rest = left == 0 ? "" : Plurals.of(left, "connection") + " not changed.";
-        return trouble.map(t ->
-                        new Verdict(
-                                done > 0 && t.word() != UNKNOWN ? PARTIAL : t.word(),
-                                t.detail(),
-                                t.sentence(),
-                                joined(List.of(t.beside(), done == 0 ? "" : now, rest))))
-                .orElseGet(() ->
-                        left > 0
-                                ? new Verdict(
-                                        PARTIAL,
-                                        Detail.UNFINISHED,
-                                        "Stopped after %s of %s. %s"
-                                                .formatted(
-                                                        done,
-                                                        Plurals.of(done + left, "connection"),
-                                                        now),
-                                        joined(List.of(rest, stopped())))
-                                : new Verdict(
-                                        ACCEPTED,
-                                        Detail.UNCONFIRMED,
-                                        now,
-                                        "Only the server says so: Reseat hasn’t tried "
-                                                + (done == 1 ? "it." : "them.")));
+                done == 0
+                        ? ""
+                        : "%s now %s %s %s."
+                                .formatted(
+                                        Plurals.of(done, "connection"),
+                                        done == 1 ? "uses" : "use",
+                                        moved.plugin(),
+                                        moved.label());
+        boolean pinned =
+                plan.steps().getFirst() instanceof Step.PinConnections pin
+                        && state(pin) instanceof StepState.Ended(_, Answer.Done _);
+        String pin =
+                pinned
+                        ? "%s is pinned to %s, which each of its connections starts when it opens next."
+                                .formatted(moved.plugin(), moved.version())
+                        : "";
+        String rest =
+                joined(
+                        List.of(
+                                left == 0 ? "" : Plurals.of(left, "connection") + " not changed.",
+                                moved.leftOut().isEmpty()
+                                        ? ""
+                                        : "Left out: "
+                                                + Plurals.some(
+                                                        moved.leftOut().stream()
+                                                                .map(Object::toString)
+                                                                .toList())
+                                                + ".",
+                                pin));
+        String open = results.openSentences();
+        if (!results.down().isEmpty()) {
+            return new Verdict(
+                    done > 0 ? PARTIAL : FAILED,
+                    results.downSentence() + ".",
+                    joined(List.of(now, open, rest)));
+        }
+        if (trouble.isPresent()) {
+            Verdict t = trouble.get();
+            // The words of a database driver are too long for a headline.
+            String sentence =
+                    last instanceof Step.MoveConnection
+                                    && state(last) instanceof StepState.Ended(_, Answer.Failed f)
+                            ? subject + " keeps its version. The server says: " + f.words() + "."
+                            : t.sentence();
+            return t.word() == UNKNOWN
+                    ? new Verdict(UNKNOWN, t.sentence(), joined(List.of(now, rest)))
+                    : new Verdict(
+                            done > 0 || pinned ? PARTIAL : t.word(),
+                            t.detail(),
+                            sentence,
+                            joined(List.of(t.beside(), now, open, rest)));
+        }
+        if (left > 0) {
+            return new Verdict(
+                    PARTIAL,
+                    Detail.UNFINISHED,
+                    "Stopped after %s of %s. %s"
+                            .formatted(done, Plurals.of(done + left, "connection"), now)
+                            .strip(),
+                    joined(List.of(open, rest, stopped())));
+        }
+        if (results.open() || results.all().size() < done) {
+            return new Verdict(
+                    ACCEPTED,
+                    Detail.UNCONFIRMED,
+                    now,
+                    joined(List.of(open.isEmpty() ? "Only the server says so." : open, rest)));
+        }
+        if (done == 0) {
+            return new Verdict(ACCEPTED, pin, "");
+        }
+        // Only a server that reports what connections run can show the new version.
+        boolean shown =
+                plan.connections().stream()
+                        .allMatch(c ->
+                                !c.running().isEmpty()
+                                        && c.after().filter(v -> !v.isEmpty()).isPresent());
+        return new Verdict(
+                shown ? VERIFIED : ACCEPTED,
+                now,
+                joined(
+                        List.of(
+                                "The server has connected to "
+                                        + (done == 1 ? "its database." : "their databases."),
+                                rest)));
     }
 
     private String stopped() {

@@ -174,7 +174,7 @@ final class DriftCheck {
                 .map(DriftCheck::changed);
     }
 
-    private static Stop changed(String difference) {
+    static Stop changed(String difference) {
         return new Stop(
                 Stop.Code.MOUNTS_CHANGED,
                 "The cluster changed after this plan was made: %s. Review the new plan and try again."

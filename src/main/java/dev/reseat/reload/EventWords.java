@@ -6,6 +6,7 @@ import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.PluginBuild;
 import dev.reseat.vault.Probe;
 import dev.reseat.vault.TestResult;
+import java.util.Comparator;
 import java.util.List;
 
 /// Describes an event in one line. The window, the tour and the reports use the same text.
@@ -63,10 +64,25 @@ public final class EventWords {
                             ? "The catalog has no such entry"
                             : "The catalog has it with sha256 " + e.sha256();
             case ReloadEvent.Inspected e -> inspected(e);
+            case ReloadEvent.ConnectionsChecked e -> connections(e);
             case ReloadEvent.Stopped e -> e.why();
             case ReloadEvent.Closed e ->
                     "Verdict: " + e.verdict().shown() + ". " + e.verdict().sentence();
         };
+    }
+
+    private static String connections(ReloadEvent.ConnectionsChecked e) {
+        List<String> results =
+                e.results().stream()
+                        .sorted(Comparator.comparing(ConnectionResult::state).reversed())
+                        .map(r -> r.connection().name() + ": " + r.state().shown())
+                        .toList();
+        return "%s: connections of %s checked%s%s"
+                .formatted(
+                        e.node(),
+                        e.engine(),
+                        results.isEmpty() ? "" : ". " + Plurals.some(results),
+                        e.untold().isEmpty() ? "" : ". Not all: " + e.untold());
     }
 
     private static String inspected(ReloadEvent.Inspected e) {
@@ -108,6 +124,7 @@ public final class EventWords {
             case Step.SetVersion s ->
                     "Request for " + s.subject(plan) + " to be " + s.change() + to;
             case Step.StepDown _ -> "Step-down" + to;
+            case Step.PinConnections _ -> "Move of the pin" + to;
             case Step.ChangeCatalog _ -> "Change of the catalog" + to;
             case Step.MoveConnection c -> "Move of " + c.subject(plan) + to;
         };
@@ -229,6 +246,14 @@ public final class EventWords {
                     e.down().isEmpty() && e.impaired().isEmpty() ? Weight.UNKNOWN : Weight.BAD;
             case ReloadEvent.Inspected e ->
                     e.unconfirmed().isEmpty() ? Weight.PLAIN : Weight.UNKNOWN;
+            case ReloadEvent.ConnectionsChecked e ->
+                    e.results().stream().anyMatch(ConnectionResult::down)
+                            ? Weight.BAD
+                            : e.untold().isEmpty()
+                                            && e.results().stream()
+                                                    .noneMatch(ConnectionResult::open)
+                                    ? Weight.PLAIN
+                                    : Weight.UNKNOWN;
             case ReloadEvent.Stopped _ -> Weight.NOTABLE;
             case ReloadEvent.Closed e ->
                     switch (e.verdict().word()) {

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// @param checkedAgain the newest check after the verdict
 /// @param listed the newest reading of a catalog entry
 /// @param inspected the newest reading of what the mounts are set to
+/// @param connections each check of database connections, oldest first
 /// @param newest the newest event of any kind
 record LatestEvents(
         Outside outside,
@@ -23,10 +24,12 @@ record LatestEvents(
         ReloadEvent.@Nullable CheckedAgain checkedAgain,
         ReloadEvent.@Nullable Listed listed,
         ReloadEvent.@Nullable Inspected inspected,
+        List<ReloadEvent.ConnectionsChecked> connections,
         @Nullable ReloadEvent newest) {
     static LatestEvents none(ReloadPlan plan) {
         Outside outside = new Outside(null, null, plan.followsActive());
-        return new LatestEvents(outside, null, null, List.of(), null, null, null, null, null);
+        return new LatestEvents(
+                outside, null, null, List.of(), null, null, null, null, List.of(), null);
     }
 
     /// @param sent true once a request was sent
@@ -42,6 +45,9 @@ record LatestEvents(
                 event instanceof ReloadEvent.CheckedAgain e ? e : checkedAgain,
                 event instanceof ReloadEvent.Listed e ? e : listed,
                 event instanceof ReloadEvent.Inspected e ? e : inspected,
+                event instanceof ReloadEvent.ConnectionsChecked e
+                        ? Stream.concat(connections.stream(), Stream.of(e)).toList()
+                        : connections,
                 event);
     }
 }

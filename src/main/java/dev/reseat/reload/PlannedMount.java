@@ -1,5 +1,6 @@
 package dev.reseat.reload;
 
+import dev.reseat.vault.Databases;
 import dev.reseat.vault.MountPath;
 import dev.reseat.vault.MountReading;
 import dev.reseat.vault.PluginBuild;
@@ -52,6 +53,11 @@ public record PlannedMount(
     /// Returns true unless it is a part of the server.
     public boolean external() {
         return !(expectation instanceof Expectation.Builtin);
+    }
+
+    /// Returns true for a database engine, whose reload closes its connections.
+    public boolean hasConnections() {
+        return !path.isAuth() && plugin.equals(Databases.ENGINE);
     }
 
     /// Returns true if a reading can prove the reload.

@@ -4,6 +4,7 @@ import dev.reseat.vault.HiddenCharacters;
 import dev.reseat.vault.MountPath;
 import dev.reseat.vault.Namespace;
 import dev.reseat.vault.PlannedRequest;
+import dev.reseat.vault.PluginType;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -51,12 +52,27 @@ public final class PlannedRequests {
                 "{\"plugin_version\":" + quoted(version) + "}");
     }
 
+    /// Closes a database connection, and opens it again at once.
+    public static PlannedRequest ofReset(
+            ReloadTarget.Connections.Config connection, Namespace namespace) {
+        return request(
+                "POST",
+                "/v1/%sreset/%s"
+                        .formatted(
+                                encoded(connection.engine().value()), encoded(connection.name())),
+                namespace,
+                "{}");
+    }
+
     /// Pins the plugin of a mount to a version, or removes its pin.
     public static PlannedRequest ofPin(PlannedMount mount, String version) {
+        return ofPin(mount.path().type(), mount.plugin(), version);
+    }
+
+    public static PlannedRequest ofPin(PluginType type, String plugin, String version) {
         return request(
                 version.isEmpty() ? "DELETE" : "POST",
-                "/v1/sys/plugins/pins/%s/%s"
-                        .formatted(mount.path().type().word(), encoded(mount.plugin())),
+                "/v1/sys/plugins/pins/%s/%s".formatted(type.word(), encoded(plugin)),
                 Namespace.ROOT,
                 version.isEmpty() ? "" : "{\"version\":" + quoted(version) + "}");
     }

@@ -2,6 +2,7 @@ package dev.reseat.reload;
 
 import dev.reseat.vault.Answer;
 import dev.reseat.vault.MountLocation;
+import dev.reseat.vault.MountPath;
 import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.PluginBuild;
 import dev.reseat.vault.Probe;
@@ -191,7 +192,26 @@ public sealed interface ReloadEvent {
     ///     doesn't reload the active node
     record Setting(int mount, String version, @Nullable PluginBuild running) {}
 
-    /// A request of a rehearsal, with its answer. Its body isn't recorded, because a plugin's arguments can be secret.
+    /// Connections of a database engine were checked at a node. After a reload of the engine, this replaces the node's earlier
+    /// results. A move has one such event for each connection.
+    ///
+    /// @param node its name
+    /// @param untold why the engine may have more connections, as a clause; empty if all were checked
+    record ConnectionsChecked(
+            long number,
+            Instant at,
+            MountPath engine,
+            String node,
+            List<ConnectionResult> results,
+            String untold)
+            implements ReloadEvent {
+        public ConnectionsChecked {
+            results = List.copyOf(results);
+        }
+    }
+
+    /// A request of a rehearsal, or one that opens a database connection, with its answer. Its body isn't recorded, because a
+    /// plugin's arguments can be secret.
     ///
     /// @param request method and path
     record Requested(long number, Instant at, NodeAddress asked, String request, Answer answer)

@@ -19,6 +19,7 @@ import java.util.stream.IntStream;
 /// @param leftOut selected mounts that are not reloaded
 /// @param interrupted mounts outside the plan that may share a process with a planned one, and then restart with it
 /// @param checks what the user should read first
+/// @param connections the database connections that it closes, as far as they could be listed
 public record ReloadPlan(
         RunId id,
         Origin origin,
@@ -28,8 +29,8 @@ public record ReloadPlan(
         List<Step> steps,
         List<LeftOut> leftOut,
         List<MountLocation> interrupted,
-        List<Check> checks) {
-
+        List<Check> checks,
+        List<PlannedConnection> connections) {
     /// The connection from which a plan was made, and the server's traits at that time.
     ///
     /// @param connection the user's name for the connection
@@ -64,6 +65,21 @@ public record ReloadPlan(
         leftOut = List.copyOf(leftOut);
         interrupted = List.copyOf(interrupted);
         checks = List.copyOf(checks);
+        connections = List.copyOf(connections);
+    }
+
+    /// Creates a plan that closes no database connection.
+    public ReloadPlan(
+            RunId id,
+            Origin origin,
+            ReloadChoice choice,
+            List<PlannedMount> mounts,
+            List<PlannedNode> nodes,
+            List<Step> steps,
+            List<LeftOut> leftOut,
+            List<MountLocation> interrupted,
+            List<Check> checks) {
+        this(id, origin, choice, mounts, nodes, steps, leftOut, interrupted, checks, List.of());
     }
 
     public ReloadPlan noted(String note) {
@@ -85,7 +101,16 @@ public record ReloadPlan(
     public ReloadPlan with(
             Origin newOrigin, List<MountLocation> newInterrupted, List<Check> newChecks) {
         return new ReloadPlan(
-                id, newOrigin, choice, mounts, nodes, steps, leftOut, newInterrupted, newChecks);
+                id,
+                newOrigin,
+                choice,
+                mounts,
+                nodes,
+                steps,
+                leftOut,
+                newInterrupted,
+                newChecks,
+                connections);
     }
 
     public ServerTraits traits() {
@@ -147,7 +172,8 @@ public record ReloadPlan(
                 && steps.equals(other.steps)
                 && leftOut.equals(other.leftOut)
                 && interrupted.equals(other.interrupted)
-                && checks.equals(other.checks);
+                && checks.equals(other.checks)
+                && connections.equals(other.connections);
     }
 
     /// Returns true if it has a step and no check stops it.

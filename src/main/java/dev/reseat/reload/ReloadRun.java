@@ -198,6 +198,11 @@ public final class ReloadRun {
         return Optional.ofNullable(latest.inspected());
     }
 
+    /// Each check of database connections, oldest first. See [ConnectionResults].
+    List<ReloadEvent.ConnectionsChecked> connectionChecks() {
+        return latest.connections();
+    }
+
     /// The checks of the plan that still hold. A new active node has already started what was left for later.
     public List<Check> lasting() {
         return plan.lasting().stream()

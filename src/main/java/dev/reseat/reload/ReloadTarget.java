@@ -4,6 +4,8 @@ import dev.reseat.vault.DatabaseConnection;
 import dev.reseat.vault.MountPath;
 import dev.reseat.vault.PluginBuild;
 import dev.reseat.vault.PluginType;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
 /// Target of a plan. A reload takes one plugin or a list of mounts, never both.
@@ -71,14 +73,50 @@ public sealed interface ReloadTarget {
     }
 
     /// Connections of database engines that move to another version of their plugin. Reloads no mounts.
-    record Connections(String plugin, String version, List<Config> connections)
+    ///
+    /// @param leftOut connections that the user has taken out of the move
+    /// @param earlier the connections that earlier runs of the same move have changed, as they were before the move
+    /// @param back true if it undoes a move
+    record Connections(
+            String plugin,
+            String version,
+            List<Config> connections,
+            List<Config> leftOut,
+            List<PlannedConnection> earlier,
+            boolean back)
             implements ReloadTarget {
         public Connections {
             connections = List.copyOf(connections);
+            leftOut = List.copyOf(leftOut);
+            earlier = List.copyOf(earlier);
+        }
+
+        /// Creates a move that follows no other run.
+        public Connections(String plugin, String version, List<Config> connections) {
+            this(plugin, version, connections, List.of(), List.of(), false);
+        }
+
+        /// Returns the move with one of its connections taken in or left out.
+        public Connections with(Config connection, boolean included) {
+            List<Config> in = new ArrayList<>(connections);
+            List<Config> out = new ArrayList<>(leftOut);
+            if ((included ? out : in).remove(connection)) {
+                (included ? in : out).add(connection);
+            }
+            return new Connections(
+                    plugin, version, in.stream().sorted(Config.ORDER).toList(), out, earlier, back);
+        }
+
+        /// Names the version: `v1.1.0`, `builtin` or `unversioned`.
+        public String label() {
+            return new PluginBuild(version, "").label();
         }
 
         /// A connection, by the mount of its engine and its name there.
         public record Config(MountPath engine, String name) {
+            public static final Comparator<Config> ORDER =
+                    Comparator.comparing(Config::engine).thenComparing(Config::name);
+
             @Override
             public String toString() {
                 return engine + DatabaseConnection.BELOW + name;

@@ -16,6 +16,8 @@ public record Remark(Topic topic, String text) {
         LEFTOVERS,
         /// Lists the mounts that are down.
         DOWN,
+        /// See [ConnectionResults].
+        CONNECTIONS,
         /// Repeats a check of the plan. See [Check#lasts()].
         LASTING
     }

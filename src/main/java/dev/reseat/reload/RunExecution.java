@@ -152,6 +152,7 @@ public final class RunExecution {
                 new Preconditions(cluster, new RateLimit(clock), plan())
                         .closed(step)
                         .or(() -> new RunningReloads(cluster, clock).closed(step, () -> !stopAsked))
+                        .or(() -> moves().closed(step))
                         .or(() -> changed(step));
         if (gate.isPresent()) {
             return stop(gate.get());
@@ -161,6 +162,10 @@ public final class RunExecution {
         }
         // Reading before a large step takes time, so check again if the user stopped the run.
         return !stopAsked || stopByPerson(step);
+    }
+
+    private MoveWatcher moves() {
+        return new MoveWatcher(cluster, recorder, new RateLimit(clock));
     }
 
     private Optional<Stop> changed(Step step) {
@@ -227,6 +232,13 @@ public final class RunExecution {
             list(step, entry);
             return;
         }
+        if (plan().choice().target() instanceof ReloadTarget.Connections) {
+            // It reloads no mount, so one that is down is no result of this run.
+            if (step instanceof Step.MoveConnection move) {
+                moves().after(move);
+            }
+            return;
+        }
         if (step instanceof Step.StepDown && recorder.run().steps().getFirst().touched()) {
             new Succession(cluster, recorder, clock).awaitOther(() -> watching);
         }
@@ -237,6 +249,7 @@ public final class RunExecution {
             new Succession(cluster, recorder, clock).follow(threads, () -> watching);
         }
         if (watching) {
+            new ConnectionWatcher(cluster, recorder, clock, () -> watching).after(step);
             survey.after(step);
         } else {
             giveUpRest(step);

@@ -58,6 +58,7 @@ final class RunFold {
                     ReloadEvent.CheckedAgain _,
                     ReloadEvent.Requested _,
                     ReloadEvent.Listed _,
+                    ReloadEvent.ConnectionsChecked _,
                     ReloadEvent.Inspected _,
                     ReloadEvent.Tried _ ->
                     run.unchangedBy(event);

@@ -26,7 +26,7 @@ public final class RunName {
             case ReloadTarget.Connections c ->
                     c.plugin()
                             + " "
-                            + c.version()
+                            + c.label()
                             + ": "
                             + (c.connections().size() == 1
                                     ? c.connections().getFirst().toString()

@@ -89,7 +89,8 @@ public sealed interface Step {
         }
     }
 
-    /// Moves a database connection to another version of its plugin, which connects at once.
+    /// Moves a database connection to another version of its plugin, which starts at once. Beside a pin, the request only
+    /// closes and opens it.
     ///
     /// @param connection an index into [ReloadTarget.Connections#connections()]
     record MoveConnection(
@@ -103,6 +104,14 @@ public sealed interface Step {
             return plan.choice().target() instanceof ReloadTarget.Connections c
                     ? c.connections().get(connection).toString()
                     : "";
+        }
+    }
+
+    /// Moves the pin of a database plugin. Its connections start that version when they open next.
+    record PinConnections(int number, PlannedRequest wire, NodeAddress asked, List<Integer> nodes)
+            implements Step {
+        public PinConnections {
+            nodes = List.copyOf(nodes);
         }
     }
 

@@ -19,6 +19,8 @@ public record Stop(Code code, String why) {
         MOUNT_FAILED,
         /// A mount outside the step is down.
         OTHER_MOUNT_DOWN,
+        /// A database connection doesn't open again.
+        CONNECTION_DOWN,
         ACTIVE_CHANGED,
         /// The server or a node reported an error, refused the request, or gave no answer.
         BAD_ANSWER,
@@ -55,7 +57,12 @@ public record Stop(Code code, String why) {
     private Cause cause() {
         return switch (code) {
             case BY_USER -> Cause.PERSON;
-            case MOUNT_FAILED, OTHER_MOUNT_DOWN, ACTIVE_CHANGED, BAD_ANSWER, UNCONFIRMED ->
+            case MOUNT_FAILED,
+                    CONNECTION_DOWN,
+                    OTHER_MOUNT_DOWN,
+                    ACTIVE_CHANGED,
+                    BAD_ANSWER,
+                    UNCONFIRMED ->
                     Cause.BAD_SIGN;
             case TOKEN_REFUSED,
                     NODES_CHANGED,

@@ -18,12 +18,14 @@ final class StopConditions {
                         stop(
                                 Code.UNCONFIRMED,
                                 first(run, number, place -> unconfirmed(run, place))))
-                .or(() -> stop(Code.UNCONFIRMED, silent(run)));
+                .or(() -> stop(Code.UNCONFIRMED, silent(run)))
+                .or(() -> stop(Code.UNCONFIRMED, unreadMove(run)));
     }
 
     /// Returns the first bad sign of a step. Empty if there is none.
     static Optional<Stop> badSign(ReloadRun run, int number) {
         return stop(Code.MOUNT_FAILED, first(run, number, place -> inCell(run, place)))
+                .or(() -> stop(Code.CONNECTION_DOWN, connectionDown(run)))
                 .or(() -> stop(Code.ACTIVE_CHANGED, activeChanged(run)))
                 .or(() -> stop(Code.BAD_ANSWER, reported(run)))
                 .or(() ->
@@ -35,10 +37,28 @@ final class StopConditions {
         return sign.map(words -> new Stop(code, "Stopped early: " + words));
     }
 
+    private static Optional<String> connectionDown(ReloadRun run) {
+        return run.connectionChecks().stream()
+                .flatMap(check -> check.results().stream())
+                .filter(ConnectionResult::down)
+                .findFirst()
+                .map(r -> r.connection() + " is down.");
+    }
+
     private static Optional<String> silent(ReloadRun run) {
         return run.outside().silent().stream()
                 .findFirst()
                 .map(node -> "other mounts no longer answer on " + node + ".");
+    }
+
+    /// The user has accepted the connections that the server doesn't test, but not one that can't be read after its move.
+    private static Optional<String> unreadMove(ReloadRun run) {
+        return run.connectionChecks().reversed().stream()
+                .limit(run.plan().changesSettings() ? 1 : 0)
+                .flatMap(check -> check.results().stream())
+                .filter(r -> r.state() == ConnectionResult.State.UNKNOWN)
+                .findFirst()
+                .map(r -> r.connection() + " couldn’t be checked.");
     }
 
     private static Optional<String> reported(ReloadRun run) {

@@ -37,10 +37,11 @@ public record Touched(String kind, String address, String namespace, String name
         switch (plan.choice().target()) {
             case ReloadTarget.OfPlugin p -> all.add(plugin(address, p.type(), p.name()));
             case ReloadTarget.Rehearsal r -> all.add(plugin(address, r.type(), r.name()));
+            case ReloadTarget.Connections c ->
+                    all.add(plugin(address, PluginType.DATABASE, c.plugin()));
             case ReloadTarget.OfMounts _,
                     ReloadTarget.ActiveNode _,
-                    ReloadTarget.CatalogEntry _,
-                    ReloadTarget.Connections _ -> {}
+                    ReloadTarget.CatalogEntry _ -> {}
         }
         plan.nodes().forEach(n -> all.add(node(address, n.asked())));
         return all;

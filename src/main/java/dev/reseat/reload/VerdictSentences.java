@@ -403,7 +403,10 @@ final class VerdictSentences {
         return switch (stop.cause()) {
             case BAD_SIGN ->
                     run.steps().stream().noneMatch(StepState::unanswered)
-                            && (!damage.none() || someBad() || !refusals().isEmpty());
+                            && (stop.code() == Stop.Code.CONNECTION_DOWN
+                                    || !damage.none()
+                                    || someBad()
+                                    || !refusals().isEmpty());
             case CRASH -> stop.code() == Stop.Code.PROGRAM_CLOSED && cutOff();
             case GATE -> newActive().isPresent();
             case PERSON, DISK -> false;

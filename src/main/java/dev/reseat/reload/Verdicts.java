@@ -48,7 +48,8 @@ public final class Verdicts {
 
     /// Decides the verdict of a run in its current state. Linear in its cells.
     public static Verdict of(ReloadRun run) {
-        return new Verdicts(run).say();
+        Verdict verdict = new Verdicts(run).say();
+        return run.plan().changesSettings() ? verdict : ConnectionResults.of(run).weigh(verdict);
     }
 
     private Verdict say() {

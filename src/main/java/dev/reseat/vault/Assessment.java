@@ -115,10 +115,20 @@ public final class Assessment {
         List<Mount> mounts = snapshot.mounts();
         List<Assessed> assessed = new ArrayList<>(mounts.size());
         NodeStates nodes = new NodeStates(snapshot);
+        Map<MountPath, String> engines = outdatedEngines(snapshot);
         for (Mount m : mounts) {
-            assessed.add(Assessed.of(m, snapshot.catalog(), nodes, snapshot.namespace(), false));
+            Assessed a = Assessed.of(m, snapshot.catalog(), nodes, snapshot.namespace(), false);
+            String why = engines.get(m.path());
+            assessed.add(
+                    why != null && a.state() instanceof MountState.InOrder
+                            ? a.with(new MountState.NeedsReload(why))
+                            : a);
         }
         return new Assessment(snapshot, assessed, Optional.empty(), nodes.down());
+    }
+
+    private static Map<MountPath, String> outdatedEngines(ClusterSnapshot snapshot) {
+        return snapshot.databases().known().orElse(Databases.NONE).outdated(snapshot.catalog());
     }
 
     /// The same with the mounts of all namespaces, in the order of their tree. The catalog is one for all. Linear in the number
@@ -178,6 +188,7 @@ public final class Assessment {
                 .filter(e -> e.snapshot.secrets().equals(snapshot.secrets()))
                 .filter(e -> e.snapshot.auths().equals(snapshot.auths()))
                 .filter(e -> e.snapshot.external().equals(snapshot.external()))
+                .filter(e -> outdatedEngines(e.snapshot).equals(outdatedEngines(snapshot)))
                 .filter(e -> roles(e.snapshot).equals(roles(snapshot)))
                 .map(e -> new Assessment(snapshot, e.mounts, e.all, e.downUnlisted))
                 .orElseGet(() -> of(snapshot));

@@ -127,6 +127,13 @@ public interface Cluster extends AutoCloseable {
     /// @param version read even if the token may not list the catalog
     Part<Catalog> readVersions(NodeAddress node, PluginType type, String plugin, String version);
 
+    /// Lists the connections of a database engine now. Opens none.
+    Part<List<String>> listConnections(NodeAddress node, MountPath engine);
+
+    /// Reads a database connection now, and so does the next [#read]. Leaves an open one alone. Vault starts the plugin of a
+    /// closed one, without connecting to the database.
+    Part<DatabaseConnection> readConnection(NodeAddress node, MountPath engine, String name);
+
     /// Reads the pinned versions of some mounts, if the server has pins. Mounts without one are missing, and so can be those
     /// that are set to the pinned version.
     Part<Map<MountPath, String>> readPins(Map<MountPath, String> plugins);

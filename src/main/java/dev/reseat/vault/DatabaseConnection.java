@@ -1,5 +1,6 @@
 package dev.reseat.vault;
 
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// A connection of a database engine. Plugins of type database run here, one level below the mounts. Its address, user and
@@ -16,10 +17,25 @@ import org.jspecify.annotations.Nullable;
 /// @param plugin the catalog name of its plugin (`plugin_name`); empty if its configuration was not read
 /// @param version the configured `plugin_version`; empty for unversioned or builtin, and if it was not read
 /// @param running `running_plugin_version`; null if the server doesn't report it
+/// @param verifies false if the server opens it without testing it (`verify_connection`). Only Vault stores that.
 public record DatabaseConnection(
-        MountPath engine, String name, String plugin, String version, @Nullable String running) {
+        MountPath engine,
+        String name,
+        String plugin,
+        String version,
+        @Nullable String running,
+        boolean verifies) {
     /// Separates engine and connection name in a label.
     public static final String BELOW = " › ";
+
+    public DatabaseConnection(
+            MountPath engine,
+            String name,
+            String plugin,
+            String version,
+            @Nullable String running) {
+        this(engine, name, plugin, version, running, true);
+    }
 
     public static DatabaseConnection named(MountPath engine, String name) {
         return new DatabaseConnection(engine, name, "", "", null);
@@ -33,5 +49,39 @@ public record DatabaseConnection(
     /// Label such as `db-ledger/ › oracle-main`.
     public String label() {
         return engine + BELOW + name;
+    }
+
+    /// Derives the build that it starts when it opens next. A pin wins over its own version.
+    public NextStart next(Part<Catalog> part) {
+        Catalog catalog = part.known().orElse(null);
+        if (!read() || catalog == null) {
+            return new NextStart.Unknown(
+                    read() ? "the catalog hasn’t been read" : "only its name is known");
+        }
+        if (catalog.mayBePinned(PluginType.DATABASE, plugin, version)) {
+            return new NextStart.Unknown("pinned versions can’t be read");
+        }
+        Optional<String> pin = catalog.pin(PluginType.DATABASE, plugin).map(Catalog.Pin::version);
+        return catalog.row(PluginType.DATABASE, plugin, pin.orElse(version))
+                .<NextStart>map(row -> new NextStart.Row(row, pin.isPresent()))
+                .orElseGet(() -> new NextStart.NoRow(plugin, pin.orElse(version)));
+    }
+
+    /// Says that it runs another version than it would start, as a sentence. Empty unless the server shows that.
+    public Optional<String> outdated(Part<Catalog> catalog) {
+        return running != null
+                        && !running.isEmpty()
+                        && next(catalog) instanceof NextStart.Row(var row, var pinned)
+                        && !row.builtin()
+                        && !row.build().version().equals(running)
+                ? Optional.of(
+                        "The connection %s runs %s %s; after a reload it would run %s%s."
+                                .formatted(
+                                        name,
+                                        plugin,
+                                        running,
+                                        row.build().label(),
+                                        pinned ? ", which is pinned" : ""))
+                : Optional.empty();
     }
 }

@@ -1,6 +1,7 @@
 package dev.reseat.vault;
 
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,6 +18,9 @@ public record Databases(
         List<Closed> closed,
         boolean cut,
         Map<MountPath, Instant> readAt) {
+    /// The plugin of a database engine's mount.
+    public static final String ENGINE = "database";
+
     public static final Databases NONE = new Databases(List.of(), List.of(), false);
 
     public record Closed(MountPath engine, VaultFailure why) {}
@@ -43,5 +47,13 @@ public record Databases(
 
     public List<DatabaseConnection> using(String plugin) {
         return connections.stream().filter(c -> c.plugin().equals(plugin)).toList();
+    }
+
+    /// Returns the engines that need a reload because of a connection, each with the reason.
+    public Map<MountPath, String> outdated(Part<Catalog> catalog) {
+        Map<MountPath, String> engines = new HashMap<>();
+        connections.forEach(
+                c -> c.outdated(catalog).ifPresent(why -> engines.putIfAbsent(c.engine(), why)));
+        return engines;
     }
 }

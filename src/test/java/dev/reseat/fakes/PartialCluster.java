@@ -4,6 +4,7 @@ import dev.reseat.vault.AllNamespaces;
 import dev.reseat.vault.Answer;
 import dev.reseat.vault.Catalog;
 import dev.reseat.vault.Cluster;
+import dev.reseat.vault.DatabaseConnection;
 import dev.reseat.vault.MountPath;
 import dev.reseat.vault.Namespace;
 import dev.reseat.vault.NamespaceTree;
@@ -90,6 +91,18 @@ abstract class PartialCluster implements Cluster {
     @Override
     public Part<List<RunningReload>> readRunningReloads(NodeAddress node) {
         return new Part.Known<>(List.of(), Instant.EPOCH);
+    }
+
+    /// Database engines have no connections by default.
+    @Override
+    public Part<List<String>> listConnections(NodeAddress node, MountPath engine) {
+        return new Part.Known<>(List.of(), Instant.EPOCH);
+    }
+
+    @Override
+    public Part<DatabaseConnection> readConnection(
+            NodeAddress node, MountPath engine, String name) {
+        throw unexpected();
     }
 
     /// Pins nothing by default.

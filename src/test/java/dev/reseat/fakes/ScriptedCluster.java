@@ -6,6 +6,7 @@ import dev.reseat.servers.Await;
 import dev.reseat.vault.Answer;
 import dev.reseat.vault.Catalog;
 import dev.reseat.vault.ClusterSnapshot;
+import dev.reseat.vault.DatabaseConnection;
 import dev.reseat.vault.ExternalMounts;
 import dev.reseat.vault.MountPath;
 import dev.reseat.vault.MountReading;
@@ -31,6 +32,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -69,6 +71,8 @@ public final class ScriptedCluster extends PartialCluster {
             (_, version) -> {
                 throw new AssertionError("nobody has " + version);
             };
+    private BiFunction<MountPath, String, DatabaseConnection> connections =
+            DatabaseConnection::named;
     private Probes probes = (_, _, _) -> RecordedCalls.SERVES;
     private Supplier<Part<List<Node>>> nodes = () -> Example.known(Example.threeNodes());
     private ExternalMounts external = ExternalMounts.NONE;
@@ -106,6 +110,16 @@ public final class ScriptedCluster extends PartialCluster {
     public ScriptedCluster versions(Part<Catalog> read) {
         versions = read;
         return this;
+    }
+
+    public void connections(BiFunction<MountPath, String, DatabaseConnection> script) {
+        connections = script;
+    }
+
+    @Override
+    public Part<DatabaseConnection> readConnection(
+            NodeAddress node, MountPath engine, String name) {
+        return Example.known(connections.apply(engine, name));
     }
 
     /// Sets the next answers in order. Later answers are successful.

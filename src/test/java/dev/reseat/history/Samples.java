@@ -2,9 +2,11 @@ package dev.reseat.history;
 
 import dev.reseat.fakes.Plans;
 import dev.reseat.reload.Check;
+import dev.reseat.reload.ConnectionResult;
 import dev.reseat.reload.Expectation;
 import dev.reseat.reload.LeftOut;
 import dev.reseat.reload.Pace;
+import dev.reseat.reload.PlannedConnection;
 import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadChoice;
@@ -197,8 +199,24 @@ final class Samples {
                         26,
                         AT,
                         List.of(new ReloadEvent.Setting(0, "v0.9.2", OLD)),
-                        List.of("bao-1")));
+                        List.of("bao-1")),
+                new ReloadEvent.ConnectionsChecked(
+                        27,
+                        AT,
+                        LEDGER.engine(),
+                        "bao-0",
+                        List.of(
+                                new ConnectionResult(
+                                        LEDGER,
+                                        "hello-db",
+                                        "v1.0.0",
+                                        ConnectionResult.State.CANNOT_START,
+                                        "no such file")),
+                        ""));
     }
+
+    private static final ReloadTarget.Connections.Config LEDGER =
+            new ReloadTarget.Connections.Config(MountPath.secret("ledger"), "main");
 
     /// Plans whose first step reloads nothing.
     static List<ReloadPlan> cures() {
@@ -244,6 +262,26 @@ final class Samples {
                                 ReloadScope.LOCAL,
                                 Pace.CAREFUL),
                         new Step.MoveConnection(0, wire, asked, 0, List.of(0))),
+                with(
+                        new ReloadChoice(
+                                new ReloadTarget.Connections(
+                                        "hello-db",
+                                        "v1.1.0",
+                                        List.of(),
+                                        List.of(LEDGER),
+                                        List.of(
+                                                new PlannedConnection(
+                                                        LEDGER,
+                                                        "hello-db",
+                                                        "",
+                                                        "v1.0.0",
+                                                        "v1.0.0",
+                                                        false,
+                                                        null)),
+                                        true),
+                                ReloadScope.LOCAL,
+                                Pace.CAREFUL),
+                        new Step.PinConnections(0, wire, asked, List.of(0))),
                 rehearsal());
     }
 

@@ -56,7 +56,7 @@ final class MovingConnections {
                     Steering.asBuilt().failsToSetUp("no database today"));
             Verdict failed = move(operator, "one", "two");
             assertEquals(
-                    "stores/ › one keeps its version: "
+                    "stores/ › one keeps its version. The server says: "
                             + "error creating database object: unable to initialize: rpc error: code = Internal desc"
                             + " = failed to initialize: no database today.",
                     failed.sentence());
@@ -65,7 +65,10 @@ final class MovingConnections {
 
             NEXT.unsteer(server.node().pluginDirectory());
             Verdict moved = move(operator, "one", "two");
-            assertEquals(Verdict.Word.ACCEPTED, moved.word(), moved::toString);
+            assertEquals(
+                    product == Product.VAULT ? Verdict.Word.VERIFIED : Verdict.Word.ACCEPTED,
+                    moved.word(),
+                    moved::toString);
             assertEquals("2 connections now use lab-database v1.1.0.", moved.sentence());
             assertEquals(List.of("v1.1.0", "v1.1.0"), versions(operator));
             assertEquals(before, settings(server), "all other settings stay");

@@ -15,6 +15,8 @@ import dev.reseat.reload.ReloadTarget.Connections;
 import dev.reseat.vault.Answer;
 import dev.reseat.vault.Catalog;
 import dev.reseat.vault.ClusterSnapshot;
+import dev.reseat.vault.DatabaseConnection;
+import dev.reseat.vault.Databases;
 import dev.reseat.vault.EntrySource;
 import dev.reseat.vault.ExternalMounts;
 import dev.reseat.vault.MountPath;
@@ -256,7 +258,19 @@ class CatalogChangeTest {
                                 .toList());
         ReloadChoice choice = new ReloadChoice(three, ReloadScope.LOCAL, Pace.CAREFUL);
         Plugin row = new Plugin(PluginType.DATABASE, "store", NEW, false, "");
-        ReloadPlan plan = Plans.of(Example.snapshot(BAO_2_7, List.of(), List.of(row)), choice);
+        List<DatabaseConnection> read =
+                three.connections().stream()
+                        .map(c ->
+                                new DatabaseConnection(
+                                        c.engine(), c.name(), "store", "v1.0.0", null))
+                        .toList();
+        ClusterSnapshot snapshot = Example.snapshot(BAO_2_7, List.of(), List.of(row));
+        assertFalse(Plans.of(snapshot, choice).sendable(), "the connections haven't been read");
+        ReloadPlan plan =
+                Plans.of(
+                        snapshot.withDatabases(
+                                Example.known(new Databases(read, List.of(), false))),
+                        choice);
         assertFalse(
                 Plans.of(Example.snapshot(BAO_2_7, List.of(), List.of()), choice).sendable(),
                 "the catalog has no such version");
@@ -265,11 +279,20 @@ class CatalogChangeTest {
                         .answers(
                                 new Answer.Done(200, "", "", List.of()),
                                 new Answer.Failed(500, "no route to host", List.of()));
+        cluster.connections((engine, name) ->
+                new DatabaseConnection(
+                        engine,
+                        name,
+                        "store",
+                        name.equals("a") && !cluster.sends().isEmpty() ? "v2.0.0" : "v1.0.0",
+                        null));
 
         Verdict verdict = run(plan, cluster);
 
         assertEquals(Verdict.Word.PARTIAL, verdict.word());
-        assertEquals("db/ › b keeps its version: no route to host.", verdict.sentence());
+        assertEquals(
+                "db/ › b keeps its version. The server says: no route to host.",
+                verdict.sentence());
         assertEquals(
                 "1 connection now uses store v2.0.0. 1 connection not changed.", verdict.beside());
         assertEquals("/v1/db/config/b", cluster.sends().getLast().path());

@@ -12,7 +12,6 @@ import dev.reseat.reload.TestSentences;
 import dev.reseat.reload.WayBack;
 import dev.reseat.vault.Assessment;
 import dev.reseat.vault.ClusterSnapshot;
-import dev.reseat.vault.PluginType;
 import dev.reseat.vault.Rights;
 import dev.reseat.vault.ServerTraits;
 import dev.reseat.vault.TokenFacts;
@@ -53,10 +52,12 @@ final class Checks {
             case ReloadTarget.CatalogEntry entry -> {
                 token();
                 new CatalogChangeChecks(assessment, found).add(entry);
+                new ConnectionChecks(snapshot, plan, found).removal(entry);
             }
             case ReloadTarget.Connections c -> {
                 token();
-                connections(c);
+                findings.checks().forEach(found::add);
+                new ConnectionChecks(snapshot, plan, found).move(c);
             }
             case ReloadTarget.OfPlugin _, ReloadTarget.OfMounts _, ReloadTarget.Rehearsal _ ->
                     reload();
@@ -76,6 +77,7 @@ final class Checks {
         new PinChecks(assessment, plan, found).add();
         new EntryChecks(assessment, plan, found).add();
         new ReplicationChecks(snapshot, plan, found).add();
+        new ConnectionChecks(snapshot, plan, found).reload();
         List<String> foreign =
                 WayBack.overwritten(plan).stream()
                         .map(m ->
@@ -92,25 +94,6 @@ final class Checks {
                     "Somebody else has set %s since. This plan overwrites that."
                             .formatted(Plurals.some(foreign)));
         }
-    }
-
-    private void connections(ReloadTarget.Connections moved) {
-        boolean gone =
-                snapshot.catalog()
-                        .known()
-                        .filter(c ->
-                                c.row(PluginType.DATABASE, moved.plugin(), moved.version())
-                                        .isEmpty())
-                        .isPresent();
-        if (gone) {
-            found.stop(
-                    Code.NOT_IN_CATALOG,
-                    moved.plugin() + " " + moved.version() + " isn’t in the catalog.");
-        }
-        found.note(
-                Code.CONNECTIONS_REOPEN,
-                "Each connection closes, and opens with the new version. If that can’t connect, the"
-                        + " server keeps the present one.");
     }
 
     private void rights() {

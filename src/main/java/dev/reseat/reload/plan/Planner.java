@@ -4,6 +4,7 @@ import dev.reseat.reload.Check;
 import dev.reseat.reload.Expectation;
 import dev.reseat.reload.Findings;
 import dev.reseat.reload.LeftOut;
+import dev.reseat.reload.PlannedConnection;
 import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadChoice;
@@ -104,6 +105,8 @@ public final class Planner {
             }
         }
         Steps.Cut cut = Steps.cut(mounts, choice, traits, nodes, snapshot.namespace());
+        ConnectionPlanner databases = new ConnectionPlanner(snapshot);
+        List<PlannedConnection> connections = databases.connections(choice.target(), cut.mounts());
         ReloadPlan bare =
                 new ReloadPlan(
                         RunId.fresh(),
@@ -120,10 +123,13 @@ public final class Planner {
                         choice,
                         cut.mounts(),
                         nodes,
-                        cut.steps(),
+                        choice.target() instanceof ReloadTarget.Connections move
+                                ? databases.steps(move, connections, nodes.getFirst().asked())
+                                : cut.steps(),
                         leftOut,
                         List.of(),
-                        List.of());
+                        List.of(),
+                        connections);
         ReloadPlan located =
                 bare.with(bare.origin(), SharedProcesses.neighbors(assessment, bare), List.of());
         List<Check> checks =

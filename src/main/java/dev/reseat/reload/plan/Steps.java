@@ -62,7 +62,7 @@ final class Steps {
         switch (choice.target()) {
             case ReloadTarget.OfPlugin p -> steps.byName(p.name(), mounts);
             case ReloadTarget.OfMounts _ -> steps.byMounts(mounts, largest);
-            case ReloadTarget.Rehearsal _ -> {
+            case ReloadTarget.Rehearsal _, ReloadTarget.Connections _ -> {
                 return new Cut(List.of(), List.of());
             }
             case ReloadTarget.CatalogEntry entry -> {
@@ -74,20 +74,6 @@ final class Steps {
                                         PlannedRequests.ofCatalog(entry),
                                         nodes.getFirst().asked(),
                                         List.of(0))));
-            }
-            case ReloadTarget.Connections c -> {
-                List<Step> moves = new ArrayList<>();
-                for (int i = 0; i < c.connections().size(); i++) {
-                    moves.add(
-                            new Step.MoveConnection(
-                                    i,
-                                    PlannedRequests.ofConnection(
-                                            c.connections().get(i), c.version(), namespace),
-                                    nodes.getFirst().asked(),
-                                    i,
-                                    List.of(0)));
-                }
-                return new Cut(List.of(), moves);
             }
             case ReloadTarget.ActiveNode _ -> {
                 Step down =

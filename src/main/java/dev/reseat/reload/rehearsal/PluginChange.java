@@ -1,6 +1,7 @@
 package dev.reseat.reload.rehearsal;
 
 import dev.reseat.reload.Expectation;
+import dev.reseat.reload.PlannedConnection;
 import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.vault.Plugin;
@@ -46,6 +47,12 @@ public record PluginChange(PluginType type, String plugin, PluginBuild from, Plu
                 add(all, new PluginChange(m.path().type(), m.plugin(), same, same));
             }
         }
+        for (PlannedConnection c : plan.connections()) {
+            PluginBuild build = c.starts();
+            if (build != null && !build.builtin() && c.read()) {
+                add(all, new PluginChange(PluginType.DATABASE, c.plugin(), build, build));
+            }
+        }
         return all;
     }
 
@@ -87,6 +94,10 @@ public record PluginChange(PluginType type, String plugin, PluginBuild from, Plu
 
     /// Names the build: its version, or the plugin if it has none.
     public String label() {
+        if (type == PluginType.DATABASE) {
+            // Plans name the engine, not the plugins of its connections.
+            return (plugin + " " + to.version()).strip();
+        }
         if (to.version().isEmpty()) {
             return from.equals(to) ? plugin : "the new " + plugin;
         }

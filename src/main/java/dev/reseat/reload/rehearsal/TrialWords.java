@@ -15,6 +15,7 @@ import dev.reseat.reload.rehearsal.RehearsalResult.Starts;
 import dev.reseat.reload.rehearsal.RehearsalResult.Trial;
 import dev.reseat.vault.NodeRole;
 import dev.reseat.vault.PluginErrorGuide;
+import dev.reseat.vault.PluginType;
 import dev.reseat.vault.Probe;
 import dev.reseat.vault.Product;
 import dev.reseat.vault.ServerTraits;
@@ -156,9 +157,11 @@ public final class TrialWords {
         }
         List<Check> checks = new ArrayList<>();
         String harm =
-                traits.afterFailure() == AfterFailure.STAYS_DEAD
-                        ? ", so a reload would take its mounts down there. "
-                        : ". ";
+                change.type() == PluginType.DATABASE
+                        ? ", so no connection can open with it there. "
+                        : traits.afterFailure() == AfterFailure.STAYS_DEAD
+                                ? ", so a reload would take its mounts down there. "
+                                : ". ";
         fails.forEach((why, at) ->
                 checks.add(
                         check(

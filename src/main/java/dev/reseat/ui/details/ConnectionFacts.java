@@ -7,6 +7,7 @@ import dev.reseat.ui.kit.Fact;
 import dev.reseat.ui.kit.Line;
 import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.ui.text.Messages;
+import dev.reseat.vault.Catalog;
 import dev.reseat.vault.ClusterSnapshot;
 import dev.reseat.vault.DatabaseConnection;
 import dev.reseat.vault.Databases;
@@ -29,14 +30,16 @@ import java.util.stream.Stream;
 /// @param relevant false if the item can't have any
 /// @param said why the list may be incomplete, one sentence each
 /// @param since when the oldest connection was read, if it is cached from an earlier read
+/// @param pins decide what the connections of a plugin start
 record ConnectionFacts(
         boolean relevant,
         List<DatabaseConnection> connections,
         List<String> said,
-        Optional<Instant> since) {
+        Optional<Instant> since,
+        List<Catalog.Pin> pins) {
     private static final Duration NOTICEABLE = Duration.ofSeconds(3);
     static final ConnectionFacts NONE =
-            new ConnectionFacts(false, List.of(), List.of(), Optional.empty());
+            new ConnectionFacts(false, List.of(), List.of(), Optional.empty(), List.of());
 
     static ConnectionFacts ofEngine(ClusterSnapshot snapshot, MountPath engine) {
         Databases databases = snapshot.databases().known().orElse(Databases.NONE);
@@ -47,7 +50,8 @@ record ConnectionFacts(
                         snapshot.databases(),
                         databases.closed().stream().filter(c -> c.engine().equals(engine)).toList(),
                         databases.cut()),
-                since(snapshot.databases(), Stream.of(engine)));
+                since(snapshot.databases(), Stream.of(engine)),
+                List.of());
     }
 
     private static Optional<Instant> since(Part<Databases> part, Stream<MountPath> engines) {
@@ -71,7 +75,8 @@ record ConnectionFacts(
                 List.copyOf(said),
                 since(
                         snapshot.databases(),
-                        databases.connections().stream().map(DatabaseConnection::engine)));
+                        databases.connections().stream().map(DatabaseConnection::engine)),
+                snapshot.catalog().known().map(Catalog::pins).orElse(List.of()));
     }
 
     private static List<String> said(
@@ -128,11 +133,16 @@ record ConnectionFacts(
     /// Creates a link that plans to move the connections of other versions to this one. Empty if there are none.
     Optional<Action> move(Panel panel, String id, Plugin row) {
         String version = row.build().version();
+        Optional<String> pin =
+                pins.stream()
+                        .filter(p -> p.type() == row.type() && p.name().equals(row.name()))
+                        .map(Catalog.Pin::version)
+                        .findFirst();
         List<DatabaseConnection> others =
                 connections.stream()
-                        .filter(c -> c.read() && !c.version().equals(version))
-                        // The plugin of the server needs no version.
-                        .filter(c -> !row.builtin() || !c.version().isEmpty())
+                        .filter(c -> c.read() && !uses(c, pin).equals(version))
+                        // The plugin of the server needs no version, and no pin can name it.
+                        .filter(c -> !row.builtin() || (pin.isEmpty() && !c.version().isEmpty()))
                         .toList();
         if (version.isEmpty() || others.isEmpty()) {
             return Optional.empty();
@@ -147,8 +157,20 @@ record ConnectionFacts(
         return Optional.of(
                 Action.link(
                         id,
-                        Messages.text("details.connections.move", others.size()),
+                        Messages.text(
+                                pin.isEmpty()
+                                        ? "details.connections.move"
+                                        : pin.get().equals(version)
+                                                ? "details.connections.reset"
+                                                : "details.connections.pin",
+                                others.size()),
                         () -> panel.model().host().change(moved)));
+    }
+
+    /// The version that it runs, or else the one that it would start.
+    private static String uses(DatabaseConnection c, Optional<String> pin) {
+        String running = c.running();
+        return running == null || running.isEmpty() ? pin.orElse(c.version()) : running;
     }
 
     private static Fact row(Panel panel, DatabaseConnection c, boolean ofEngine) {

@@ -16,7 +16,6 @@ import dev.reseat.vault.MountState;
 import dev.reseat.vault.NextStart;
 import dev.reseat.vault.Part;
 import dev.reseat.vault.PluginBuild;
-import dev.reseat.vault.PluginType;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -48,15 +47,14 @@ public record MountRow(
                         told == null ? null : new PluginBuild(told, ""),
                         "");
         String next =
-                catalog.known()
-                        .flatMap(c ->
-                                c.row(
-                                        PluginType.DATABASE,
-                                        connection.plugin(),
-                                        connection.version()))
-                        .map(p -> p.build().label())
-                        .orElse(Messages.text("mounts.nothing"));
-        MountState state = new MountState.Unknown("");
+                connection.next(catalog) instanceof NextStart.Row row
+                        ? row.plugin().build().label()
+                        : Messages.text("mounts.nothing");
+        MountState state =
+                connection
+                        .outdated(catalog)
+                        .<MountState>map(MountState.NeedsReload::new)
+                        .orElse(new MountState.Unknown(""));
         return new MountRow(
                 new Assessed(shown, new NextStart.Unknown(""), state, assessed.namespace(), false),
                 connection,

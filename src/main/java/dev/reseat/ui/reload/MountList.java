@@ -1,37 +1,105 @@
 package dev.reseat.ui.reload;
 
+import dev.reseat.reload.PlannedConnection;
 import dev.reseat.reload.PlannedMount;
+import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.ReloadTarget;
+import dev.reseat.reload.ReloadTarget.Connections.Config;
 import dev.reseat.ui.kit.PairPane;
 import dev.reseat.ui.kit.PanelWidgets;
 import dev.reseat.ui.text.Messages;
+import dev.reseat.vault.MountPath;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
 import javafx.collections.FXCollections;
 import javafx.css.PseudoClass;
 import javafx.geometry.Orientation;
+import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.ListCell;
 import javafx.scene.control.ListView;
 import javafx.scene.control.skin.VirtualFlow;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
 import javafx.scene.text.Text;
 import javafx.scene.text.TextFlow;
 import org.jspecify.annotations.Nullable;
 
-/// The planned change of each mount. Paths and versions are never cut: a row takes a second line instead. Creates only the rows
+/// The planned change of each mount and database connection. Paths and versions are never cut: a row takes a second line instead. Creates only the rows
 /// that are in sight, so that 14,000 mounts cost no more than ten.
-final class MountList extends ListView<PlannedMount> {
+final class MountList extends ListView<MountList.Item> {
     private static final int MOST_ROWS = 10;
 
-    MountList() {
+    /// @param movable the connection, if the user can take it in or leave it out
+    record Item(String path, PlanWords.Change change, @Nullable Config movable, boolean included) {}
+
+    /// @param include receives a connection that the user takes in or leaves out
+    MountList(BiConsumer<Config, Boolean> include) {
         setId("reload-mounts");
         getStyleClass().add("mount-list");
         setAccessibleText(Messages.text("reload.mounts"));
-        setCellFactory(_ -> new Row());
+        setCellFactory(_ -> new Row(include));
+        addEventFilter(
+                KeyEvent.KEY_PRESSED,
+                e -> {
+                    Item item = getFocusModel().getFocusedItem();
+                    if (e.getCode() == KeyCode.SPACE && item != null && item.movable() != null) {
+                        include.accept(item.movable(), !item.included());
+                        e.consume();
+                    }
+                });
     }
 
-    void show(List<PlannedMount> mounts) {
-        if (!mounts.equals(getItems())) {
-            setItems(FXCollections.observableList(mounts));
+    void show(ReloadPlan plan) {
+        List<Item> items = items(plan);
+        if (items.size() != getItems().size()) {
+            setItems(FXCollections.observableList(items));
+            return;
         }
+        // keeps the focus and the scroll position
+        for (int i = 0; i < items.size(); i++) {
+            if (!items.get(i).equals(getItems().get(i))) {
+                getItems().set(i, items.get(i));
+            }
+        }
+    }
+
+    private static List<Item> items(ReloadPlan plan) {
+        List<Item> items = new ArrayList<>();
+        if (plan.choice().target() instanceof ReloadTarget.Connections move) {
+            plan.connections()
+                    .forEach(c ->
+                            items.add(
+                                    new Item(
+                                            c.config().toString(),
+                                            PlanWords.change(c),
+                                            c.config(),
+                                            true)));
+            PlanWords.Change none =
+                    new PlanWords.Change(Messages.text("reload.connections.leftOut"), "", false);
+            move.leftOut().forEach(c -> items.add(new Item(c.toString(), none, c, false)));
+            items.sort(Comparator.comparing(Item::path));
+            return items;
+        }
+        Map<MountPath, List<PlannedConnection>> below =
+                plan.connections().stream()
+                        .collect(Collectors.groupingBy(c -> c.config().engine()));
+        for (PlannedMount m : plan.mounts()) {
+            items.add(new Item(m.path().value(), PlanWords.change(m), null, true));
+            below.getOrDefault(m.path(), List.of())
+                    .forEach(c ->
+                            items.add(
+                                    new Item(
+                                            c.config().toString(),
+                                            PlanWords.change(c),
+                                            null,
+                                            true)));
+        }
+        return items;
     }
 
     @Override
@@ -52,7 +120,7 @@ final class MountList extends ListView<PlannedMount> {
         return height;
     }
 
-    private static final class Row extends ListCell<PlannedMount> {
+    private static final class Row extends ListCell<Item> {
         private static final PseudoClass LAST = PseudoClass.getPseudoClass("last");
 
         private final Label path = PanelWidgets.words("", "code");
@@ -60,21 +128,33 @@ final class MountList extends ListView<PlannedMount> {
         private final Text after = new Text();
         private final PairPane pair = new PairPane(path, new TextFlow(before, after));
 
-        Row() {
+        private final CheckBox box = new CheckBox();
+
+        Row(BiConsumer<Config, Boolean> include) {
+            box.setFocusTraversable(false);
+            box.setOnAction(_ -> {
+                Item item = getItem();
+                if (item != null && item.movable() != null) {
+                    include.accept(item.movable(), box.isSelected());
+                }
+            });
             // as wide as the list
             setPrefWidth(0);
             before.getStyleClass().addAll("flow-text", "code", "muted");
         }
 
         @Override
-        protected void updateItem(@Nullable PlannedMount mount, boolean empty) {
-            super.updateItem(mount, empty);
-            setGraphic(mount == null ? null : pair);
+        protected void updateItem(@Nullable Item item, boolean empty) {
+            super.updateItem(item, empty);
+            setGraphic(item == null ? null : pair);
             setAccessibleText(null);
             pseudoClassStateChanged(LAST, getIndex() == getListView().getItems().size() - 1);
-            if (mount != null) {
-                PlanWords.Change change = PlanWords.change(mount);
-                path.setText(mount.path().value());
+            if (item != null) {
+                PlanWords.Change change = item.change();
+                path.setText(item.path());
+                path.setGraphic(item.movable() == null ? null : box);
+                box.setSelected(item.included());
+                box.setAccessibleText(item.path());
                 before.setText(change.before());
                 after.setText(change.after());
                 List<String> look =
@@ -82,7 +162,7 @@ final class MountList extends ListView<PlannedMount> {
                 if (!after.getStyleClass().equals(look)) {
                     after.getStyleClass().setAll(look);
                 }
-                setAccessibleText(mount.path() + ": " + change.before() + change.after());
+                setAccessibleText(item.path() + ": " + change.before() + change.after());
             }
         }
 

@@ -156,6 +156,15 @@ public final class PlanOptions {
         change = Optional.of(target);
     }
 
+    /// Takes a connection into the planned move, or leaves it out.
+    void include(ReloadTarget.Connections.Config connection, boolean included) {
+        change =
+                change.map(t ->
+                        t instanceof ReloadTarget.Connections move
+                                ? move.with(connection, included)
+                                : t);
+    }
+
     boolean changes() {
         return change.isPresent();
     }

@@ -36,7 +36,7 @@ final class PlanView extends VBox {
 
     private final ReloadModel model;
     private final CardStack first = stack();
-    private final MountList mounts = new MountList();
+    private final MountList mounts;
     private final CardStack skippedCards = stack();
     private final Fold skipped = fold("reload-skipped", skippedCards);
     private final VersionOptionsView version;
@@ -63,6 +63,7 @@ final class PlanView extends VBox {
     PlanView(ReloadModel model, PanelHost host) {
         this.model = model;
         this.host = host;
+        this.mounts = new MountList(model::include);
         this.tokenRefused = host.tokenRefused();
         this.send = PanelWidgets.primary("reload-review", "", model::review);
         this.version = new VersionOptionsView(model.options(), host::register);
@@ -96,8 +97,8 @@ final class PlanView extends VBox {
     /// @param trouble why the run could not start; empty if it was not tried
     /// @param busy true while the run is starting
     void show(ReloadPlan plan, String trouble, boolean busy) {
-        mounts.show(plan.mounts());
-        Visibility.show(mounts, !plan.mounts().isEmpty());
+        mounts.show(plan);
+        Visibility.show(mounts, !mounts.getItems().isEmpty());
         skipped.fill(() -> skippedCards.show(List.of(PlanCards.skipped(plan))));
         skipped.title(Messages.text("reload.skipped", plan.leftOut().size()), "");
         Visibility.show(skipped, !plan.leftOut().isEmpty());

@@ -1,6 +1,7 @@
 package dev.reseat.ui.reload;
 
 import dev.reseat.reload.Expectation;
+import dev.reseat.reload.PlannedConnection;
 import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.Plurals;
@@ -25,7 +26,7 @@ public final class PlanWords {
             case ReloadTarget.ActiveNode _ -> Messages.text("reload.action.stepDown", what(plan));
             case ReloadTarget.CatalogEntry e -> Messages.text("reload.action.remove", e.label());
             case ReloadTarget.Connections c ->
-                    Messages.text("reload.action.connections", what(plan), c.version());
+                    Messages.text("reload.action.connections", what(plan), c.label());
             case ReloadTarget.OfMounts _, ReloadTarget.OfPlugin _, ReloadTarget.Rehearsal _ ->
                     reloadAction(plan);
         };
@@ -119,10 +120,13 @@ public final class PlanWords {
                             : Plurals.of(plan.mounts().size(), "mount");
             case ReloadTarget.ActiveNode _ -> plan.nodes().getFirst().name();
             case ReloadTarget.CatalogEntry e -> e.label();
+            case ReloadTarget.Connections c
+                    when c.connections().isEmpty() && c.leftOut().isEmpty() ->
+                    Messages.text("reload.connections.pin");
             case ReloadTarget.Connections c ->
                     c.connections().size() == 1
                             ? c.connections().getFirst().toString()
-                            : Plurals.of(c.connections().size(), "database connection");
+                            : Plurals.of(c.connections().size(), "connection");
             case ReloadTarget.Rehearsal r -> r.name();
         };
     }
@@ -166,6 +170,31 @@ public final class PlanWords {
         };
     }
 
+    static Change change(PlannedConnection connection) {
+        PluginBuild starts = connection.starts();
+        if (!connection.read()) {
+            return new Change(Messages.text("details.connections.nameOnly"), "", false);
+        }
+        if (starts == null) {
+            return new Change((connection.plugin() + " " + connection.before()).strip(), "", false);
+        }
+        String before =
+                connection.before().isEmpty()
+                        ? Messages.text("details.connections.noVersion")
+                        : connection.before();
+        return connection.changes()
+                ? new Change(
+                        Messages.text("reload.change.from", connection.plugin() + " " + before),
+                        starts.label(),
+                        true)
+                : new Change(
+                        Messages.text("reload.connections.reopens"),
+                        starts.builtin()
+                                ? starts.label()
+                                : (connection.plugin() + " " + starts.version()).strip(),
+                        false);
+    }
+
     /// Names a step: `Canary`, `Then 5` or `List 2`, and its node if they take turns.
     static String step(ReloadPlan plan, Step step) {
         return plan.choice().nodeByNode()
@@ -187,7 +216,8 @@ public final class PlanWords {
             case Step.SetVersion _ -> Messages.text("reload.step.version");
             case Step.StepDown _ -> Messages.text("reload.step.stepDown");
             case Step.ChangeCatalog _ -> Messages.text("reload.step.catalog");
-            case Step.MoveConnection _ -> Messages.text("reload.step.version");
+            case Step.MoveConnection _, Step.PinConnections _ ->
+                    Messages.text("reload.step.version");
         };
     }
 
@@ -214,6 +244,7 @@ public final class PlanWords {
             case Step.SetVersion s ->
                     Messages.text("reload.step.version.of", s.subject(plan), s.version());
             case Step.MoveConnection c -> c.subject(plan);
+            case Step.PinConnections _ -> Messages.text("reload.connections.pin");
             case Step.StepDown _, Step.ChangeCatalog _ -> what(plan);
         };
     }

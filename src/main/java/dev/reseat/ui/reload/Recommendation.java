@@ -1,6 +1,7 @@
 package dev.reseat.ui.reload;
 
 import dev.reseat.reload.CheckAgain;
+import dev.reseat.reload.ConnectionResults;
 import dev.reseat.reload.NextStep;
 import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.Verdict;
@@ -29,6 +30,11 @@ sealed interface Recommendation {
         }
         if (CheckAgain.finds(run) && (!now.known() || unsure(run))) {
             return new Check();
+        }
+        // repairing a database connection comes before the rest of the plan
+        if (!ConnectionResults.of(run).down().isEmpty()
+                && steps.stream().allMatch(s -> s.kind() == NextStep.Kind.CONTINUE)) {
+            return new Nothing();
         }
         boolean back = failedEverywhere(run);
         return first(steps, back)

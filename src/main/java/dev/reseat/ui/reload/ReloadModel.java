@@ -178,6 +178,12 @@ public final class ReloadModel {
         }
     }
 
+    /// Takes a database connection into the planned move, or leaves it out.
+    void include(ReloadTarget.Connections.Config connection, boolean included) {
+        options.include(connection, included);
+        plan();
+    }
+
     /// Opens the confirmation. Does nothing without a plan that can be sent, and while a rehearsal still has to clean up.
     public void review() {
         if (state.get() instanceof ReloadState.Planning p

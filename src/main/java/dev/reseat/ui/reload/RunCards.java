@@ -41,6 +41,7 @@ final class RunCards {
     private final Namespace home;
     private final Damage damage;
     private final String leftovers;
+    private final DatabaseCards connections;
 
     private RunCards(RunSituation now, RunActions does, ZoneId zone) {
         this.now = now;
@@ -50,6 +51,7 @@ final class RunCards {
         this.plan = run.plan();
         this.home = plan.origin().namespace();
         this.damage = now.view().damage();
+        this.connections = new DatabaseCards(now, does);
         this.leftovers = now.view().over() && now.known() ? Leftovers.of(run).sentences() : "";
     }
 
@@ -63,6 +65,7 @@ final class RunCards {
                                 cards.notRecorded(),
                                 cards.leftovers(cards.damage.none())),
                         next.cards(),
+                        cards.connections.cards(),
                         List.of(
                                 cards.warning(),
                                 cards.down(allDown),
@@ -88,7 +91,9 @@ final class RunCards {
         }
         boolean again = run.checkedAgain().isPresent();
         return headline(
-                damage.none() || !now.known() ? Tone.NEUTRAL : Tone.DANGER,
+                (damage.none() && !connections.anyDown()) || !now.known()
+                        ? Tone.NEUTRAL
+                        : Tone.DANGER,
                 damage.none() || now.known()
                         ? VerdictBadge.now(run, damage)
                         : damage.formerly(home),
@@ -133,7 +138,7 @@ final class RunCards {
                                     run.checkedAgain().isEmpty()
                                             ? !leftovers.isEmpty()
                                             : r.text().equals(leftovers);
-                            case DOWN, LASTING -> true;
+                            case DOWN, LASTING, CONNECTIONS -> true;
                             case OTHER -> false;
                         });
         return ((untold ? withoutDamage(verdict) : rest) + " " + beside).strip();

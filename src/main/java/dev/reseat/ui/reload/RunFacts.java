@@ -129,6 +129,7 @@ public final class RunFacts {
                     case Step.SetVersion _,
                             Step.ChangeCatalog _,
                             Step.MoveConnection _,
+                            Step.PinConnections _,
                             Step.StepDown _ ->
                             "run.step.other";
                     case Step.Reload _ ->

@@ -4,6 +4,7 @@ import dev.reseat.reload.CheckAgain;
 import dev.reseat.reload.NextStep;
 import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.ReloadRun;
+import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.StepState;
 import dev.reseat.ui.kit.CardStack;
 import dev.reseat.ui.kit.Fold;
@@ -78,7 +79,12 @@ final class RunPage extends VBox {
         this.opened = opened;
         this.actions =
                 new RunActions(
-                        this::follow, this::checkAgain, host::go, host::copying, this::showAllDown);
+                        this::follow,
+                        this::checkAgain,
+                        host::go,
+                        host::copying,
+                        this::showAllDown,
+                        this::change);
         this.zone = model.clock().getZone();
         big.setId("reload-count");
         big.getStyleClass().add("strong");
@@ -280,6 +286,11 @@ final class RunPage extends VBox {
     private void follow(NextStep step) {
         opened.now();
         model.follow(step);
+    }
+
+    private void change(ReloadTarget target) {
+        opened.now();
+        model.change(target);
     }
 
     private void checkAgain() {

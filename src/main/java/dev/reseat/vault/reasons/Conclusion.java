@@ -16,6 +16,8 @@ import java.util.stream.Collectors;
 record Conclusion(Evidence e) {
     String sentence() {
         return switch (e.assessed().state()) {
+            case MountState.NeedsReload _ when e.next().isEmpty() ->
+                    "A reload of this engine would open its connections with the versions that apply now.";
             case MountState.NeedsReload _ -> reload();
             case MountState.LastReloadFailed _ ->
                     "Fix the cause shown in the server log, then reload this mount.";

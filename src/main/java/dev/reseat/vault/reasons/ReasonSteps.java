@@ -155,7 +155,8 @@ final class ReasonSteps {
             unseen(About.NODES, "This server doesn’t report what a mount runs.");
         } else if (said.isEmpty()) {
             boolean expected =
-                    !(e.assessed().state() instanceof MountState.NeedsReload
+                    !((e.assessed().state() instanceof MountState.NeedsReload
+                                    && e.next().isPresent())
                             || e.assessed().state() instanceof MountState.LastReloadFailed);
             reasons.add(
                     new Reason(
@@ -220,6 +221,9 @@ final class ReasonSteps {
 
     private void reload() {
         switch (e.assessed().state()) {
+            // A database engine runs as it should, but one of its connections doesn't.
+            case MountState.NeedsReload s when e.next().isEmpty() ->
+                    explains(About.RELOAD, s.why());
             case MountState.NeedsReload _ ->
                     explains(
                             About.RELOAD, "A change takes effect only when the mount is reloaded.");

@@ -72,7 +72,7 @@ public record Reasoning(String question, String answer, String quote, List<Reaso
     private static String question(Evidence e) {
         return switch (e.assessed().state()) {
             case MountState.NeedsReload _ ->
-                    e.sameVersion()
+                    e.sameVersion() || e.next().isEmpty()
                             ? "Why does it need a reload?"
                             : "Why is it still " + e.runningLabel() + "?";
             case MountState.LastReloadFailed _ -> "Why does it say that the last reload failed?";

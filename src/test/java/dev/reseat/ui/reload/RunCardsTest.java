@@ -60,7 +60,8 @@ class RunCardsTest {
                     () -> done.add("check"),
                     namespace -> done.add("go to " + namespace.label()),
                     this::copying,
-                    () -> done.add("all"));
+                    () -> done.add("all"),
+                    target -> done.add("change " + target));
 
     private Optional<Action> copying(List<String> nodes) {
         return simulated

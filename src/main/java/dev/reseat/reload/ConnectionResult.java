@@ -1,0 +1,57 @@
+package dev.reseat.reload;
+
+import dev.reseat.reload.ReloadTarget.Connections.Config;
+
+/// The result of a database connection at one node.
+///
+/// @param version the version that it was about; empty for unversioned or builtin, and if it wasn't read
+/// @param words the server's error text, or why it is unknown; may be empty
+public record ConnectionResult(
+        Config connection, String plugin, String version, State state, String words) {
+    /// Ordered from best to worst. Journals and exports contain these names: never change them.
+    public enum State {
+        /// The server has opened it, and has reached its database.
+        CONNECTS("connects"),
+        /// Its plugin starts. Its database wasn't tried.
+        STARTS("its plugin starts"),
+        /// Its plugin is a part of the server, so it has nothing to start.
+        BUILTIN("builtin, opens when it is next used"),
+        /// It runs a new version, and the server doesn't test whether that connects.
+        UNTESTED("not tested"),
+        UNKNOWN("couldn’t be checked"),
+        /// A standby lacks its program, and passes requests on to the active node.
+        STANDBY_LACKS_FILE("its program is missing on this standby"),
+        CANNOT_CONNECT("can’t connect"),
+        CANNOT_START("can’t start its plugin");
+
+        private final String shown;
+
+        State(String shown) {
+            this.shown = shown;
+        }
+
+        public String shown() {
+            return shown;
+        }
+    }
+
+    public boolean down() {
+        return state == State.CANNOT_CONNECT || state == State.CANNOT_START;
+    }
+
+    /// Returns true if nothing shows that it works, now or after a change of the active node.
+    public boolean open() {
+        return state == State.UNTESTED
+                || state == State.STANDBY_LACKS_FILE
+                || state == State.UNKNOWN;
+    }
+
+    /// Names its plugin with the version.
+    public String program() {
+        return (plugin + " " + version).strip();
+    }
+
+    ConnectionResult as(State other, String otherWords) {
+        return new ConnectionResult(connection, plugin, version, other, otherWords);
+    }
+}

@@ -1,0 +1,311 @@
+package dev.reseat.reload.plan;
+
+import dev.reseat.reload.Check;
+import dev.reseat.reload.Check.Code;
+import dev.reseat.reload.PlannedConnection;
+import dev.reseat.reload.PlannedNode;
+import dev.reseat.reload.Plurals;
+import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.ReloadTarget;
+import dev.reseat.reload.ReloadTarget.Connections;
+import dev.reseat.reload.ReloadTarget.Connections.Config;
+import dev.reseat.reload.Risk;
+import dev.reseat.vault.Catalog;
+import dev.reseat.vault.ClusterSnapshot;
+import dev.reseat.vault.DatabaseConnection;
+import dev.reseat.vault.Databases;
+import dev.reseat.vault.MountPath;
+import dev.reseat.vault.NextStart;
+import dev.reseat.vault.Node;
+import dev.reseat.vault.Plugin;
+import dev.reseat.vault.PluginBuild;
+import dev.reseat.vault.PluginType;
+import dev.reseat.vault.Rights;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+/// Checks the database connections that a plan closes, or whose plugin it removes.
+record ConnectionChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) {
+    /// Checks the connections of the engines that the plan reloads.
+    void reload() {
+        Set<MountPath> engines = ConnectionPlanner.engines(plan.mounts());
+        if (engines.isEmpty()) {
+            return;
+        }
+        unread(engines);
+        List<PlannedConnection> all = plan.connections();
+        if (!all.isEmpty()) {
+            found.note(
+                    Code.CONNECTIONS_CLOSE,
+                    "The reload closes %s: %s."
+                            .formatted(Plurals.of(all.size(), "database connection"), names(all)));
+        }
+        notInCatalog(engines);
+        List<PlannedConnection> external = where(c -> c.read() && !c.builtin());
+        if (!external.isEmpty()) {
+            Set<String> programs = new TreeSet<>();
+            external.forEach(
+                    c -> programs.add((c.plugin() + " " + c.after().orElse(c.before())).strip()));
+            if (found.all().stream().noneMatch(Check::fails)) {
+                found.warn(
+                        Risk.PARTIAL,
+                        Code.CONNECTIONS_MAY_FAIL,
+                        "%s must start %s again. If a program is missing or was replaced, its connections stop issuing credentials."
+                                .formatted(
+                                        Plurals.of(external.size(), "connection"),
+                                        Plurals.some(programs)));
+            }
+            found.note(
+                    Code.CONNECTIONS_TRIED,
+                    "Afterwards, Reseat opens one connection of each external plugin version, unless the server shows that it runs as before. That needs update on the engine’s reset/*.");
+        }
+        untested(where(PlannedConnection::changes));
+        standbys();
+        wayBack();
+    }
+
+    private void unread(Set<MountPath> engines) {
+        Databases databases = snapshot.databases().known().orElse(Databases.NONE);
+        Set<String> gaps = new LinkedHashSet<>();
+        databases.closed().stream()
+                .filter(c -> engines.contains(c.engine()))
+                .forEach(c -> gaps.add(c.why().brief()));
+        boolean skipped =
+                !where(c -> !c.read()).isEmpty()
+                        || !databases.readAt().keySet().containsAll(engines);
+        if (snapshot.databases().known().isEmpty()) {
+            gaps.add("they haven’t been read");
+        } else if (databases.cut() && skipped) {
+            gaps.add("there are more than Reseat reads at once");
+        }
+        if (!gaps.isEmpty()) {
+            found.warn(
+                    Risk.UNSEEN,
+                    Code.CONNECTIONS_UNREAD,
+                    "The reload closes all database connections of %s, and Reseat can’t tell for each whether it opens again: %s."
+                            .formatted(
+                                    Plurals.some(engines.stream().map(MountPath::value).toList()),
+                                    Plurals.some(gaps)));
+        }
+    }
+
+    private void notInCatalog(Set<MountPath> engines) {
+        Map<String, List<String>> lost = new TreeMap<>();
+        for (DatabaseConnection c :
+                snapshot.databases().known().orElse(Databases.NONE).connections()) {
+            if (engines.contains(c.engine())
+                    && c.next(snapshot.catalog()) instanceof NextStart.NoRow n) {
+                lost.computeIfAbsent(n.missing(), _ -> new ArrayList<>()).add(c.label());
+            }
+        }
+        lost.forEach((program, labels) ->
+                found.warn(
+                        Risk.FAILS,
+                        Code.FAILS_ON_NODE,
+                        plan.nodes().stream().map(PlannedNode::name).toList(),
+                        "%s isn’t in the catalog, so a reload would take %s down."
+                                .formatted(program, Plurals.some(labels))));
+    }
+
+    /// Checks that no connection needs a catalog entry that is removed.
+    void removal(ReloadTarget.CatalogEntry entry) {
+        if (!entry.removes() || entry.type() != PluginType.DATABASE) {
+            return;
+        }
+        Databases databases = snapshot.databases().known().orElse(Databases.NONE);
+        String version = entry.build().version();
+        List<String> using =
+                databases.using(entry.name()).stream()
+                        .filter(c -> c.version().equals(version) || version.equals(c.running()))
+                        .map(DatabaseConnection::label)
+                        .toList();
+        if (!using.isEmpty()) {
+            found.stop(
+                    Code.VERSION_IN_USE,
+                    "%s is in use by %s, which couldn’t open again without it."
+                            .formatted(entry.label(), Plurals.some(using)));
+        }
+        if (snapshot.databases().known().isEmpty()
+                || databases.cut()
+                || !databases.closed().isEmpty()
+                || plan.traits().namespaces()) {
+            found.warn(
+                    Risk.HITS_OTHERS,
+                    Code.CONNECTIONS_UNREAD,
+                    "A database connection that Reseat hasn’t read, here or in another namespace, may use %s. It couldn’t open again."
+                            .formatted(entry.label()));
+        }
+    }
+
+    /// Checks a move of connections to another version.
+    void move(Connections move) {
+        ConnectionPlanner planner = new ConnectionPlanner(snapshot);
+        if (snapshot.catalog().known().isPresent() && planner.row(move).isEmpty()) {
+            found.stop(
+                    Code.NOT_IN_CATALOG,
+                    move.plugin() + " " + move.label() + " isn’t in the catalog.");
+        }
+        if (move.connections().isEmpty() && (!move.leftOut().isEmpty() || plan.steps().isEmpty())) {
+            found.stop(Code.NO_CONNECTIONS, "Select at least one connection.");
+        }
+        List<PlannedConnection> foreign = where(c -> !c.plugin().equals(move.plugin()));
+        if (!foreign.isEmpty()) {
+            found.stop(
+                    Code.CONNECTIONS_UNREAD,
+                    "Reseat hasn’t read %s as using %s. Refresh, or leave that out."
+                            .formatted(names(foreign), move.plugin()));
+        }
+        String pinned = planner.pinned(move.plugin());
+        if (!pinned.isEmpty()) {
+            pinned(move, pinned);
+        } else if (!where(PlannedConnection::verifies).isEmpty()) {
+            found.note(
+                    Code.CONNECTIONS_REOPEN,
+                    where(c -> !c.verifies()).isEmpty()
+                            ? "Each connection closes, and opens with the new version. If that can’t connect, the server keeps the present one."
+                            : "The connections that the server tests go first. If the new version can’t connect there, the move stops.");
+        }
+        snapshot.catalog()
+                .known()
+                .flatMap(c -> c.pinUnread(PluginType.DATABASE, move.plugin()))
+                .ifPresent(why ->
+                        found.note(
+                                Code.CONNECTIONS_PINNED,
+                                "If %s is pinned, the server will refuse this move. Pinned versions can’t be read: %s."
+                                        .formatted(move.plugin(), why)));
+        untested(plan.connections());
+        standbys();
+        if (!move.back()) {
+            wayBack();
+        }
+    }
+
+    private void pinned(Connections move, String pinned) {
+        if (move.version().isEmpty() || new PluginBuild(move.version(), "").builtin()) {
+            found.stop(
+                    Code.CONNECTIONS_PINNED,
+                    "%s is pinned to %s, and a pin can only name an external version. Remove the pin first."
+                            .formatted(move.plugin(), pinned));
+            return;
+        }
+        boolean moves = !pinned.equals(move.version());
+        found.warn(
+                Risk.HITS_OTHERS,
+                Code.CONNECTIONS_PINNED,
+                "%s is pinned to %s, so %s. A connection that can’t open with %s stays down until you go back."
+                        .formatted(
+                                move.plugin(),
+                                pinned,
+                                moves
+                                        ? "the pin moves first, and each connection is reset"
+                                        : "each connection is only reset",
+                                move.version()));
+        if (!moves) {
+            return;
+        }
+        Set<Config> planned = Set.copyOf(move.connections());
+        List<String> others =
+                snapshot.databases().known().orElse(Databases.NONE).using(move.plugin()).stream()
+                        .filter(c ->
+                                !planned.contains(new Config(c.engine(), c.name()))
+                                        && !move.version().equals(c.running()))
+                        .map(DatabaseConnection::label)
+                        .toList();
+        Databases databases = snapshot.databases().known().orElse(Databases.NONE);
+        boolean more =
+                plan.traits().namespaces() || databases.cut() || !databases.closed().isEmpty();
+        if (!others.isEmpty() || more) {
+            found.warn(
+                    Risk.HITS_OTHERS,
+                    Code.STARTS_LATER,
+                    "The pin also changes what other connections start next time: %s."
+                            .formatted(
+                                    !more
+                                            ? Plurals.some(others)
+                                            : (others.isEmpty()
+                                                            ? ""
+                                                            : Plurals.some(others) + ", and ")
+                                                    + "those that Reseat hasn’t read, in any namespace"));
+        }
+        Rights.Right right = Rights.Right.of(plan.steps().getFirst().wire());
+        if (plan.origin().namespace().root()
+                && snapshot.rights().known().filter(r -> r.lacks(right)).isPresent()) {
+            found.warn(
+                    Risk.NO_EFFECT,
+                    Code.LACKS_RIGHT,
+                    "Your token lacks " + right + ", so this plan will stop there.");
+        }
+    }
+
+    private void untested(List<PlannedConnection> changing) {
+        List<PlannedConnection> blind = changing.stream().filter(c -> !c.verifies()).toList();
+        if (!blind.isEmpty()) {
+            found.warn(
+                    Risk.PARTIAL,
+                    Code.CONNECTIONS_UNTESTED,
+                    "%s %s verify_connection=false, so the server takes the new version even if it can’t connect. Request credentials afterwards, and go back if that fails."
+                            .formatted(names(blind), blind.size() == 1 ? "has" : "have"));
+        }
+    }
+
+    /// Only the active node opens connections, so no other one shows whether it can start a new version.
+    private void standbys() {
+        Set<String> programs = new TreeSet<>();
+        where(c -> c.changes() && !c.builtin())
+                .forEach(c -> programs.add((c.plugin() + " " + c.after().orElseThrow()).strip()));
+        List<String> others =
+                snapshot.nodes().known().orElse(List.of()).stream()
+                        .filter(n -> !n.active())
+                        .map(Node::name)
+                        .toList();
+        if (!programs.isEmpty() && !others.isEmpty()) {
+            found.note(
+                    Code.NEEDS_FILE,
+                    others,
+                    "%s must be on %s too, or its connections go down when the active node changes."
+                            .formatted(Plurals.some(programs), Plurals.some(others)));
+        }
+    }
+
+    private void wayBack() {
+        Optional<Catalog> catalog = snapshot.catalog().known();
+        Set<String> good = new TreeSet<>();
+        Set<String> gone = new TreeSet<>();
+        for (PlannedConnection c : where(c -> c.read() && c.changes())) {
+            Optional<Plugin> row = catalog.flatMap(c::wayBack);
+            (row.isPresent() ? good : gone)
+                    .add(
+                            c.plugin()
+                                    + " "
+                                    + row.map(Plugin::build)
+                                            .orElse(new PluginBuild(c.before(), ""))
+                                            .label());
+        }
+        if (!good.isEmpty()) {
+            found.pass(Code.WAY_BACK, "You can go back to " + Plurals.some(good) + ".");
+        }
+        if (!gone.isEmpty()) {
+            found.warn(
+                    Risk.NO_WAY_BACK,
+                    Code.NO_WAY_BACK,
+                    "You can’t go back to "
+                            + Plurals.some(gone)
+                            + ": the catalog no longer has it.");
+        }
+    }
+
+    private List<PlannedConnection> where(Predicate<PlannedConnection> test) {
+        return plan.connections().stream().filter(test).toList();
+    }
+
+    private static String names(List<PlannedConnection> connections) {
+        return Plurals.some(connections.stream().map(c -> c.config().toString()).toList());
+    }
+}

@@ -1,0 +1,122 @@
+package dev.reseat.reload.plan;
+
+import dev.reseat.reload.PlannedConnection;
+import dev.reseat.reload.PlannedMount;
+import dev.reseat.reload.PlannedRequests;
+import dev.reseat.reload.ReloadTarget;
+import dev.reseat.reload.ReloadTarget.Connections;
+import dev.reseat.reload.ReloadTarget.Connections.Config;
+import dev.reseat.reload.Step;
+import dev.reseat.vault.Catalog;
+import dev.reseat.vault.ClusterSnapshot;
+import dev.reseat.vault.DatabaseConnection;
+import dev.reseat.vault.Databases;
+import dev.reseat.vault.MountPath;
+import dev.reseat.vault.NextStart;
+import dev.reseat.vault.NodeAddress;
+import dev.reseat.vault.PlannedRequest;
+import dev.reseat.vault.Plugin;
+import dev.reseat.vault.PluginType;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/// Finds the database connections that a plan closes, and the requests that move them.
+record ConnectionPlanner(ClusterSnapshot snapshot) {
+    List<PlannedConnection> connections(ReloadTarget target, List<PlannedMount> mounts) {
+        List<DatabaseConnection> all =
+                snapshot.databases().known().orElse(Databases.NONE).connections();
+        if (target instanceof Connections move) {
+            Map<Config, DatabaseConnection> known = new HashMap<>();
+            all.forEach(c -> known.put(new Config(c.engine(), c.name()), c));
+            Optional<Plugin> row = row(move);
+            return move.connections().stream()
+                    .map(c ->
+                            planned(
+                                    known.getOrDefault(
+                                            c, DatabaseConnection.named(c.engine(), c.name())),
+                                    row))
+                    .toList();
+        }
+        Set<MountPath> engines = engines(mounts);
+        return all.stream()
+                .filter(c -> engines.contains(c.engine()))
+                .map(c ->
+                        planned(
+                                c,
+                                c.next(snapshot.catalog()) instanceof NextStart.Row r
+                                        ? Optional.of(r.plugin())
+                                        : Optional.empty()))
+                .toList();
+    }
+
+    static Set<MountPath> engines(List<PlannedMount> mounts) {
+        return mounts.stream()
+                .filter(PlannedMount::hasConnections)
+                .map(PlannedMount::path)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    Optional<Plugin> row(Connections move) {
+        return snapshot.catalog()
+                .known()
+                .flatMap(c -> c.row(PluginType.DATABASE, move.plugin(), move.version()));
+    }
+
+    private PlannedConnection planned(DatabaseConnection c, Optional<Plugin> starts) {
+        return new PlannedConnection(
+                new Config(c.engine(), c.name()),
+                c.plugin(),
+                c.version(),
+                Objects.requireNonNullElse(c.running(), ""),
+                pinned(c.plugin()),
+                c.verifies(),
+                starts.map(Plugin::build).orElse(null));
+    }
+
+    /// The version that a database plugin is pinned to; empty if none.
+    String pinned(String plugin) {
+        return snapshot.catalog()
+                .known()
+                .flatMap(c -> c.pin(PluginType.DATABASE, plugin))
+                .map(Catalog.Pin::version)
+                .orElse("");
+    }
+
+    /// Servers refuse a version beside a pin. So the pin moves, and each connection is opened again. Those that the server tests go
+    /// first, so that a bad version stops the move before it reaches the others.
+    List<Step> steps(Connections move, List<PlannedConnection> connections, NodeAddress asked) {
+        List<Step> steps = new ArrayList<>();
+        String pinned = pinned(move.plugin());
+        if (!pinned.isEmpty() && !pinned.equals(move.version())) {
+            steps.add(
+                    new Step.PinConnections(
+                            0,
+                            PlannedRequests.ofPin(
+                                    PluginType.DATABASE, move.plugin(), move.version()),
+                            asked,
+                            List.of(0)));
+        }
+        IntStream.range(0, connections.size())
+                .boxed()
+                .sorted(Comparator.comparing(i -> !connections.get(i).verifies()))
+                .forEachOrdered(i -> {
+                    Config config = connections.get(i).config();
+                    PlannedRequest wire =
+                            pinned.isEmpty()
+                                    ? PlannedRequests.ofConnection(
+                                            config, move.version(), snapshot.namespace())
+                                    : PlannedRequests.ofReset(config, snapshot.namespace());
+                    steps.add(new Step.MoveConnection(steps.size(), wire, asked, i, List.of(0)));
+                });
+        return steps;
+    }
+}
