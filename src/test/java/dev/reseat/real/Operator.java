@@ -1,5 +1,7 @@
 package dev.reseat.real;
 
+import dev.reseat.servers.UserPrograms;
+import dev.reseat.tunnel.Prompts;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
@@ -67,6 +69,8 @@ public final class Operator implements AutoCloseable {
     private final Map<RunId, Basis> bases = new ConcurrentHashMap<>();
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
+    private volatile @Nullable JournaledRuns newestRuns;
+
     /// The snapshot and the test reads with which a plan was made.
     private record Basis(Assessment shown, Session.TestReads reads) {}
 
@@ -93,7 +97,15 @@ public final class Operator implements AutoCloseable {
 
     /// Signs in with any server settings, such as another namespace.
     public static Operator at(ServerAddress server, String token) {
-        HttpSignIn signIn = new HttpSignIn(InstantSource.system());
+        return at(new HttpSignIn(InstantSource.system()), server, token);
+    }
+
+    /// Signs in through the server's tunnel, with the programs of a test's user.
+    public static Operator through(UserPrograms user, ServerAddress server, String token) {
+        return at(new HttpSignIn(InstantSource.system()).through(user.tunnels(), Prompts.NONE), server, token);
+    }
+
+    private static Operator at(HttpSignIn signIn, ServerAddress server, String token) {
         return switch (signIn.signIn(server, new Token(token))) {
             case Outcome.SignedIn in -> new Operator(server.address(), in);
             case Outcome.Failed failed -> {
@@ -160,9 +172,15 @@ public final class Operator implements AutoCloseable {
     /// Each run gets a session of its own, because tests look into its journal.
     private Session session(Basis basis, Journal journal, ThrowAwayMounts kept) {
         JournaledRuns runs = new JournaledRuns(() -> journal, new WallClock(), threads, kept);
+        newestRuns = runs;
         Session session = Session.open(connection(), runs, InstantSource.system(), basis.reads());
         session.see(basis.shown());
         return session;
+    }
+
+    /// The runs of the newest session.
+    public JournaledRuns runs() {
+        return Objects.requireNonNull(newestRuns, "nothing was planned");
     }
 
     private Connection connection() {

@@ -1,5 +1,6 @@
 package dev.reseat.servers;
 
+import dev.reseat.vault.ServerAddress;
 import dev.reseat.servers.RaftCluster.Layout;
 import dev.reseat.vault.NodeAddress;
 
@@ -36,6 +37,16 @@ public record PodCluster(RaftCluster raft, KubeStandIn api) implements AutoClose
         return new NodeAddress(raft.node(1).announced().getScheme() + "://vault.vault.svc:8200");
     }
 
+    /// The settings of a connection to pods with TLS.
+    public ServerAddress server() {
+        return NodeCertificate.trusting(address(), api.tunnel());
+    }
+
+    /// Lets the forwards to a node's pod end at another node, until the pod is put back.
+    public void misroute(ServerNode node, ServerNode to) {
+        api.put(node.hostName(), raft.product(), node.announced().getScheme(), to.host().port());
+    }
+
     /// Deletes a node's pod, and starts the node in a new pod of the same name.
     public void replace(ServerNode node) {
         raft.stop(node);
@@ -44,8 +55,9 @@ public record PodCluster(RaftCluster raft, KubeStandIn api) implements AutoClose
         raft.start(node);
     }
 
-    private void put(ServerNode node) {
-        api.put(node.hostName(), raft.product(), node.announced().getScheme(), node.host().port());
+    /// Gives a node a new pod without restarting it.
+    public void put(ServerNode node) {
+        misroute(node, node);
     }
 
     @Override
