@@ -51,10 +51,10 @@ final class ConnectionErrors {
         return new VaultFailure.RouteFailed(tried, clause(why), "", why.output());
     }
 
-    /// Returns true if the node or the way to it is gone, so that another node may still answer.
+    /// Returns true if only this node is gone. Without the API server or the bastion, no other one answers either.
     private static boolean leavesGone(TunnelFailure why) {
         return switch (why.kind()) {
-            case NO_POD, UNREACHABLE, OTHER -> true;
+            case NO_POD, OTHER -> true;
             default -> false;
         };
     }

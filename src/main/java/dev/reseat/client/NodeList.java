@@ -35,6 +35,7 @@ final class NodeList {
         this.client = client;
         this.addresses = addresses;
         this.namespace = namespace;
+        client.pods().filter(pods -> pods.listed().size() > 1).ifPresent(this::remember);
     }
 
     /// Reads the list. Without it, returns the remembered nodes or those that every client can see.
@@ -50,21 +51,16 @@ final class NodeList {
             denied = u.why() instanceof VaultFailure.Denied d ? d : null;
         }
         List<Node> all = withRemembered(listed);
-        if (all.isEmpty() && client.pods().filter(p -> p.listed().size() > 1).isPresent()) {
-            all = byPods(client.pods().orElseThrow());
-        }
         return all.isEmpty() ? byLeader(denied) : new Listed(distinct(all), denied);
     }
 
-    /// The pods that Kubernetes names. Their health tells their roles.
-    private List<Node> byPods(Pods pods) {
-        List<Node> nodes =
-                pods.listed().stream()
-                        .map(pod ->
-                                Node.listed(pod, pods.address(pod), NodeRole.UNKNOWN, "", null, ""))
-                        .toList();
-        addresses.accept(nodes.stream().map(Node::apiAddress).toList());
-        return nodes;
+    /// Knows the pods from the start, because the cluster doesn't list one that is sealed or down. Their health tells their roles.
+    private void remember(Pods pods) {
+        for (String pod : pods.listed()) {
+            NodeAddress at = pods.address(pod);
+            remembered.put(at, Node.listed(pod, at, NodeRole.UNKNOWN, "", null, ""));
+        }
+        addresses.accept(List.copyOf(remembered.keySet()));
     }
 
     Collection<Node> remembered() {

@@ -93,7 +93,7 @@ final class TunnelSockets extends SocketFactory {
 
     private static TunnelFailure unreachable(InetSocketAddress target) {
         return new TunnelFailure(
-                TunnelFailure.Kind.UNREACHABLE,
+                TunnelFailure.Kind.OTHER,
                 "The bastion can’t connect to %s:%s."
                         .formatted(target.getHostString(), target.getPort()));
     }

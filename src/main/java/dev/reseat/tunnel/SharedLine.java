@@ -5,6 +5,8 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +16,8 @@ import org.jspecify.annotations.Nullable;
 final class SharedLine implements AutoCloseable {
     static final int BURST = 3;
     static final Duration PAUSE = Duration.ofSeconds(5);
+
+    private static final Duration RESTART_LIMIT = Duration.ofSeconds(10);
 
     interface Start {
         Line start() throws TunnelFailure;
@@ -26,6 +30,7 @@ final class SharedLine implements AutoCloseable {
     private @Nullable Thread starter;
     private long nextStart;
     private boolean closed;
+    private volatile boolean restarted;
 
     /// @param name such as "The forward to vault-0"
     SharedLine(String name, Start start, LongSupplier nanos) {
@@ -35,9 +40,21 @@ final class SharedLine implements AutoCloseable {
         nextStart = nanos.getAsLong() - BURST * PAUSE.toNanos();
     }
 
+    /// Waits for the first start as long as that takes, and for a restart only as long as a read may take.
     InetSocketAddress local() throws TunnelFailure {
+        return local(RESTART_LIMIT);
+    }
+
+    InetSocketAddress local(Duration restartLimit) throws TunnelFailure {
         try {
-            return begin().get().local();
+            CompletableFuture<Line> line = begin();
+            return (restarted
+                            ? line.get(restartLimit.toMillis(), TimeUnit.MILLISECONDS)
+                            : line.get())
+                    .local();
+        } catch (TimeoutException _) {
+            throw new TunnelFailure(
+                    Kind.UNREACHABLE, name + " has ended, and hasn’t started again yet.");
         } catch (InterruptedException _) {
             throw TunnelFailure.interrupted();
         } catch (ExecutionException e) {
@@ -65,6 +82,7 @@ final class SharedLine implements AutoCloseable {
         long earliest = nanos.getAsLong() - (BURST - 1) * PAUSE.toNanos();
         nextStart = Math.max(nextStart, earliest) + PAUSE.toNanos();
         CompletableFuture<Line> next = new CompletableFuture<>();
+        restarted = last != null;
         current = next;
         starter = Thread.ofPlatform().daemon().name("tunnel-start").start(() -> run(next));
         return next;

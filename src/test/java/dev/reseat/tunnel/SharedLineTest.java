@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.tunnel.TunnelFailure.Kind;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -70,6 +71,24 @@ class SharedLineTest {
 
         slow.complete(start());
         assertEquals(1, shared.local().getPort());
+    }
+
+    @Test
+    void aSlowRestartGoesOnWithoutHoldingReads() throws TunnelFailure {
+        CompletableFuture<Line> slow = new CompletableFuture<>();
+        SharedLine shared =
+                new SharedLine(
+                        "The forward", () -> started.isEmpty() ? start() : slow.join(), now::get);
+        assertEquals(1, shared.local(Duration.ZERO).getPort());
+        started.getFirst().close();
+
+        assertFails(
+                Kind.UNREACHABLE,
+                "The forward has ended, and hasn’t started again yet.",
+                () -> shared.local(Duration.ZERO));
+
+        slow.complete(start());
+        assertEquals(2, shared.local().getPort());
     }
 
     @Test
