@@ -28,14 +28,23 @@ public final class GuardedReload {
     public static void main(String[] args) throws IOException {
         var tunnel = new Tunnel.Kubernetes(KubeStandIn.CONTEXT, KubeStandIn.NAMESPACE, "vault-0");
         var server =
-                new ServerAddress(new NodeAddress(args[1]), Namespace.ROOT, new TlsSettings(Path.of(args[2]), null), false, Route.USUAL.through(tunnel));
+                new ServerAddress(
+                        new NodeAddress(args[1]),
+                        Namespace.ROOT,
+                        new TlsSettings(Path.of(args[2]), null),
+                        false,
+                        Route.USUAL.through(tunnel));
         Operator operator = Operator.through(new UserPrograms(Path.of(args[0])), server, args[3]);
         var target = new ReloadTarget.OfMounts(List.of(new MountPath(args[4])));
         var _ =
                 operator.start(
                         operator.plan(target, ReloadScope.valueOf(args[5]), Pace.CAREFUL),
                         new MemoryJournal(),
-                        progress -> progress.run().verdict().ifPresent(verdict -> System.out.println("verdict " + verdict.word())));
+                        progress ->
+                                progress.run()
+                                        .verdict()
+                                        .ifPresent(verdict ->
+                                                System.out.println("verdict " + verdict.word())));
         new ShutdownGuard(operator.runs(), ShutdownGuard.LIMIT, System.out::println).keep();
         System.out.println("guarded");
         var _ = System.in.read();

@@ -11,7 +11,6 @@ import dev.reseat.servers.RealPlugins;
 import dev.reseat.servers.RealServer;
 import dev.reseat.servers.ServerBinary;
 import dev.reseat.vault.NodeAddress;
-import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -23,18 +22,26 @@ class BastionRealTest {
     @EnumSource
     void aReloadIsVerifiedOnEveryNodeThoughTheSshForReadsDies(Product product) {
         try (Bastion bastion = Bastion.start("bastion");
-                RaftCluster cluster = Bastion.cluster("behind-bastion", ServerBinary.standard(product))) {
+                RaftCluster cluster =
+                        Bastion.cluster("behind-bastion", ServerBinary.standard(product))) {
             Upgrade.install(cluster);
             cluster.settled();
-            NodeAddress standby = new NodeAddress(cluster.standbys().getFirst().announced().toString());
+            NodeAddress standby =
+                    new NodeAddress(cluster.standbys().getFirst().announced().toString());
             try (Upgrade upgrade = new Upgrade(cluster);
-                    Operator operator = Operator.through(bastion.user(), NodeCertificate.trusting(standby, Bastion.TUNNEL), cluster.rootToken())) {
-                System.out.println("SAW ssh " + ThroughPods.nodes(operator));
+                    Operator operator =
+                            Operator.through(
+                                    bastion.user(),
+                                    NodeCertificate.trusting(standby, Bastion.TUNNEL),
+                                    cluster.rootToken())) {
+                var _ = operator.read();
                 operator.cluster().accept(operator.cluster().unaccepted());
-                assertEquals(List.of("vault-0 UNSEALED", "vault-1 UNSEALED", "vault-2 UNSEALED"), ThroughPods.nodes(operator));
+                assertEquals(ThroughPods.ALL_WELL, ThroughPods.nodes(operator));
                 ProcessHandle shared = bastion.user().running("ssh", "-D").getFirst();
 
-                Findings found = upgrade.runWith(operator, shared::destroyForcibly).is(Verdict.Word.VERIFIED);
+                Findings found =
+                        upgrade.runWith(operator, shared::destroyForcibly)
+                                .is(Verdict.Word.VERIFIED);
 
                 assertEquals(product == Product.VAULT ? 1 : 3, found.run().placedCells().count());
                 assertEquals(3, bastion.logins(), "for reads, for the reload, and for reads again");

@@ -1,13 +1,129 @@
 package dev.reseat.real;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.reseat.app.GuardedReload;
+import dev.reseat.reload.Verdict;
+import dev.reseat.servers.Await;
+import dev.reseat.servers.NodeCertificate;
 import dev.reseat.servers.Product;
 import dev.reseat.servers.RealPlugins;
 import dev.reseat.servers.RealServer;
+import dev.reseat.servers.SeparateJvm;
+import dev.reseat.servers.ServerNode;
+import dev.reseat.vault.Answer;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
-@RealServer(Product.OPENBAO)
+/// Adds the cases that don't differ between the products.
+@RealServer
 @RealPlugins
 class KubernetesRealTest extends ThroughPods {
     KubernetesRealTest() {
         super(Product.OPENBAO);
+    }
+
+    @Test
+    void withoutTheRightToListPodsTheClusterNamesThem() {
+        pods.api().deny("list pods");
+        try (Operator operator = signIn()) {
+            assertEquals(ALL_WELL, nodes(operator));
+        }
+    }
+
+    @Test
+    void withoutTheRightToListNodesKubernetesNamesThemAndTheTokenIsRevokedAfterClosing() {
+        String token = Tokens.reading(pods.raft().api(), "sys/mounts");
+        pods.raft()
+                .nodes()
+                .forEach(node ->
+                        Await.until(
+                                "the token is known",
+                                () -> node.api().as(token).get("sys/mounts").status() == 200));
+        Operator operator = signIn(token);
+        try (operator) {
+            assertEquals(ALL_WELL, nodes(operator));
+        }
+        user.awaitNoneRunning();
+
+        assertEquals(Optional.empty(), operator.cluster().revokeToken());
+        assertEquals(403, pods.raft().active().api().as(token).get("sys/mounts").status());
+    }
+
+    @Test
+    void aForwardToAnotherNodeIsNoticed() {
+        ServerNode standby = pods.raft().standbys().getLast();
+        pods.misroute(standby, pods.raft().active());
+        try (Operator operator = signIn()) {
+            List<String> nodes = nodes(operator);
+
+            assertTrue(
+                    nodes.toString()
+                            .contains("leads to the active node, not to " + standby.hostName()),
+                    nodes::toString);
+        } finally {
+            pods.put(standby);
+        }
+    }
+
+    @Test
+    void ctrlCInMidReloadWaitsForTheAnswer(@TempDir Path folder) {
+        try (Upgrade upgrade = new Upgrade(pods.raft())) {
+            upgrade.slowDown();
+            try (SeparateJvm reseat =
+                    new SeparateJvm(
+                            GuardedReload.class,
+                            folder.resolve("output"),
+                            user.home().toString(),
+                            pods.address().value(),
+                            NodeCertificate.authority().toString(),
+                            pods.raft().rootToken(),
+                            Upgrade.MOUNT,
+                            upgrade.scope().name())) {
+                var _ = reseat.await("guarded");
+                upgrade.awaitArrival();
+
+                reseat.signalGroup("INT");
+
+                var _ = reseat.await("A reload is still running");
+                assertEquals("VERIFIED", reseat.await("verdict"));
+                reseat.release();
+            }
+            upgrade.assertDone();
+        }
+    }
+
+    @Test
+    void aSealedPodIsShownAndAnotherOneSignsIn() {
+        ServerNode first = pods.raft().node(1);
+        pods.raft().seal(first);
+        pods.raft().active();
+        try (Operator operator = signIn()) {
+            assertEquals(
+                    List.of("vault-0 SEALED", "vault-1 UNSEALED", "vault-2 UNSEALED"),
+                    nodes(operator));
+        } finally {
+            pods.raft().revive();
+        }
+    }
+
+    @Test
+    void withoutTheApiServerTheResultIsUnknownAndNoNodeIsBlamed() {
+        try (Upgrade upgrade = new Upgrade(pods.raft());
+                Operator operator = signIn()) {
+            Findings found = upgrade.runWith(operator, pods.api()::goAway).is(Verdict.Word.UNKNOWN);
+
+            assertInstanceOf(Answer.Lost.class, found.answer(0));
+            assertTrue(
+                    found.said().contains("The Kubernetes API server of staging doesn’t answer"),
+                    found::said);
+            assertFalse(found.whole().contains("no server answers"), found::whole);
+        }
     }
 }

@@ -1,7 +1,5 @@
 package dev.reseat.real;
 
-import dev.reseat.servers.UserPrograms;
-import dev.reseat.tunnel.Prompts;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
@@ -24,12 +22,14 @@ import dev.reseat.reload.rehearsal.ThrowAwayMounts;
 import dev.reseat.servers.Await;
 import dev.reseat.servers.DevServer;
 import dev.reseat.servers.RaftCluster;
+import dev.reseat.servers.UserPrograms;
 import dev.reseat.session.Approval;
 import dev.reseat.session.Connection;
 import dev.reseat.session.JournaledRuns;
 import dev.reseat.session.Refusal;
 import dev.reseat.session.Session;
 import dev.reseat.session.Started;
+import dev.reseat.tunnel.Prompts;
 import dev.reseat.vault.Assessment;
 import dev.reseat.vault.Cluster;
 import dev.reseat.vault.ClusterSnapshot;
@@ -102,7 +102,10 @@ public final class Operator implements AutoCloseable {
 
     /// Signs in through the server's tunnel, with the programs of a test's user.
     public static Operator through(UserPrograms user, ServerAddress server, String token) {
-        return at(new HttpSignIn(InstantSource.system()).through(user.tunnels(), Prompts.NONE), server, token);
+        return at(
+                new HttpSignIn(InstantSource.system()).through(user.tunnels(), Prompts.NONE),
+                server,
+                token);
     }
 
     private static Operator at(HttpSignIn signIn, ServerAddress server, String token) {

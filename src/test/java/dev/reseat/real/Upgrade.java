@@ -19,9 +19,9 @@ import dev.reseat.servers.ServerNode;
 import dev.reseat.servers.Steering;
 import dev.reseat.session.Started;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 
 /// One mount that is set to a new version, on a cluster behind a tunnel. Holds Reseat's words against the audit files and the
 /// plugins themselves.
@@ -34,17 +34,24 @@ final class Upgrade implements AutoCloseable {
     private final PluginFile old = LabPlugins.engineWithoutSharing("v1.0.0");
     private final PluginFile next = LabPlugins.engineWithoutSharing("v1.1.0");
     private final RaftCluster cluster;
-    private final Map<ServerNode, Long> audited;
+    private final Map<ServerNode, Long> audited = new HashMap<>();
 
     Upgrade(RaftCluster cluster) {
         this.cluster = cluster;
         cluster.mount("due", old);
         cluster.setUp().tune("due", next.version());
-        audited = cluster.nodes().stream().collect(Collectors.toMap(n -> n, n -> n.audit().size()));
+        countFromNow();
+    }
+
+    /// Leaves out earlier requests, such as those of a rehearsal.
+    private void countFromNow() {
+        cluster.nodes().forEach(node -> audited.put(node, node.audit().size()));
     }
 
     static void install(RaftCluster cluster) {
-        cluster.install(LabPlugins.engineWithoutSharing("v1.0.0"), LabPlugins.engineWithoutSharing("v1.1.0"));
+        cluster.install(
+                LabPlugins.engineWithoutSharing("v1.0.0"),
+                LabPlugins.engineWithoutSharing("v1.1.0"));
     }
 
     ReloadScope scope() {
@@ -57,6 +64,7 @@ final class Upgrade implements AutoCloseable {
 
     /// Fails unless the reload is verified on every node that runs plugins.
     void assertVerified(Operator operator) {
+        countFromNow();
         Findings found = new Findings(operator.run(plan(operator))).is(Verdict.Word.VERIFIED);
         assertEquals(places().size(), found.run().placedCells().count(), found::whole);
         assertWordsHold(found);
@@ -64,7 +72,11 @@ final class Upgrade implements AutoCloseable {
 
     /// Keeps the request in flight for a while.
     void slowDown() {
-        cluster.nodes().forEach(node -> next.steer(node.pluginDirectory(), Steering.asBuilt().setUpTakes(Duration.ofSeconds(2))));
+        cluster.nodes()
+                .forEach(node ->
+                        next.steer(
+                                node.pluginDirectory(),
+                                Steering.asBuilt().setUpTakes(Duration.ofSeconds(2))));
     }
 
     void awaitArrival() {
@@ -106,7 +118,9 @@ final class Upgrade implements AutoCloseable {
         if (found.verdict().confirmed()) {
             places().forEach(node -> assertEquals(next.version(), runs(node), found::whole));
         }
-        assertFalse(List.of(Verdict.Word.REFUSED, Verdict.Word.NOTHING_MATCHED).contains(found.word()), found::whole);
+        assertFalse(
+                List.of(Verdict.Word.REFUSED, Verdict.Word.NOTHING_MATCHED).contains(found.word()),
+                found::whole);
     }
 
     /// On Vault only the active node runs plugins, whichever that is.
@@ -117,7 +131,10 @@ final class Upgrade implements AutoCloseable {
     private ServerNode place(String name) {
         return cluster.product() == Product.VAULT
                 ? cluster.active()
-                : cluster.nodes().stream().filter(node -> node.hostName().equals(name)).findFirst().orElseThrow();
+                : cluster.nodes().stream()
+                        .filter(node -> node.hostName().equals(name))
+                        .findFirst()
+                        .orElseThrow();
     }
 
     private String runs(ServerNode node) {
@@ -127,7 +144,8 @@ final class Upgrade implements AutoCloseable {
 
     private int arrived() {
         return audited.entrySet().stream()
-                .mapToInt(node -> node.getKey().audit().requestsSince(node.getValue(), RELOAD).size())
+                .mapToInt(
+                        node -> node.getKey().audit().requestsSince(node.getValue(), RELOAD).size())
                 .sum();
     }
 

@@ -1,11 +1,11 @@
 package dev.reseat.servers;
 
-import dev.reseat.vault.ServerAddress;
-import dev.reseat.vault.NodeAddress;
-import dev.reseat.vault.Tunnel;
 import dev.reseat.vault.Namespace;
-import dev.reseat.vault.TlsSettings;
+import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.Route;
+import dev.reseat.vault.ServerAddress;
+import dev.reseat.vault.TlsSettings;
+import dev.reseat.vault.Tunnel;
 import java.nio.file.Path;
 
 /// The one certificate of all pods and machines. As in the charts' examples, it names neither `localhost` nor a pod's IP.
@@ -27,7 +27,12 @@ public final class NodeCertificate {
 
     /// The settings of a connection that trusts this certificate.
     public static ServerAddress trusting(NodeAddress address, Tunnel tunnel) {
-        return new ServerAddress(address, Namespace.ROOT, new TlsSettings(authority(), null), false, Route.USUAL.through(tunnel));
+        return new ServerAddress(
+                address,
+                Namespace.ROOT,
+                new TlsSettings(authority(), null),
+                false,
+                Route.USUAL.through(tunnel));
     }
 
     static TestAuthority.Pair pair() {

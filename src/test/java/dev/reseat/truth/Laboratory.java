@@ -1,8 +1,11 @@
 package dev.reseat.truth;
 
+import dev.reseat.real.Operator;
 import dev.reseat.real.WallClock;
 import dev.reseat.servers.BaoBinary;
+import dev.reseat.servers.KubeStandIn;
 import dev.reseat.servers.PluginFile;
+import dev.reseat.servers.PodCluster;
 import dev.reseat.servers.Product;
 import dev.reseat.servers.RaftCluster;
 import dev.reseat.servers.Reply;
@@ -11,11 +14,17 @@ import dev.reseat.servers.ServerBinary;
 import dev.reseat.servers.ServerNode;
 import dev.reseat.servers.ServerSetUp;
 import dev.reseat.servers.VaultBinary;
+import dev.reseat.vault.Namespace;
+import dev.reseat.vault.NodeAddress;
+import dev.reseat.vault.Route;
+import dev.reseat.vault.ServerAddress;
+import dev.reseat.vault.TlsSettings;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /// A cluster that plays one scenario after the other, and is made whole in between.
 final class Laboratory implements AutoCloseable {
@@ -27,36 +36,43 @@ final class Laboratory implements AutoCloseable {
 
     private final ServerBinary binary;
     private final Set<PluginFile> changed = new HashSet<>();
+    private final boolean forwards;
     private RaftCluster cluster;
+    private @Nullable PodCluster pods;
     private boolean worn;
 
-    private Laboratory(ServerBinary binary) {
+    private Laboratory(ServerBinary binary, boolean forwards) {
         this.binary = binary;
-        this.cluster = fresh(binary);
+        this.forwards = forwards;
+        this.cluster = fresh();
     }
 
     /// Starts a cluster of one version; takes about 20 s.
     ///
     /// @param version of OpenBao, or of Vault with its name: `2.7.2`, `vault-2.0.1`
-    static Laboratory start(String version) {
+    /// @param forwards true for pods that Reseat reaches through the real kubectl
+    static Laboratory start(String version, boolean forwards) {
         return new Laboratory(
                 version.startsWith(VAULT)
                         ? VaultBinary.version(version.substring(VAULT.length()))
-                        : BaoBinary.version(version));
+                        : BaoBinary.version(version),
+                forwards);
     }
 
     Product product() {
         return binary.product();
     }
 
-    private static RaftCluster fresh(ServerBinary binary) {
-        RaftCluster cluster = RaftCluster.relayed("truth-" + version(binary), binary);
-        ServerSetUp setUp = cluster.setUp();
-        cluster.install(LabPlugin.all().toArray(PluginFile[]::new));
+    private RaftCluster fresh() {
+        String name = "truth-" + version(binary);
+        pods = forwards ? PodCluster.relayed(name + "-pods", binary) : null;
+        RaftCluster fresh = pods == null ? RaftCluster.relayed(name, binary) : pods.raft();
+        ServerSetUp setUp = fresh.setUp();
+        fresh.install(LabPlugin.all().toArray(PluginFile[]::new));
         if (binary.product() == Product.OPENBAO) {
             setUp.api().put("sys/namespaces/" + Scenario.CHILD, Map.of()).ok();
         }
-        return cluster;
+        return fresh;
     }
 
     /// As it is given to [#start].
@@ -70,6 +86,27 @@ final class Laboratory implements AutoCloseable {
 
     RaftCluster cluster() {
         return cluster;
+    }
+
+    /// Signs in at a node, or through forwards to all of them.
+    Operator signIn(ServerNode node, Namespace namespace, String token) {
+        if (pods == null) {
+            return Operator.at(
+                    new ServerAddress(new NodeAddress(asked(node)), namespace, null), token);
+        }
+        Route route = Route.USUAL.through(pods.api().tunnel());
+        return Operator.through(
+                pods.api().user(),
+                new ServerAddress(
+                        pods.address(), namespace, new TlsSettings(null, null), false, route),
+                token);
+    }
+
+    /// The address by which Reseat knows a node.
+    String asked(ServerNode node) {
+        return forwards
+                ? "http://%s.%s.pod:8200".formatted(node.hostName(), KubeStandIn.NAMESPACE)
+                : node.announced().toString();
     }
 
     /// Mounts and tunes what the scenario wants, on a new cluster where this one can't any more.
@@ -186,10 +223,10 @@ final class Laboratory implements AutoCloseable {
             }
         }
         cluster.nodes().stream().filter(ServerNode::running).forEach(ServerNode::resume);
-        cluster.close();
+        close();
         changed.clear();
         worn = false;
-        cluster = fresh(binary);
+        cluster = fresh();
     }
 
     private void mend() {
@@ -234,6 +271,9 @@ final class Laboratory implements AutoCloseable {
 
     @Override
     public void close() {
+        if (pods != null) {
+            pods.api().close();
+        }
         cluster.close();
     }
 }

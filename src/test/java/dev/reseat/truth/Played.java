@@ -95,10 +95,12 @@ record Played(
         return namespace.isEmpty() ? path : namespace + "/" + path;
     }
 
-    /// The real node that Reseat calls by this name. All share a host, so the name holds the port.
+    /// The real node that Reseat calls by this name. It is a pod's, or it holds the port because all share a host.
     String nodeCalled(String name) {
         return nodes.entrySet().stream()
-                .filter(node -> name.endsWith(node.getKey().replace("http://", "")))
+                .filter(node ->
+                        name.endsWith(node.getKey().replace("http://", ""))
+                                || node.getKey().startsWith("http://" + name + "."))
                 .map(Map.Entry::getValue)
                 .findFirst()
                 .orElse(name);

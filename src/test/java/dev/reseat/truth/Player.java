@@ -26,7 +26,6 @@ import dev.reseat.vault.Namespace;
 import dev.reseat.vault.Node;
 import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.PluginType;
-import dev.reseat.vault.ServerAddress;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -91,7 +90,9 @@ final class Player {
         Trouble.beforeThePlan(laboratory, scenario);
         ServerNode active = cluster.active();
         Trouble trouble = new Trouble(laboratory, scenario);
-        try (Operator operator = Operator.at(address(active), trouble.token())) {
+        try (Operator operator =
+                laboratory.signIn(
+                        active, new Namespace(scenario.first().namespace()), trouble.token())) {
             if (scenario.fault() instanceof Fault.DeadAtUnsealing(var revived)
                     && revived == Fault.Reviver.RESEAT) {
                 ended(operator.start(plan(operator), new MemoryJournal(), _ -> {}));
@@ -214,20 +215,11 @@ final class Player {
 
     private Map<String, String> names() {
         return cluster.nodes().stream()
-                .collect(
-                        Collectors.toMap(
-                                n -> n.announced().toString(), n -> Truth.place(cluster, n)));
+                .collect(Collectors.toMap(laboratory::asked, n -> Truth.place(cluster, n)));
     }
 
     private Map<ServerNode, Long> audited() {
         return cluster.nodes().stream().collect(Collectors.toMap(n -> n, n -> n.audit().size()));
-    }
-
-    private ServerAddress address(ServerNode node) {
-        return new ServerAddress(
-                new NodeAddress(node.announced().toString()),
-                new Namespace(scenario.first().namespace()),
-                null);
     }
 
     /// Plans as the window does, which offers cluster-wide reloads only where the server does them.

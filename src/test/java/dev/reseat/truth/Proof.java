@@ -12,23 +12,29 @@ public final class Proof {
 
     /// Plays and prints; ends normally whatever the figures are.
     ///
-    /// @param args version, first seed, last seed; all three may come as one argument
+    /// @param args version, first seed, last seed, and `forwards` to go through kubectl; all may come as one argument
     public static void main(String[] args) {
         String[] words = String.join(" ", args).strip().split("\\s+", -1);
-        if (words.length != 3) {
-            throw new IllegalArgumentException("say version, first seed, last seed: 2.7.2 1 100");
+        boolean forwards = words.length == 4 && words[3].equals("forwards");
+        if (words.length != 3 && !forwards) {
+            throw new IllegalArgumentException(
+                    "say version, first seed, last seed: 2.7.2 1 100 [forwards]");
         }
         Report.writeAgain();
         long[] seeds =
                 LongStream.rangeClosed(Long.parseLong(words[1]), Long.parseLong(words[2]))
                         .toArray();
-        System.out.println(play(words[0], seeds));
+        System.out.println(play(words[0], forwards, seeds));
     }
 
     /// Plays seeds one after the other, on one cluster as far as that stays whole.
     static Summary play(String version, long... seeds) {
+        return play(version, false, seeds);
+    }
+
+    private static Summary play(String version, boolean forwards, long... seeds) {
         Summary summary = new Summary();
-        try (Laboratory laboratory = Laboratory.start(version)) {
+        try (Laboratory laboratory = Laboratory.start(version, forwards)) {
             for (long seed : seeds) {
                 play(laboratory, Scenario.of(seed, laboratory.product()), summary);
             }
