@@ -77,7 +77,7 @@ final class Pods {
     }
 
     private String suffix() {
-        return "." + tunnel.namespace() + ".pod";
+        return tunnel.hostOf("");
     }
 
     /// The names that a certificate may have. All pods share one, which names their service and no single pod.

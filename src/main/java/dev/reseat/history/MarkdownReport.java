@@ -336,7 +336,10 @@ final class MarkdownReport {
                                         .map(CellState::detail),
                                 run.outside().down().stream().map(ReloadEvent.DownMount::words))
                         .distinct()
-                        .flatMap(s -> PluginErrorGuide.explain(s, plan.traits().product()).stream())
+                        .flatMap(s ->
+                                PluginErrorGuide.explain(
+                                        s, plan.traits().product(), plan.nodes().getFirst().asked())
+                                        .stream())
                         .map(PluginErrorGuide.Advice::sentences)
                         .distinct()
                         .toList();

@@ -74,7 +74,10 @@ final class CureVerdict {
             }
             case Answer.Failed f -> {
                 String cure =
-                        PluginErrorGuide.explain(f.words(), plan.traits().product())
+                        PluginErrorGuide.explain(
+                                        f.words(),
+                                        plan.traits().product(),
+                                        plan.nodes().getFirst().asked())
                                 .map(PluginErrorGuide.Advice::sentences)
                                 .orElse("");
                 yield Optional.of(new Verdict(FAILED, not + ": " + f.words() + ".", cure));

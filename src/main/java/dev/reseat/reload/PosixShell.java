@@ -80,7 +80,7 @@ final class PosixShell implements CopyAs {
     }
 
     /// Quotes a text. If it has hidden characters, the shell makes it from their numbers, so that the command shows them.
-    private static String quoted(String text) {
+    static String quoted(String text) {
         if (text.codePoints().noneMatch(HiddenCharacters::hidden)) {
             return "'" + text.replace("'", "'\\''") + "'";
         }

@@ -5,10 +5,12 @@ import dev.reseat.vault.MountLocation;
 import dev.reseat.vault.Namespace;
 import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.ServerTraits;
+import dev.reseat.vault.Tunnel;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /// An immutable plan as the user reviewed it: requests in order, affected mounts, and left-out mounts with the reason.
 /// Running it never changes it.
@@ -39,6 +41,7 @@ public record ReloadPlan(
     /// @param unlisted why the reload may reach nodes that the plan doesn't list; empty if it lists all
     /// @param by the server's name for the owner of the token; may be empty
     /// @param note what the user wrote for the report, such as a ticket; may be empty
+    /// @param kubernetes null unless the cluster is reached through Kubernetes
     public record Origin(
             Instant madeAt,
             String connection,
@@ -48,12 +51,31 @@ public record ReloadPlan(
             ServerTraits traits,
             String unlisted,
             String by,
-            String note) {
+            String note,
+            Tunnel.@Nullable Kubernetes kubernetes) {
+
+        public Origin(
+                Instant madeAt,
+                String connection,
+                String address,
+                String cluster,
+                Namespace namespace,
+                ServerTraits traits,
+                String unlisted,
+                String by,
+                String note) {
+            this(madeAt, connection, address, cluster, namespace, traits, unlisted, by, note, null);
+        }
+
         /// Returns true if a connection leads to the plan's cluster and namespace. The same address is not enough: it can be a tunnel
         /// that leads elsewhere today.
         public boolean reachedBy(NodeAddress connected, Cluster now) {
             return address.equals(connected.value())
                     && namespace.equals(now.namespace())
+                    // A restored copy in another context has the same address and name.
+                    && (kubernetes == null
+                            || (now.tunnel().orElse(null) instanceof Tunnel.Kubernetes k
+                                    && k.context().equals(kubernetes.context())))
                     && (cluster.isEmpty() || now.name().isEmpty() || cluster.equals(now.name()));
         }
     }
@@ -94,7 +116,8 @@ public record ReloadPlan(
                         o.traits(),
                         o.unlisted(),
                         o.by(),
-                        note.strip());
+                        note.strip(),
+                        o.kubernetes());
         return with(noted, interrupted, checks);
     }
 

@@ -20,6 +20,7 @@ import dev.reseat.vault.Cluster;
 import dev.reseat.vault.ClusterSnapshot;
 import dev.reseat.vault.MountPath;
 import dev.reseat.vault.TestRead;
+import dev.reseat.vault.Tunnel;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -140,7 +141,10 @@ public final class Session {
                         connection.name(),
                         connection.address(),
                         connection.cluster().readOnly(),
-                        connection.cluster().entry()));
+                        connection.cluster().entry(),
+                        connection.cluster().tunnel().orElse(null) instanceof Tunnel.Kubernetes k
+                                ? k
+                                : null));
     }
 
     /// Asks the nodes of a draft for its programs. Changes nothing there. Blocks.

@@ -11,6 +11,10 @@ public final class PluginErrorGuide {
             Pattern.compile(
                     "(?:fork/exec|open|read|lstat|path:) +(/[^\\s:]+)", Pattern.CASE_INSENSITIVE);
 
+    /// Tells how to change a program in Kubernetes.
+    public static final String IN_PODS =
+            "In Kubernetes a copied file vanishes with its pod: put it into the image or init container, keep the old version there, and replace each pod.";
+
     /// An explanation of a server's words.
     ///
     /// @param cause one sentence
@@ -22,7 +26,8 @@ public final class PluginErrorGuide {
     }
 
     /// @param text a regular expression
-    /// @param cure `{path}` stands for the path of the plugin's program, `{cli}` for the server's own program
+    /// @param cure `{path}` stands for the path of the plugin's program, `{cli}` for the server's own program, `{pods}` for
+    ///     how to change a file in Kubernetes
     private record Known(Pattern text, String cause, String cure) {
         Known(String text, String cause, String cure) {
             this(Pattern.compile(text, Pattern.CASE_INSENSITIVE), cause, cure);
@@ -42,7 +47,7 @@ public final class PluginErrorGuide {
                             "cannot allocate memory|mlock|lock memory",
                             "The plugin may not lock its memory.",
                             "Allow it on that node: sudo setcap cap_ipc_lock=+ep {path}. Repeat this after each update"
-                                    + " of the file."),
+                                    + " of the file.{pods}"),
                     // hashicorp/vault#14129, sethvargo/vault-secrets-gen#39
                     new Known(
                             "token unwrap|no vault api_addr",
@@ -53,7 +58,7 @@ public final class PluginErrorGuide {
                     new Known(
                             "GLIBC\\w*_[\\d.]+\\S* not found",
                             "The program needs a newer C library than that node has.",
-                            "Copy a static build (CGO_ENABLED=0) to {path}, or one made on the same system."),
+                            "Copy a static build (CGO_ENABLED=0) to {path}, or one made on the same system.{pods}"),
                     // hashicorp/vault#11684
                     new Known(
                             "symbol not found|error loading shared librar",
@@ -63,13 +68,13 @@ public final class PluginErrorGuide {
                     new Known(
                             "checksums did not match",
                             "The file on that node isn’t the one that is registered.",
-                            "Compare the sha256sum of {path} with the catalog, then copy the right file or register this one."
+                            "Compare the sha256sum of {path} with the catalog, then copy the right file or register this one.{pods}"
                                     + " The catalog needs the sum of the program, not of its archive."),
                     // seen on OpenBao 2.6.1
                     new Known(
                             "exec format error",
                             "The program is built for another processor.",
-                            "Copy the build for that node’s architecture (uname -m) to {path}."),
+                            "Copy the build for that node’s architecture (uname -m) to {path}.{pods}"),
                     // execve(2)
                     new Known(
                             "text file busy",
@@ -80,13 +85,13 @@ public final class PluginErrorGuide {
                     new Known(
                             "(fork/exec|checksum: open|lstat) \\S+ permission denied",
                             "The server’s user may not read or execute the program.",
-                            "On that node: chmod 755 {path}. Also check the folders above it, and that its file system"
+                            "On that node: chmod 755 {path}.{pods} Also check the folders above it, and that its file system"
                                     + " isn’t mounted with noexec."),
                     // seen on Vault 1.21.4
                     new Known(
                             "error verifying checksum: read \\S+ is a directory",
                             "That path is a folder on that node.",
-                            "Move the program out of it, to exactly {path}."),
+                            "Move the program out of it, to exactly {path}.{pods}"),
                     // hashicorp/vault, vault/plugincatalog/plugin_catalog.go
                     new Known(
                             "cannot execute files outside of configured plugin directory",
@@ -96,7 +101,7 @@ public final class PluginErrorGuide {
                     new Known(
                             "(checksum: open|lstat) \\S+ no such file",
                             "The program is missing on that node, or the folder in which it belongs.",
-                            "Copy it there, so that {path} exists."),
+                            "Copy it there, so that {path} exists.{pods}"),
                     // errno(3)
                     new Known(
                             "stale (NFS )?file handle|input/output error",
@@ -112,7 +117,7 @@ public final class PluginErrorGuide {
                     new Known(
                             "fork/exec \\S+ operation not permitted",
                             "The program has a capability that the server’s container lacks, or a security module stops it.",
-                            "Start the container with IPC_LOCK, or take the capability away: sudo setcap -r {path}."
+                            "Start the container with IPC_LOCK, or take the capability away: sudo setcap -r {path}.{pods}"
                                     + " Otherwise, read the log of SELinux or AppArmor."),
                     // fork(2)
                     new Known(
@@ -255,13 +260,24 @@ public final class PluginErrorGuide {
     ///
     /// @param product the server that said it, whose commands the cure names
     public static Optional<Advice> explain(String words, Product product) {
-        return explain(words, product, Optional.empty());
+        return explain(words, product, false, Optional.empty());
     }
 
-    /// Explains a server's words about a known program.
+    /// Explains the words of a node, with a cure that fits where it runs.
+    public static Optional<Advice> explain(String words, Product product, NodeAddress node) {
+        return explain(words, product, node, Optional.empty());
+    }
+
+    /// Explains the words of a node about a known program.
     ///
     /// @param file its name in the catalog, for words that name no path
-    public static Optional<Advice> explain(String words, Product product, Optional<String> file) {
+    public static Optional<Advice> explain(
+            String words, Product product, NodeAddress node, Optional<String> file) {
+        return explain(words, product, Tunnel.Kubernetes.podAt(node).isPresent(), file);
+    }
+
+    private static Optional<Advice> explain(
+            String words, Product product, boolean inPod, Optional<String> file) {
         String path = program(words).or(() -> file).orElse("the program");
         return ALL.stream()
                 .filter(k -> k.text().matcher(words).find())
@@ -270,6 +286,7 @@ public final class PluginErrorGuide {
                         new Advice(
                                 k.cause(),
                                 k.cure()
+                                        .replace("{pods}", inPod ? " " + IN_PODS : "")
                                         .replace("{path}", path)
                                         .replace("{cli}", product.program())));
     }

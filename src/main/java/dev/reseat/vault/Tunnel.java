@@ -19,6 +19,7 @@ public sealed interface Tunnel {
 
         private static final Pattern NAMESPACE =
                 Pattern.compile("[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?");
+        private static final Pattern HOST = Pattern.compile("(.+)\\.[^.]+\\.pod");
         private static final Pattern POD = Pattern.compile("[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?");
 
         @Override
@@ -26,6 +27,17 @@ public sealed interface Tunnel {
             return contextProblem(context)
                     .or(() -> namespaceProblem(namespace))
                     .or(() -> podProblem(pod));
+        }
+
+        /// Returns the host that stands for a pod in a node's address. No name server knows it.
+        public String hostOf(String name) {
+            return name + "." + namespace + ".pod";
+        }
+
+        /// Returns the pod that a node's address stands for. Empty for any other address.
+        public static Optional<String> podAt(NodeAddress node) {
+            Matcher host = HOST.matcher(node.host());
+            return host.matches() ? Optional.of(host.group(1)) : Optional.empty();
         }
 
         public static Optional<String> contextProblem(String context) {

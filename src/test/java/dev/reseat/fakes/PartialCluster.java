@@ -44,6 +44,7 @@ abstract class PartialCluster implements Cluster {
     private String name = "";
     private Set<NodeAddress> named = Set.of();
     private final Map<String, NodeAddress> routes = new ConcurrentHashMap<>();
+    private volatile @Nullable Tunnel tunnel;
     private final AtomicInteger holds = new AtomicInteger();
     private final Set<NodeAddress> accepted = new HashSet<>();
     private final List<String> tested = new CopyOnWriteArrayList<>();
@@ -274,6 +275,10 @@ abstract class PartialCluster implements Cluster {
 
     @Override
     public Optional<Tunnel> tunnel() {
-        return Optional.empty();
+        return Optional.ofNullable(tunnel);
+    }
+
+    public void through(Tunnel way) {
+        tunnel = way;
     }
 }

@@ -27,6 +27,7 @@ import dev.reseat.vault.Probe;
 import dev.reseat.vault.TestRead;
 import dev.reseat.vault.TestResult;
 import dev.reseat.vault.Token;
+import dev.reseat.vault.Tunnel;
 import java.io.InputStream;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
@@ -110,7 +111,8 @@ class StoredJsonTest {
     @Test
     void everyRecordThatCanBeStoredHasASampleAndComesBackEqual() throws Exception {
         Set<Class<?>> sampled = new HashSet<>();
-        List<ReloadPlan> plans = new ArrayList<>(List.of(Samples.plan(), byPlugin(), told()));
+        List<ReloadPlan> plans =
+                new ArrayList<>(List.of(Samples.plan(), byPlugin(), told(), inPods()));
         plans.addAll(Samples.cures());
         for (ReloadPlan plan : plans) {
             classesIn(plan, sampled);
@@ -371,5 +373,24 @@ class StoredJsonTest {
             assertEquals(!entry.runtime().isEmpty(), json.contains("\"runtime\":"), json);
             assertEquals(plan, StoredJson.plan(json));
         }
+    }
+
+    private static ReloadPlan inPods() {
+        ReloadPlan p = Samples.plan();
+        ReloadPlan.Origin o = p.origin();
+        return p.with(
+                new ReloadPlan.Origin(
+                        o.madeAt(),
+                        "",
+                        "",
+                        "",
+                        o.namespace(),
+                        o.traits(),
+                        "",
+                        "",
+                        "",
+                        new Tunnel.Kubernetes("prod", "vault", "bao-0")),
+                p.interrupted(),
+                p.checks());
     }
 }

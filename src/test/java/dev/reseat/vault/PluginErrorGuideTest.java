@@ -88,7 +88,10 @@ class PluginErrorGuideTest {
     void theCatalogsFileIsNamedIfTheServerNamesNone() {
         String cure =
                 PluginErrorGuide.explain(
-                                "checksums did not match", Product.OPENBAO, Optional.of("corp_v2"))
+                                "checksums did not match",
+                                Product.OPENBAO,
+                                new NodeAddress("https://bao-0:8200"),
+                                Optional.of("corp_v2"))
                         .orElseThrow()
                         .cure();
         assertTrue(cure.startsWith("Compare the sha256sum of corp_v2 with"), cure);

@@ -47,12 +47,14 @@ final class Checks {
             case ReloadTarget.ActiveNode _ -> {
                 token();
                 new NodeChecks(snapshot, plan, found).stepDown();
-                StandbyFiles.ofPlainStandbys(snapshot, found).ifPresent(StandbyFiles::forStepDown);
+                StandbyFiles.ofPlainStandbys(snapshot, found)
+                        .ifPresent(files -> files.forStepDown(plan));
             }
             case ReloadTarget.CatalogEntry entry -> {
                 token();
                 new CatalogChangeChecks(assessment, found).add(entry);
                 new ConnectionChecks(snapshot, plan, found).removal(entry);
+                new StandbyFiles(snapshot, found).forRegistration(plan, entry);
             }
             case ReloadTarget.Connections c -> {
                 token();

@@ -62,7 +62,7 @@ record NodeChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) {
             found.pass(Code.HAS_SUCCESSOR, "Another node can take over.");
         }
         if (!plan.traits().othersRunPlugins()) {
-            new StandbyFiles(snapshot, found).forStepDown();
+            new StandbyFiles(snapshot, found).forStepDown(plan);
         }
     }
 

@@ -24,6 +24,7 @@ import dev.reseat.vault.PluginBuild;
 import dev.reseat.vault.ServerTraits;
 import dev.reseat.vault.TestRead;
 import dev.reseat.vault.TokenFacts;
+import dev.reseat.vault.Tunnel;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -45,10 +46,15 @@ public final class Planner {
     /// @param name the user's name for it
     /// @param readOnly true if it sends no request that changes the server
     /// @param entry the address through which the cluster is read now
+    /// @param kubernetes null unless the cluster is reached through Kubernetes
     public record Destination(
-            String name, NodeAddress address, boolean readOnly, NodeAddress entry) {
+            String name,
+            NodeAddress address,
+            boolean readOnly,
+            NodeAddress entry,
+            Tunnel.@Nullable Kubernetes kubernetes) {
         public Destination(String name, NodeAddress address, boolean readOnly) {
-            this(name, address, readOnly, address);
+            this(name, address, readOnly, address, null);
         }
 
         public Destination(String name, NodeAddress address) {
@@ -119,7 +125,8 @@ public final class Planner {
                                 traits,
                                 ExpectedNodes.unlisted(snapshot, choice.scope()),
                                 snapshot.token().known().map(TokenFacts::displayName).orElse(""),
-                                ""),
+                                "",
+                                connection.kubernetes()),
                         choice,
                         cut.mounts(),
                         nodes,

@@ -5,7 +5,9 @@ import dev.reseat.reload.Check.Code;
 import dev.reseat.reload.Expectation;
 import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.Plurals;
+import dev.reseat.reload.PodCommands;
 import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.Risk;
 import dev.reseat.vault.Catalog;
 import dev.reseat.vault.ClusterSnapshot;
@@ -13,9 +15,11 @@ import dev.reseat.vault.EntrySource;
 import dev.reseat.vault.Mount;
 import dev.reseat.vault.NextStart;
 import dev.reseat.vault.Node;
+import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.NodeRole;
 import dev.reseat.vault.Part;
 import dev.reseat.vault.Plugin;
+import dev.reseat.vault.PluginErrorGuide;
 import dev.reseat.vault.Raft;
 import dev.reseat.vault.ServerTraits;
 import java.util.LinkedHashSet;
@@ -114,8 +118,8 @@ final class StandbyFiles {
                             Check.Level.NOTE,
                             Code.NEEDS_FILE,
                             standbys,
-                            text,
-                            command(p, named())));
+                            text + inPods(plan, p),
+                            command(plan, p, named())));
         }
     }
 
@@ -150,8 +154,38 @@ final class StandbyFiles {
                             Check.Level.WARNING,
                             Code.NEEDS_FILE,
                             absent,
-                            text,
-                            command(p, absent)));
+                            text + inPods(plan, p),
+                            command(plan, p, absent)));
+        }
+    }
+
+    private String inPods(ReloadPlan plan, Plugin row) {
+        return plan.origin().kubernetes() == null || fromImage(row)
+                ? ""
+                : " " + PluginErrorGuide.IN_PODS;
+    }
+
+    private List<NodeAddress> addresses() {
+        return snapshot.nodes().known().orElse(List.of()).stream().map(Node::asked).toList();
+    }
+
+    /// Tells how the program of a new entry gets into pods.
+    void forRegistration(ReloadPlan plan, ReloadTarget.CatalogEntry entry) {
+        if (!entry.removes() && entry.image().isEmpty()) {
+            String file = PLAIN.matcher(entry.command()).matches() ? entry.command() : "FILE";
+            PodCommands.of(plan)
+                    .ifPresent(pods ->
+                            found.add(
+                                    new Check(
+                                            Check.Level.NOTE,
+                                            Code.NEEDS_FILE,
+                                            List.of(),
+                                            "Every pod needs the program first. "
+                                                    + PluginErrorGuide.IN_PODS,
+                                            pods.checksum(
+                                                    addresses(),
+                                                    "PLUGIN_DIRECTORY/" + file,
+                                                    entry.build().sha256()))));
         }
     }
 
@@ -176,7 +210,7 @@ final class StandbyFiles {
     }
 
     /// Adds a warning about all programs, because the next active node starts every mount.
-    void forStepDown() {
+    void forStepDown(ReloadPlan plan) {
         Set<Plugin> programs = snapshot.programs();
         Set<String> gone = new LinkedHashSet<>();
         for (Mount m : snapshot.mounts()) {
@@ -203,7 +237,7 @@ final class StandbyFiles {
                                     + Plurals.some(programs.stream().map(Plugin::fullName).toList())
                                     + ".",
                             programs.stream()
-                                    .map(p -> command(p, named()))
+                                    .map(p -> command(plan, p, named()))
                                     .filter(command -> !command.isEmpty())
                                     .collect(Collectors.joining("\n"))));
         }
@@ -219,11 +253,16 @@ final class StandbyFiles {
 
     /// Copies to another name first, because a server may start the file meanwhile. Words in capitals are left to the user: no API
     /// tells them.
-    private String command(Plugin row, List<String> nodes) {
+    private String command(ReloadPlan plan, Plugin row, List<String> nodes) {
         if (fromImage(row)) {
             return "";
         }
         String file = file(row);
+        Optional<PodCommands> pods = PodCommands.of(plan);
+        if (pods.isPresent()) {
+            return pods.get()
+                    .checksum(addresses(), "PLUGIN_DIRECTORY/" + file, row.build().sha256());
+        }
         String check =
                 row.build().withoutSum()
                         ? ""

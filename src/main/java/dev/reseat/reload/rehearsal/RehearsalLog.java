@@ -52,7 +52,8 @@ final class RehearsalLog implements AutoCloseable {
                                 from.traits(),
                                 "",
                                 from.by(),
-                                ""),
+                                "",
+                                from.kubernetes()),
                         new ReloadChoice(
                                 new ReloadTarget.Rehearsal(
                                         change.type(), change.plugin(), change.to(), mount.path()),

@@ -13,6 +13,7 @@ import dev.reseat.reload.rehearsal.RehearsalResult.Missing;
 import dev.reseat.reload.rehearsal.RehearsalResult.Outcome;
 import dev.reseat.reload.rehearsal.RehearsalResult.Starts;
 import dev.reseat.reload.rehearsal.RehearsalResult.Trial;
+import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.NodeRole;
 import dev.reseat.vault.PluginErrorGuide;
 import dev.reseat.vault.PluginType;
@@ -151,7 +152,8 @@ public final class TrialWords {
             switch (t.outcome()) {
                 case Awaited _ -> {}
                 case Starts _ -> starts.add(t);
-                case Fails f -> add(fails, explained(f.words(), traits.product()), t);
+                case Fails f ->
+                        add(fails, explained(f.words(), traits.product(), t.node().asked()), t);
                 case CannotTell(String why) -> add(unknown, why, t);
             }
         }
@@ -208,10 +210,10 @@ public final class TrialWords {
     }
 
     /// Explains a server's words, or quotes their beginning.
-    public static String explained(String words, Product product) {
+    public static String explained(String words, Product product, NodeAddress node) {
         String flat = words.strip().replaceAll("\\s+", " ");
         String quoted = flat.length() > QUOTED ? flat.substring(0, QUOTED) + "…" : flat;
-        return PluginErrorGuide.explain(words, product)
+        return PluginErrorGuide.explain(words, product, node)
                         .map(PluginErrorGuide.Advice::sentences)
                         .orElse("The server says: " + quoted)
                 + (aboutFile(words) ? "" : NO_ENVIRONMENT);

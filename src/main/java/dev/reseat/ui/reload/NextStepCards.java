@@ -7,6 +7,7 @@ import dev.reseat.reload.NextStep.Kind;
 import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.Plurals;
+import dev.reseat.reload.PodCommands;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadRun;
 import dev.reseat.ui.kit.Action;
@@ -154,12 +155,12 @@ final class NextStepCards {
             return Line.step(Messages.text("run.hangs", RunFacts.named(nodes)));
         }
         Optional<PlannedMount> mount = RunFacts.broken(run, damage);
+        Optional<PluginBuild> wanted =
+                mount.flatMap(NextStepCards::expected).filter(build -> !build.sha256().isEmpty());
         Optional<Action> sum =
-                mount.flatMap(NextStepCards::expected)
-                        .filter(build -> !build.sha256().isEmpty())
-                        .map(build ->
-                                Action.copy("run-copy-sum", build.sha256())
-                                        .named(Messages.text("run.copy.sum", build.shortSha())));
+                wanted.map(build ->
+                        Action.copy("run-copy-sum", build.sha256())
+                                .named(Messages.text("run.copy.sum", build.shortSha())));
         // says only what follows from another failure
         List<String> messages =
                 RunFacts.messages(run, damage).stream()
@@ -170,7 +171,12 @@ final class NextStepCards {
         Optional<Advice> advice =
                 messages.stream()
                         .flatMap(w ->
-                                PluginErrorGuide.explain(w, plan.traits().product(), file).stream())
+                                PluginErrorGuide.explain(
+                                        w,
+                                        plan.traits().product(),
+                                        plan.nodes().getFirst().asked(),
+                                        file)
+                                        .stream())
                         .findFirst();
         if (!usual && advice.isEmpty()) {
             return Line.step(Messages.text("run.log", RunFacts.named(nodes)));
@@ -184,6 +190,26 @@ final class NextStepCards {
                         String.join(", ", programs),
                         programs.size(),
                         RunFacts.named(nodes));
+        Optional<PodCommands> pods = PodCommands.of(plan);
+        if (pods.isPresent()
+                && (usual || messages.stream().anyMatch(PluginErrorGuide::lacksProgram))) {
+            String path =
+                    messages.stream()
+                            .flatMap(w -> PluginErrorGuide.program(w).stream())
+                            .findFirst()
+                            .orElse("PLUGIN_DIRECTORY/" + file.orElse("FILE"));
+            String check =
+                    pods.get()
+                            .checksum(
+                                    run.nodes().stream().map(PlannedNode::asked).toList(),
+                                    path,
+                                    wanted.map(PluginBuild::sha256).orElse(""));
+            String needs =
+                    Messages.text("run.pods", String.join(", ", programs), RunFacts.named(nodes));
+            return Line.step(
+                    advice.map(Advice::cause).orElse(needs) + " " + PluginErrorGuide.IN_PODS,
+                    Action.copy("run-copy-check", check).named(Messages.text("run.pods.check")));
+        }
         return Line.step(
                 advice.map(Advice::sentences).orElse(copy),
                 Optional.of(nodes)

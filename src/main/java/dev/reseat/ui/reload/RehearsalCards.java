@@ -171,7 +171,9 @@ final class RehearsalCards {
                         .flatMap(copying)
                         .stream()
                         .toArray(Action[]::new);
-        String why = TrialWords.explained(words, plan.traits().product());
+        String why =
+                TrialWords.explained(
+                        words, plan.traits().product(), plan.nodes().getFirst().asked());
         return card(
                         before,
                         Tone.DANGER,

@@ -1,13 +1,16 @@
 package dev.reseat.ui.reload;
 
 import dev.reseat.reload.CopyAs;
+import dev.reseat.reload.PodCommands;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.Step;
 import dev.reseat.ui.kit.PanelWidgets;
 import dev.reseat.ui.kit.TextClipboard;
 import dev.reseat.ui.kit.Visibility;
 import dev.reseat.ui.text.Messages;
+import dev.reseat.vault.NodeAddress;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -88,14 +91,21 @@ public final class RequestView extends VBox {
         item(
                 "curl" + id,
                 Messages.text("reload.copy.command", "curl", name),
-                s -> shell.curl(s.wire(), s.asked()));
+                s -> command(s, at -> shell.curl(s.wire(), at)));
         for (String program : List.of("vault", "bao")) {
             item(
                     program + id,
                     Messages.text("reload.copy.command", program, name),
-                    s -> shell.cli(program, s.wire(), s.asked()));
+                    s -> command(s, at -> shell.cli(program, s.wire(), at)));
         }
         copy.getItems().add(new SeparatorMenuItem());
+    }
+
+    private String command(Step step, Function<NodeAddress, String> request) {
+        return Optional.ofNullable(plan)
+                .flatMap(PodCommands::of)
+                .map(pods -> pods.forwarded(step.asked(), request))
+                .orElseGet(() -> request.apply(step.asked()));
     }
 
     private void item(String id, String title, Function<Step, String> as) {

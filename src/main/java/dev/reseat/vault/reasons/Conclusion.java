@@ -24,7 +24,13 @@ record Conclusion(Evidence e) {
             case MountState.Down _ when e.assessed().next() instanceof NextStart.NoRow ->
                     register();
             case MountState.Down _ ->
-                    PluginErrorGuide.explain(e.serverError(), e.traits().product())
+                    e.snapshot()
+                            .active()
+                            .map(n ->
+                                    PluginErrorGuide.explain(
+                                            e.serverError(), e.traits().product(), n.asked()))
+                            .orElseGet(() ->
+                                    PluginErrorGuide.explain(e.serverError(), e.traits().product()))
                             .map(PluginErrorGuide.Advice::sentences)
                             .orElse("Fix what the server reports, then reload this mount.");
             case MountState.CannotSave s -> s.why();

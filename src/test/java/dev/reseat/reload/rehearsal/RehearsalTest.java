@@ -245,10 +245,13 @@ class RehearsalTest {
     void aFailureThatEnvironmentVariablesMayExplainSaysThatTheyWereLeftOut() {
         String exits = "plugin exited before we could connect";
         assertTrue(
-                TrialWords.explained(exits, Product.OPENBAO)
+                TrialWords.explained(exits, Product.OPENBAO, new NodeAddress("https://bao-0:8200"))
                         .contains("without environment variables"));
         assertFalse(
-                TrialWords.explained("checksums did not match", Product.OPENBAO)
+                TrialWords.explained(
+                                "checksums did not match",
+                                Product.OPENBAO,
+                                new NodeAddress("https://bao-0:8200"))
                         .contains("without environment variables"));
     }
 

@@ -6,9 +6,10 @@ import dev.reseat.ui.kit.Line;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.Tone;
 import dev.reseat.vault.PluginBlock;
+import dev.reseat.vault.PluginErrorGuide;
 
 /// Tells the user how to declare a version, or what the catalog has under it. Pure.
-record DeclarationCard(Declaration declaration) {
+record DeclarationCard(Declaration declaration, boolean inPods) {
     Card card() {
         String version = declaration.block().build().version();
         return switch (declaration.state()) {
@@ -30,7 +31,13 @@ record DeclarationCard(Declaration declaration) {
         String program = block.image().isEmpty() ? "version.declare.file" : "version.declare.image";
         return Card.section("version-declare", "")
                 .with(
-                        Line.step(Messages.text(program, block.file())),
+                        Line.step(
+                                inPods && block.image().isEmpty()
+                                        ? Messages.text(
+                                                "version.declare.pods",
+                                                block.file(),
+                                                PluginErrorGuide.IN_PODS)
+                                        : Messages.text(program, block.file())),
                         Line.step(
                                 Messages.text(
                                         "version.declare.add",

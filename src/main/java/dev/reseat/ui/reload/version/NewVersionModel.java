@@ -19,6 +19,7 @@ import dev.reseat.ui.text.VerdictBadge;
 import dev.reseat.vault.Assessment;
 import dev.reseat.vault.EntrySource;
 import dev.reseat.vault.PluginType;
+import dev.reseat.vault.Tunnel;
 import dev.reseat.vault.signin.Environment;
 import java.nio.file.Path;
 import java.util.List;
@@ -186,6 +187,11 @@ public final class NewVersionModel {
         return session.get()
                 .filter(_ -> !inherited.get().awaited() && problem(form).isEmpty())
                 .flatMap(on -> shownProperty().get().map(now -> on.draft(now, form.choice())));
+    }
+
+    boolean inPods() {
+        return connection.get().flatMap(c -> c.cluster().tunnel()).orElse(null)
+                instanceof Tunnel.Kubernetes;
     }
 
     /// Returns the connection whose name the user has to type. Empty if there is none, or nothing is sent.

@@ -389,7 +389,7 @@ public final class NewVersionView extends Overlay {
                         .with(new Line(Line.Mark.WARNING, followers));
         return Stream.concat(
                         Stream.of(latest).filter(card -> !card.empty()),
-                        now.map(d -> new DeclarationCard(d).card()).stream())
+                        now.map(d -> new DeclarationCard(d, model.inPods()).card()).stream())
                 .toList();
     }
 

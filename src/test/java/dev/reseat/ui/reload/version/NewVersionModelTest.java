@@ -195,7 +195,7 @@ class NewVersionModelTest {
         declared(Map.of(same, EntrySource.API), same);
         assertEquals(Declaration.State.REGISTERED, awaited(form));
         assertFalse(
-                new DeclarationCard(model.declaration(form).orElseThrow())
+                new DeclarationCard(model.declaration(form).orElseThrow(), false)
                         .card()
                         .text()
                         .contains("sha256sum"));
