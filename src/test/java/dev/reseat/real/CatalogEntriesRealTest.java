@@ -19,6 +19,7 @@ import dev.reseat.reload.NextStep;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.Verdict;
+import dev.reseat.reload.plan.Inheritance;
 import dev.reseat.servers.Await;
 import dev.reseat.servers.DevServer;
 import dev.reseat.servers.ImageRegistry;
@@ -156,10 +157,11 @@ class CatalogEntriesRealTest {
     }
 
     @Test
-    void vaultKeepsItsOwnEnginesAndDoesNotNameAnOldMountsPlugin() throws IOException {
+    void ownEnginesArgumentsAndAMountOfTypePluginOnVault() throws IOException {
         try (DevServer server = DevServer.start("old-mounts", VaultBinary.standard());
                 Operator operator = Operator.at(server)) {
             ownEnginesStay(server, operator);
+            argumentsAreRead(server, operator);
 
             PluginFile unversioned = LabPlugins.engineWithoutSharing("");
             server.install(unversioned);
@@ -174,6 +176,43 @@ class CatalogEntriesRealTest {
             assertEquals(Verdict.Word.ACCEPTED, verdict.word(), verdict::toString);
             assertNotEquals(before, server.setUp().info("legacy").pid());
         }
+    }
+
+    private void argumentsAreRead(DevServer server, Operator operator) {
+        old.installInto(server.node().pluginDirectory());
+        next.installInto(server.node().pluginDirectory());
+        List<String> arguments = List.of("-tls-server-name=a \"b\" ü");
+        server.api()
+                .post(
+                        "sys/plugins/catalog/secret/" + old.name(),
+                        Map.of(
+                                "version",
+                                old.version(),
+                                "sha256",
+                                old.sha256(),
+                                "command",
+                                old.command(),
+                                "args",
+                                arguments,
+                                "env",
+                                List.of("COLOR=blue")))
+                .ok();
+        server.setUp().mount("docs", old);
+
+        Assessment now = Assessment.of(operator.read());
+        assertEquals(
+                arguments,
+                Inheritance.read(operator.cluster(), now, PluginType.SECRET, old.name())
+                        .orElseThrow()
+                        .arguments());
+        ReloadPlan bare = operator.plan(change(registration(next)));
+        assertHas(bare, Code.ARGUMENTS_DROPPED, "1 argument");
+        assertHas(bare, Code.VARIABLES_UNREAD, old.version());
+        verified(operator, bare);
+        assertHas(
+                operator.plan(move("docs/", next.version())),
+                Code.ARGUMENTS_DROPPED,
+                next.version());
     }
 
     /// Stores the plugin's mount as Vault before 1.0 did, and lets the server load its tables again.

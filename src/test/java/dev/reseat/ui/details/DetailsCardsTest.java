@@ -1,7 +1,10 @@
 package dev.reseat.ui.details;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.fakes.OddEntries;
 import dev.reseat.fakes.PastRun;
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.fakes.SampleNodes;
@@ -326,5 +329,25 @@ class DetailsCardsTest extends DetailsSetup {
                         SampleCluster.READ.minusSeconds(silentFor),
                         null,
                         n.clusterAddress()));
+    }
+
+    private String odd(String plugin) {
+        return cards(OddEntries.snapshot(), new DetailsTarget.OfPlugin(PluginType.SECRET, plugin))
+                .stream()
+                .map(DetailsCardsTest::said)
+                .collect(Collectors.joining("\n"));
+    }
+
+    @Test
+    void anEntryThatAnOldMountMayRunIsNotCalledUnused() {
+        String said = odd("old-pki");
+        assertTrue(said.contains("legacy/ may run it"), said);
+        assertFalse(said.contains("No mount"), said);
+    }
+
+    @Test
+    void noMoveIsOfferedThatWouldChangeNothing() {
+        assertFalse(odd("kv").contains("- Move"), odd("kv"));
+        assertFalse(odd("docs").contains("- Move"), odd("docs"));
     }
 }

@@ -6,6 +6,7 @@ import static dev.reseat.ui.window.Gallery.whole;
 
 import dev.reseat.fakes.FakeCluster;
 import dev.reseat.fakes.FakePast;
+import dev.reseat.fakes.OddEntries;
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.vault.ClusterSnapshot;
@@ -98,6 +99,20 @@ class DetailsPicturesTest {
                         "details-test-read-refused",
                         w -> tested(w, "auth/corp/login"),
                         "Reading this path may create credentials or a token."),
+                picture(
+                        "details-unnamed",
+                        w -> w.show(OddEntries.snapshot()).open(mount("legacy/")),
+                        "unknown version"),
+                small(
+                        "details-maybe-used",
+                        w ->
+                                w.show(OddEntries.snapshot())
+                                        .open(plugin(PluginType.SECRET, "old-pki")),
+                        "legacy/ may run it"),
+                picture(
+                        "details-own-engine",
+                        w -> w.show(OddEntries.snapshot()).open(mount("secret/")),
+                        "builtin"),
                 picture(
                         "details-builtin",
                         w -> w.open(plugin(PluginType.SECRET, "kv")),

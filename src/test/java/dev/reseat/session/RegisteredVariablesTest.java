@@ -1,0 +1,78 @@
+package dev.reseat.session;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.reseat.fakes.Example;
+import dev.reseat.fakes.FakeClock;
+import dev.reseat.fakes.MemoryJournal;
+import dev.reseat.fakes.MemoryThrowAwayMounts;
+import dev.reseat.fakes.Plans;
+import dev.reseat.reload.Journal;
+import dev.reseat.reload.JournalException;
+import dev.reseat.reload.Pace;
+import dev.reseat.reload.ReloadChoice;
+import dev.reseat.reload.ReloadEvent;
+import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.ReloadScope;
+import dev.reseat.reload.ReloadTarget.CatalogEntry;
+import dev.reseat.reload.Verdict;
+import dev.reseat.reload.Verdicts;
+import dev.reseat.reload.rehearsal.PluginChange;
+import dev.reseat.vault.PluginType;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class RegisteredVariablesTest {
+    private static final PluginChange CHANGE =
+            new PluginChange(PluginType.SECRET, "docs", Plans.OLD, Plans.NEW);
+
+    private final MemoryJournal journal = new MemoryJournal();
+    private final RunHistory history =
+            new JournaledRuns(
+                    () -> journal, new FakeClock(), Runnable::run, new MemoryThrowAwayMounts());
+
+    /// Records a registration, and returns its address.
+    private String registered(List<String> variables, Verdict.Word word) throws JournalException {
+        CatalogEntry entry =
+                new CatalogEntry(
+                        PluginType.SECRET, "docs", Plans.NEW, false, "docs", 0, variables, "");
+        ReloadPlan plan =
+                Plans.of(
+                        Example.snapshot(Example.VAULT_1_20, List.of(), List.of()),
+                        new ReloadChoice(entry, ReloadScope.LOCAL, Pace.CAREFUL));
+        try (Journal.RunLog log = journal.begin(plan)) {
+            log.append(
+                    new ReloadEvent.Closed(
+                            1, Example.START, new Verdict(word, "", ""), Verdicts.RULES),
+                    true);
+        }
+        return plan.origin().address();
+    }
+
+    @Test
+    void theyCountForThatBuildAtThatAddress() throws JournalException {
+        String address = registered(List.of("HTTPS_PROXY"), Verdict.Word.VERIFIED);
+        assertTrue(RegisteredVariables.has(history, address, CHANGE));
+        assertFalse(RegisteredVariables.has(history, "https://other.example.com", CHANGE));
+        assertFalse(
+                RegisteredVariables.has(
+                        history,
+                        address,
+                        new PluginChange(PluginType.SECRET, "docs", Plans.NEW, Plans.OLD)));
+    }
+
+    @Test
+    void aRegistrationWithoutVariablesHasNone() throws JournalException {
+        assertFalse(
+                RegisteredVariables.has(
+                        history, registered(List.of(), Verdict.Word.VERIFIED), CHANGE));
+    }
+
+    @Test
+    void aRefusedRegistrationDoesNotCount() throws JournalException {
+        assertFalse(
+                RegisteredVariables.has(
+                        history, registered(List.of("HTTPS_PROXY"), Verdict.Word.REFUSED), CHANGE));
+    }
+}
