@@ -9,7 +9,6 @@ import dev.reseat.fakes.FakeClock;
 import dev.reseat.fakes.FakeCluster;
 import dev.reseat.fakes.LivingCluster;
 import dev.reseat.fakes.Plans;
-import dev.reseat.fakes.SampleCluster;
 import dev.reseat.reload.plan.Planner;
 import dev.reseat.vault.Assessment;
 import dev.reseat.vault.ClusterSnapshot;
@@ -111,8 +110,9 @@ class PodAdviceTest {
     @Test
     void theSameAddressWithoutThatContextDoesNotReachThePlan() {
         ReloadPlan plan = move();
-        FakeCluster cluster = new FakeCluster(SampleCluster.full());
-        cluster.called(plan.origin().cluster());
+        FakeCluster cluster =
+                new FakeCluster(
+                        new LivingCluster(Example.VAULT_1_20, 1, new FakeClock()).snapshot());
 
         cluster.through(PODS);
         assertTrue(plan.origin().reachedBy(SERVICE, cluster));

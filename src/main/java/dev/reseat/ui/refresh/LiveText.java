@@ -105,6 +105,8 @@ public record LiveText(BadgeText pill, String little, String line) {
             case VaultFailure.RateLimited _ -> Messages.text("live.rateLimit");
             case VaultFailure.Unreachable _, VaultFailure.TimedOut _ ->
                     Messages.text("live.noAnswer");
+            case VaultFailure.OtherCluster _ -> Messages.text("live.otherCluster");
+            case VaultFailure.RouteFailed _ -> Messages.text("live.noRoute");
             case VaultFailure.Untrusted _,
                     VaultFailure.TlsFailed _,
                     VaultFailure.Denied _,
@@ -118,8 +120,6 @@ public record LiveText(BadgeText pill, String little, String line) {
                     VaultFailure.NotAccepted _,
                     VaultFailure.TokenWithheld _,
                     VaultFailure.AddressShared _,
-                    VaultFailure.OtherCluster _,
-                    VaultFailure.RouteFailed _,
                     VaultFailure.TooLarge _,
                     VaultFailure.NoToken _ ->
                     Messages.text("live.notRead");
