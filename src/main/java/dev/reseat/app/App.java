@@ -15,6 +15,7 @@ import dev.reseat.reload.ReloadRun;
 import dev.reseat.session.JournaledRuns;
 import dev.reseat.session.LeftRun;
 import dev.reseat.tour.Tour;
+import dev.reseat.tunnel.Tunnels;
 import dev.reseat.ui.kit.Theme;
 import dev.reseat.ui.reload.ReloadModel;
 import dev.reseat.ui.state.Notifications;
@@ -22,6 +23,7 @@ import dev.reseat.ui.state.OpenWindows;
 import dev.reseat.ui.state.PracticeStart;
 import dev.reseat.ui.state.SavedConnections;
 import dev.reseat.ui.state.Threads;
+import dev.reseat.ui.state.TunnelPrompts;
 import dev.reseat.ui.state.UiServices;
 import dev.reseat.ui.text.Notice;
 import dev.reseat.ui.window.Link;
@@ -30,7 +32,6 @@ import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.ServerAddress;
 import dev.reseat.vault.signin.EnvironmentDefaults;
 import dev.reseat.vault.signin.EnvironmentDefaults.Sourced;
-import dev.reseat.vault.signin.SignIn;
 import java.time.Clock;
 import java.time.ZoneId;
 import java.util.ArrayDeque;
@@ -62,10 +63,11 @@ final class App implements AutoCloseable {
     private volatile EnvironmentDefaults offer;
 
     private final JournaledRuns runs;
-    private final SignIn signIn;
+    private final HttpSignIn signIn;
     private final PreferencesFile looks;
     private final SavedConnections connections;
     private final Keychain keychain;
+    private final Tunnels tunnels;
     private final SeenClusters seen;
     private final OpenWindows shared = new Opener();
     private final AppWindow first;
@@ -82,11 +84,18 @@ final class App implements AutoCloseable {
     /// @param defaults the administrator's defaults for all users
     /// @param window runs work on the window's thread
     App(Directories folders, Defaults defaults, Executor window) {
-        this(folders, defaults, window, new SystemKeychain());
+        this(folders, defaults, window, new SystemKeychain(), Tunnels.ofUser());
     }
 
     /// @param keychain stores secrets if the user wants that
-    App(Directories folders, Defaults defaults, Executor window, Keychain keychain) {
+    /// @param tunnels runs the user's kubectl and ssh
+    App(
+            Directories folders,
+            Defaults defaults,
+            Executor window,
+            Keychain keychain,
+            Tunnels tunnels) {
+        this.tunnels = tunnels;
         this.keychain = keychain;
         List<String> trouble = new ArrayList<>(defaults.trouble());
         Background io = opened(new Background());
@@ -133,8 +142,16 @@ final class App implements AutoCloseable {
                         shared,
                         keychain,
                         new Notifications(threads),
-                        seen);
-        AppWindow made = opened(new AppWindow(services, signIn, offer, runs));
+                        seen,
+                        tunnels,
+                        new TunnelPrompts(threads.fx()));
+        AppWindow made =
+                opened(
+                        new AppWindow(
+                                services,
+                                signIn.through(tunnels, services.prompts()),
+                                offer,
+                                runs));
         windows.add(made);
         return made;
     }

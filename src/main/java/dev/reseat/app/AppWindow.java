@@ -153,6 +153,7 @@ final class AppWindow implements AutoCloseable {
         services.windows().tell(this, Optional.empty());
         Optional<Connection> ended = model.connectionProperty().get();
         model.close();
+        services.prompts().close();
         shown = null;
         services.threads()
                 .background()

@@ -175,8 +175,7 @@ public final class HttpSignIn implements SignIn {
         if (met.seal().closed()) {
             throw new RequestFailedException(new VaultFailure.Sealed(tried, met.seal()));
         }
-        String expected = server.route().clusterId();
-        if (!expected.isEmpty() && !expected.equals(met.clusterId())) {
+        if (!server.route().admits(met.clusterId())) {
             throw new RequestFailedException(
                     new VaultFailure.OtherCluster(tried, met.clusterId(), met.clusterName()));
         }

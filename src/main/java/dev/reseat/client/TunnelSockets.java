@@ -50,9 +50,18 @@ final class TunnelSockets extends SocketFactory {
     @Override
     public Socket createSocket() {
         return new Socket(Proxy.NO_PROXY) {
+            private volatile int port;
+
+            // TLS files the certificate under this port, so it must be the server's.
+            @Override
+            public int getPort() {
+                return port;
+            }
+
             @Override
             public void connect(SocketAddress wanted, int timeout) throws IOException {
                 InetSocketAddress target = (InetSocketAddress) wanted;
+                port = target.getPort();
                 super.connect(entrance.to(target.getHostString()), timeout);
                 if (socks) {
                     int usual = getSoTimeout();

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Makes the address and the login from a connection and its secrets. Doesn't block: [KeychainSecrets] adds what the keychain
@@ -53,7 +54,8 @@ public record ConnectionAccess(
                         ProxyAddress.of(connection.extras().proxy()),
                         offered().headers(address()).with(headers),
                         connection.route().tunnel().orElse(null),
-                        connection.cluster().id()));
+                        connection.cluster().id(),
+                        Set.of()));
     }
 
     /// Returns null if there is none, or if its passphrase is missing.
@@ -91,11 +93,11 @@ public record ConnectionAccess(
         return offered().token(address());
     }
 
-    /// Keeps the environment's secrets from a loopback address behind a tunnel, which is another computer's.
+    /// Keeps the environment's secrets from a tunnel, behind which the same address may be another server.
     private EnvironmentSecrets offered() {
-        return address().local() && !connection.route().direct()
-                ? new EnvironmentSecrets(EnvironmentDefaults.NOTHING)
-                : environment;
+        return connection.route().direct()
+                ? environment
+                : new EnvironmentSecrets(EnvironmentDefaults.NOTHING);
     }
 
     /// Finds the first field without which no server accepts the sign-in. The keychain may have a secret, which only reading shows.

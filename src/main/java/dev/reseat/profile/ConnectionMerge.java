@@ -47,7 +47,7 @@ public final class ConnectionMerge {
     }
 
     private static Object place(SavedConnection connection) {
-        return Map.entry(connection.name(), connection.address());
+        return List.of(connection.name(), connection.address(), connection.route().origin());
     }
 
     private static Set<String> names(List<SavedConnection> connections) {

@@ -20,6 +20,8 @@ public record ConnectionMistake(Kind kind, String value, String why) {
             "([\\w-]{1,63}([.][\\w-]{1,63})*)?|[\\da-fA-F.]*:[\\da-fA-F.]*:[\\da-fA-F.:]*";
 
     public enum Kind {
+        /// A name of the way through Kubernetes or SSH.
+        TUNNEL,
         ADDRESS,
         NAMESPACE,
         PATH,
@@ -37,7 +39,12 @@ public record ConnectionMistake(Kind kind, String value, String why) {
     /// @param texts the fields of a connection by name, as typed or from [SavedConnection#texts()]
     public static Optional<ConnectionMistake> in(
             Map<String, String> texts, EnteredSecrets entered) {
-        return explained(Kind.ADDRESS, "", ServerAddress.problemWith(text(texts, "address")))
+        return explained(Kind.TUNNEL, "", SavedConnection.of(texts).route().problem())
+                .or(() ->
+                        explained(
+                                Kind.ADDRESS,
+                                "",
+                                ServerAddress.problemWith(text(texts, "address"))))
                 .or(() -> inNamespace(text(texts, "namespace")))
                 .or(() -> inNamespace(text(texts, "signInNamespace")))
                 .or(() -> inTls(SavedConnection.of(texts).tls()))

@@ -14,7 +14,9 @@ import dev.reseat.vault.signin.SignIn.Outcome;
 import dev.reseat.vault.signin.SignInQuestion;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /// Signs in with a connection, but sends no secret to another cluster than the one that it knows. Blocks.
 ///
@@ -25,6 +27,8 @@ public record Entrance(
 
     public sealed interface Result {}
 
+    /// The server has accepted the login.
+    ///
     /// @param connection with the cluster's identity, and the marks that it has got
     /// @param markedLike names the saved connections that gave it a mark
     public record Entered(Cluster cluster, SavedConnection connection, List<String> markedLike)
@@ -127,12 +131,15 @@ public record Entrance(
                 .toList();
     }
 
-    /// @param server the connection's server, with its headers
+    /// Signs in to the connection's server, whose headers are complete.
     public Result signIn(ServerAddress server, Login login, SignInQuestion.Asker asker) {
         String id = connection.cluster().id();
         boolean settled = connection.cluster().known() && connection.cluster().equals(identity(id));
-        // The sign-in itself checks the ID before the login, but it sends the headers at once.
-        if (settled ? hasHeaders(server) : anythingKnown()) {
+        // The sign-in checks the ID before the login, but sends the headers at once. Asking first
+        // opens a tunnel twice.
+        boolean asksFirst =
+                hasHeaders(server) ? anythingKnown() : !settled && !expected().isEmpty();
+        if (asksFirst) {
             switch (greet(server, _ -> {})) {
                 case Greeting.NotMet not -> {
                     return new Failed(not.why());
@@ -150,11 +157,17 @@ public record Entrance(
                 }
             }
         }
-        return signIn(server, login, asker, id);
+        return signIn(server, login, asker, id, id.isEmpty() ? marked() : Set.of());
     }
 
+    /// @param id of the only cluster that may get the login; empty for any
+    /// @param avoided IDs of clusters that need a second look
     private Result signIn(
-            ServerAddress server, Login login, SignInQuestion.Asker asker, String id) {
+            ServerAddress server,
+            Login login,
+            SignInQuestion.Asker asker,
+            String id,
+            Set<String> avoided) {
         ClusterIdentity found = identity(id);
         boolean own = saved || connection.cluster().known();
         SavedConnection used = own ? connection : known.protect(connection, found);
@@ -169,10 +182,15 @@ public record Entrance(
                         server.namespace(),
                         server.tls(),
                         server.readOnly() || used.readOnly(),
-                        server.route().to(id));
+                        server.route().to(id, avoided));
         return switch (signIn.signIn(expecting, login, asker)) {
             case Outcome.SignedIn in ->
                     new Entered(in.cluster(), used.knowing(identity(in.clusterId())), markedLike);
+            case Outcome.Failed(VaultFailure.OtherCluster other)
+                    when avoided.contains(other.id()) ->
+                    doubt(other.id(), other.name())
+                            .<Result>map(stop -> stop)
+                            .orElseGet(() -> signIn(server, login, asker, other.id(), Set.of()));
             case Outcome.Failed(VaultFailure.OtherCluster other) -> {
                 ClusterIdentity now = identity(other.id());
                 yield other(code(found, now), found, now, other.name());
@@ -184,9 +202,15 @@ public record Entrance(
 
     /// Returns false if the cluster's ID can't change anything, so that asking for it first would only take time.
     private boolean anythingKnown() {
-        return !expected().isEmpty()
-                || known.saved().stream()
-                        .anyMatch(s -> s.cluster().known() && known.stricter(s, connection));
+        return !expected().isEmpty() || !marked().isEmpty();
+    }
+
+    /// Returns the IDs of the clusters that have a mark which this connection lacks.
+    private Set<String> marked() {
+        return known.saved().stream()
+                .filter(s -> s.cluster().known() && known.stricter(s, connection))
+                .map(s -> s.cluster().id())
+                .collect(Collectors.toSet());
     }
 
     private static boolean hasHeaders(ServerAddress server) {

@@ -44,10 +44,8 @@ public final class KeychainSecrets {
         return "Reseat: %s %s".formatted(server(of), header.toLowerCase(Locale.ROOT));
     }
 
-    /// Adds the bastion, because the same address is another server behind each.
     private static String server(SavedConnection of) {
-        String bastion = of.route().bastion();
-        return bastion.isEmpty() ? of.address() : "ssh " + bastion + " " + of.address();
+        return (of.route().origin() + " " + of.address()).strip();
     }
 
     /// Names all secrets that a connection can keep.

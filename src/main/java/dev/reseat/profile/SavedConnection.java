@@ -47,6 +47,16 @@ public record SavedConnection(
         NodeAddress server = new NodeAddress(address);
         address = server.value();
         namespace = TextFile.bare(namespace);
+        if (!route.direct()) {
+            // A tunnel is the proxy, and Kubernetes lists the pods.
+            extras =
+                    new ConnectionExtras(
+                            route.kubernetes() ? "" : extras.addresses(),
+                            "",
+                            extras.note(),
+                            extras.signInNamespace(),
+                            extras.headers());
+        }
         if (name.isEmpty()) {
             name = server.host().isEmpty() ? address : server.shownHost();
         }
@@ -164,7 +174,8 @@ public record SavedConnection(
     }
 
     public boolean sharesHost(SavedConnection other) {
-        return new NodeAddress(address).host().equals(new NodeAddress(other.address()).host());
+        return new NodeAddress(address).host().equals(new NodeAddress(other.address()).host())
+                && route.context().equals(other.route.context());
     }
 
     /// Returns what all connections have in common that are alike.
@@ -174,7 +185,7 @@ public record SavedConnection(
 
     /// Returns true if two connections begin at the same address, seen from the same place.
     public boolean sharesEntry(SavedConnection other) {
-        return address.equals(other.address) && route.bastion().equals(other.route.bastion());
+        return address.equals(other.address) && route.origin().equals(other.route.origin());
     }
 
     public SavedConnection knowing(ClusterIdentity other) {
@@ -209,7 +220,7 @@ public record SavedConnection(
 
     /// Returns this version with what was changed after another one. Returns the changed one if that leads to another server.
     public SavedConnection withChanges(SavedConnection before, SavedConnection changed) {
-        if (!changed.address().equals(before.address())) {
+        if (!changed.sharesEntry(before)) {
             return changed;
         }
         Map<String, String> texts = texts();

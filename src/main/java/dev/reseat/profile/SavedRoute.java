@@ -25,6 +25,25 @@ public record SavedRoute(
         return through.isEmpty();
     }
 
+    public boolean kubernetes() {
+        return through.equals(KUBERNETES);
+    }
+
+    /// Names the place from which the address is seen, because the same address is another server from each. Empty if direct.
+    public String origin() {
+        return (through + " " + context + bastion).strip();
+    }
+
+    /// Returns a sentence if a name is missing, or if a program could take it for an option.
+    public Optional<String> problem() {
+        return direct()
+                ? Optional.empty()
+                : tunnel().map(Tunnel::problem)
+                        .orElse(
+                                Optional.of(
+                                        "This Reseat doesn’t know the way that this connection takes, so select one or update Reseat."));
+    }
+
     /// Returns empty for a direct connection, and for a way that only a newer version knows.
     public Optional<Tunnel> tunnel() {
         return switch (through) {

@@ -134,7 +134,10 @@ public record Connection(
 
     /// Returns true if this is a saved connection that is in use.
     public boolean is(SavedConnection saved) {
-        return name.equals(saved.name()) && address.equals(new NodeAddress(saved.address()));
+        // In Kubernetes, two contexts can have the same address.
+        return name.equals(saved.name())
+                && address.equals(new NodeAddress(saved.address()))
+                && (identity.place().isEmpty() || identity.place().equals(saved.route().place()));
     }
 
     /// Returns true if a plan was made for this cluster and namespace.

@@ -74,11 +74,7 @@ public class Tunnels {
     /// Returns the address that stands for the pod's cluster, such as `https://vault.prod.svc:8200`. It is never dialed.
     public NodeAddress addressOf(Tunnel.Kubernetes tunnel, Prompts prompts) throws TunnelFailure {
         Pod pod = new Kubectl(programs, prompts).installation(tunnel).pods().getFirst();
-        // Charts and operator give the service the StatefulSet's name.
-        String service = pod.name().replaceFirst("-\\d+$", "");
-        return new NodeAddress(
-                "%s://%s.%s.svc:%s"
-                        .formatted(pod.scheme(), service, tunnel.namespace(), pod.port()));
+        return pod.addressIn(tunnel.namespace());
     }
 
     /// Finds the pods and starts their forwards. A forward that fails says so in [PodForwards#shared].

@@ -12,6 +12,7 @@ import dev.reseat.practice.PracticeCluster;
 import dev.reseat.profile.Defaults;
 import dev.reseat.profile.Directories;
 import dev.reseat.profile.EnvironmentOffer;
+import dev.reseat.tunnel.Tunnels;
 import dev.reseat.ui.window.Toolkit;
 import dev.reseat.vault.Token;
 import dev.reseat.vault.TokenHelper;
@@ -82,7 +83,8 @@ class LeakTest {
                                         folders,
                                         new Defaults(Map.of(), List.of()),
                                         Platform::runLater,
-                                        keychain))) {
+                                        keychain,
+                                        new Tunnels(Map.of())))) {
             token = practice.token();
             Window window = OpenProgram.window(app);
             MarkedSession session = new MarkedSession(app, window, server, folder, left);

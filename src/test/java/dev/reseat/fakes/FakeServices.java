@@ -3,12 +3,14 @@ package dev.reseat.fakes;
 import dev.reseat.profile.ClusterIdentity;
 import dev.reseat.profile.ConnectionFiles;
 import dev.reseat.session.RunHistory;
+import dev.reseat.tunnel.Tunnels;
 import dev.reseat.ui.state.LastSeen;
 import dev.reseat.ui.state.Notifications;
 import dev.reseat.ui.state.Preferences;
 import dev.reseat.ui.state.SavedConnections;
 import dev.reseat.ui.state.SavedFiles;
 import dev.reseat.ui.state.Threads;
+import dev.reseat.ui.state.TunnelPrompts;
 import dev.reseat.ui.state.UiServices;
 import dev.reseat.vault.ClusterSnapshot;
 import java.time.Clock;
@@ -108,7 +110,27 @@ public final class FakeServices {
 
                     @Override
                     public void keep(ClusterIdentity cluster, ClusterSnapshot now) {}
-                });
+                },
+                new Tunnels(Map.of()),
+                new TunnelPrompts(threads.fx()));
+    }
+
+    /// Returns the same services with another kubectl and ssh.
+    public static UiServices with(UiServices host, Tunnels tunnels) {
+        return new UiServices(
+                host.threads(),
+                host.clock(),
+                host.remembered(),
+                host.files(),
+                host.past(),
+                host.connections(),
+                host.connectionFiles(),
+                host.windows(),
+                host.keychain(),
+                host.notifications(),
+                host.lastSeen(),
+                tunnels,
+                host.prompts());
     }
 
     /// Creates an empty list of connections that is kept in memory.

@@ -4,7 +4,9 @@ import dev.reseat.profile.ClusterIdentity;
 import dev.reseat.profile.Entrance;
 import dev.reseat.profile.KnownClusters;
 import dev.reseat.profile.SavedConnection;
+import dev.reseat.profile.SavedRoute;
 import dev.reseat.session.Connection;
+import dev.reseat.tunnel.TunnelFailure;
 import dev.reseat.ui.state.Practice;
 import dev.reseat.ui.state.PracticeStart;
 import dev.reseat.ui.state.UiServices;
@@ -13,6 +15,7 @@ import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.ServerAddress;
 import dev.reseat.vault.Token;
 import dev.reseat.vault.TokenHelper;
+import dev.reseat.vault.Tunnel;
 import dev.reseat.vault.signin.AuthMethod;
 import dev.reseat.vault.signin.Environment;
 import dev.reseat.vault.signin.EnvironmentDefaults;
@@ -46,10 +49,12 @@ public final class ConnectModel {
     private final ConnectionEditor saved;
     private final AskedUser asked;
     private final ServerPreview preview;
+    private final PodSearch pods;
     private final UiServices services;
     private final Attempt attempt;
     private final BooleanProperty practising = new SimpleBooleanProperty();
     private final ObjectBinding<NextStep> nextStep;
+    private Runnable wayWanted = () -> {};
 
     enum NextStep {
         PRACTICE,
@@ -75,15 +80,16 @@ public final class ConnectModel {
         this.asked = new AskedUser(host);
         this.services = host;
         this.preview = new ServerPreview(signIn, host);
-        form.address()
-                .addListener((_, _, _) -> {
-                    attempt.clear();
-                    preview.show(ServerDescription.hint(""));
-                });
+        this.pods = new PodSearch(form, host);
+        form.whenFilled(pods::stop);
+        pods.status().subscribe(this::forgetPreview);
+        form.address().subscribe(this::forgetServer);
+        form.route().parts().forEach(part -> part.subscribe(this::forgetServer));
         nextStep =
                 Bindings.createObjectBinding(
                         this::recommended,
                         form.address(),
+                        form.route().through(),
                         problemProperty(),
                         preview.property(),
                         asked.property());
@@ -96,13 +102,60 @@ public final class ConnectModel {
                         .anyMatch(p -> p.flatMap(Problem::remedy).isPresent());
         return remedied || asked.property().get().isPresent()
                 ? NextStep.CARD
-                : form.address().get().isBlank() ? NextStep.PRACTICE : NextStep.SIGN_IN;
+                : form.address().get().isBlank() && form.route().typed().direct()
+                        ? NextStep.PRACTICE
+                        : NextStep.SIGN_IN;
     }
 
-    /// Reads the server at the typed address without signing in.
+    private void forgetServer() {
+        attempt.clear();
+        forgetPreview();
+    }
+
+    private void forgetPreview() {
+        preview.show(
+                switch (form.route().typed().through()) {
+                    case SavedRoute.KUBERNETES ->
+                            pods.status()
+                                    .getValue()
+                                    .orElse(
+                                            ServerDescription.hint(
+                                                    Messages.text("connect.kubernetes.later")));
+                    case SavedRoute.SSH ->
+                            ServerDescription.hint(Messages.text("connect.ssh.later"));
+                    default -> ServerDescription.hint("");
+                });
+    }
+
+    /// Moves the focus to the ways to the cluster.
+    public void offerWays() {
+        wayWanted.run();
+    }
+
+    void whenWayWanted(Runnable focus) {
+        wayWanted = focus;
+    }
+
+    /// Changes the way to the cluster, because the user has selected another one.
+    ///
+    /// @param way as [SavedRoute#through()]
+    void reachThrough(String way) {
+        form.route().through().set(way);
+        if (way.equals(SavedRoute.KUBERNETES)) {
+            pods.begin();
+        } else {
+            pods.stop();
+            look();
+        }
+    }
+
+    /// Reads the server at the typed address without signing in. Opens no tunnel, because a link or the start shows connections
+    /// too.
     public void look() {
         Optional<String> mistake = form.mistake();
-        if (form.address().get().isBlank()) {
+        if (form.route().typed().tunnel().isPresent()) {
+            forgetPreview();
+        } else if (form.address().get().isBlank()) {
             preview.show(ServerDescription.hint(""));
         } else if (mistake.isPresent()) {
             preview.show(ServerDescription.hint(mistake.get()));
@@ -127,13 +180,35 @@ public final class ConnectModel {
             attempt.show(Problem.typed(mistake.get()));
             return;
         }
+        practising.set(false);
+        services.prompts().forgetLines();
+        Optional<Tunnel.Kubernetes> unlocated = form.unlocated();
+        if (unlocated.isPresent()) {
+            attempt.begin(() -> locate(unlocated.get()));
+            return;
+        }
         ServerAddress server = form.server();
         Entrance entrance = entrance();
         Optional<SavedConnection> before = saved.selectedProperty().get();
-        practising.set(false);
         AddressShortener shortener = shortener(entrance);
         attempt.begin(() ->
                 signIn(server, login, entrance, shortener, used -> saved.remember(before, used)));
+    }
+
+    /// Asks kubectl for the scheme and port of a typed pod, and signs in unless the user has typed another one meanwhile.
+    private Attempt.Result locate(Tunnel.Kubernetes pod) {
+        try {
+            NodeAddress at = services.tunnels().addressOf(pod, services.prompts());
+            return new Attempt.Result(() -> {
+                boolean same = form.route().typed().tunnel().equals(Optional.of(pod));
+                form.locate(pod, at);
+                if (same) {
+                    signIn();
+                }
+            });
+        } catch (TunnelFailure e) {
+            return attempt.failed(Problem.of(e));
+        }
     }
 
     private Entrance entrance() {
@@ -157,6 +232,7 @@ public final class ConnectModel {
     public void cancel() {
         asked.property().get().ifPresent(question -> question.answer().cancel(true));
         attempt.cancel();
+        pods.stop();
     }
 
     /// Starts a practice cluster and signs in to it.
@@ -288,6 +364,8 @@ public final class ConnectModel {
         } else {
             saved.used(name);
         }
+        pods.stop();
+        services.prompts().forgetLines();
         connected.accept(Connection.of(used, in.cluster(), address));
         if (!in.markedLike().isEmpty()) {
             services.notifications()
@@ -369,6 +447,10 @@ public final class ConnectModel {
     /// The one button to emphasize.
     ObservableValue<NextStep> nextStepProperty() {
         return nextStep;
+    }
+
+    PodSearch pods() {
+        return pods;
     }
 
     ServerPreview preview() {

@@ -116,12 +116,14 @@ public final class ConnectView extends HBox {
                     boolean used =
                             address != null
                                     && address.value().equals(model.form().address().get())
+                                    && model.form().route().typed().direct()
                                     && model.saved().selectedProperty().get().isEmpty();
                     card.pseudoClassStateChanged(PseudoClass.getPseudoClass("used"), used);
                     badge.setVisible(used);
                 };
         model.form().address().subscribe(mark);
         model.saved().selectedProperty().subscribe(mark);
+        model.form().route().through().subscribe(mark);
         mark.run();
     }
 

@@ -2,6 +2,7 @@ package dev.reseat.ui.connect;
 
 import dev.reseat.profile.KnownClusters;
 import dev.reseat.profile.SavedConnection;
+import dev.reseat.profile.SavedRoute;
 import dev.reseat.ui.kit.EnvironmentBadge;
 import dev.reseat.ui.kit.PairPane;
 import dev.reseat.ui.kit.PanelWidgets;
@@ -11,6 +12,7 @@ import dev.reseat.ui.state.OpenWindows;
 import dev.reseat.ui.state.SavedConnections;
 import dev.reseat.ui.text.BadgeText;
 import dev.reseat.ui.text.Messages;
+import dev.reseat.vault.Tunnel;
 import dev.reseat.vault.signin.Environment;
 import java.util.HashMap;
 import java.util.List;
@@ -125,6 +127,7 @@ final class ConnectionCards extends VBox {
                         c.name(),
                         c.address(),
                         c.extras().addresses(),
+                        way(c.route()),
                         c.namespace(),
                         environment(c).label(),
                         c.extras().note())
@@ -160,15 +163,19 @@ final class ConnectionCards extends VBox {
         String note = connection.extras().note();
         Label about = PanelWidgets.words(note, "note", "muted");
         Visibility.show(about, !note.isEmpty());
-        Button card =
-                new SourceCard(
-                        new PairPane(name, badge),
-                        SourceCard.code(connection.address()),
-                        about,
-                        state);
+        SavedRoute route = connection.route();
+        Node place = SourceCard.code(connection.address());
+        Visibility.show(place, !route.kubernetes());
+        Node way = SourceCard.code(way(route));
+        Visibility.show(way, !route.direct());
+        Button card = new SourceCard(new PairPane(name, badge), place, way, about, state);
         card.setUserData(connection);
         String spoken =
-                Stream.of(connection.name(), connection.address(), note)
+                Stream.of(
+                                connection.name(),
+                                route.kubernetes() ? "" : connection.address(),
+                                way(route),
+                                note)
                         .filter(text -> !text.isEmpty())
                         .collect(Collectors.joining(", "));
         card.accessibleTextProperty()
@@ -186,6 +193,17 @@ final class ConnectionCards extends VBox {
         });
         card.setOnKeyPressed(e -> pressed(e, connection));
         return card;
+    }
+
+    /// Describes a tunnel in a few words. Empty for a direct connection.
+    static String way(SavedRoute route) {
+        return switch (route.tunnel().orElse(null)) {
+            case Tunnel.Kubernetes to ->
+                    Messages.text(
+                            "connect.saved.kubernetes", to.context(), to.namespace(), to.pod());
+            case Tunnel.Ssh to -> Messages.text("connect.saved.ssh", to.bastion());
+            case null -> route.through();
+        };
     }
 
     /// Shows the window that uses the connection, or fills the form with it.

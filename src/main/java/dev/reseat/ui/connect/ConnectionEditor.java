@@ -71,7 +71,7 @@ final class ConnectionEditor {
         } else {
             // A saved connection may be protected, which the environment can't tell.
             lastUsed(s ->
-                            s.address().equals(offered.address())
+                            s.sharesEntry(offered)
                                     && (offered.namespace().isEmpty()
                                             || s.namespace().equals(offered.namespace())))
                     .ifPresent(this::select);
@@ -194,7 +194,13 @@ final class ConnectionEditor {
             return remember(used);
         }
         SavedConnection stored = before.get();
-        if (stored.equals(used) || !saved.all().contains(stored) || !stored.sharesHost(used)) {
+        boolean rerouted =
+                stored.route().direct()
+                        && !used.route().direct()
+                        && stored.cluster().matches(used.cluster());
+        if (stored.equals(used)
+                || !saved.all().contains(stored)
+                || !(stored.sharesHost(used) || rerouted)) {
             return used.name();
         }
         String name = saved.replace(stored, used).name();

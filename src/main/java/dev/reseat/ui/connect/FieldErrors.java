@@ -7,6 +7,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import javafx.beans.property.StringProperty;
+import javafx.scene.Node;
 import javafx.scene.control.TextField;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Pane;
@@ -14,23 +16,27 @@ import javafx.scene.layout.Pane;
 /// Says below a field what was wrong with it at the last attempt to sign in. Checks nothing before, because nobody wants to be
 /// corrected while typing.
 final class FieldErrors {
-    private final Map<TextField, Supplier<Optional<String>>> mistakes = new LinkedHashMap<>();
+    private final Map<Node, Supplier<Optional<String>>> mistakes = new LinkedHashMap<>();
     private HBox shown = new HBox();
 
     /// Adds a field.
     ///
     /// @param mistake returns what is wrong now, as a sentence
     void check(TextField field, Supplier<Optional<String>> mistake) {
+        check(field, field.textProperty(), mistake);
+    }
+
+    void check(Node field, StringProperty text, Supplier<Optional<String>> mistake) {
         mistakes.put(field, mistake);
-        field.textProperty().addListener((_, _, _) -> hide());
+        text.addListener((_, _, _) -> hide());
     }
 
     /// Shows this sentence below its field, and moves the focus there.
     ///
     /// @return false if it is about something else
     boolean show(String sentence) {
-        for (Map.Entry<TextField, Supplier<Optional<String>>> each : mistakes.entrySet()) {
-            TextField field = each.getKey();
+        for (Map.Entry<Node, Supplier<Optional<String>>> each : mistakes.entrySet()) {
+            Node field = each.getKey();
             if (field.getScene() != null
                     && field.getParent() instanceof Pane around
                     && each.getValue().get().filter(sentence::equals).isPresent()) {

@@ -5,6 +5,7 @@ import dev.reseat.profile.SavedConnection;
 import dev.reseat.profile.SavedTls;
 import dev.reseat.ui.kit.Fold;
 import dev.reseat.ui.kit.PanelWidgets;
+import dev.reseat.ui.kit.Visibility;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.vault.Namespace;
 import dev.reseat.vault.NodeAddress;
@@ -88,10 +89,18 @@ final class FoldedFields extends VBox {
         TextField proxy = FieldRow.code(model, "connect-proxy", extras.proxy());
         proxy.setPromptText(Messages.text("connect.proxy.environment"));
         Node note = FieldRow.input(model, "connect-note", extras.note());
+        Node othersField = FieldRow.field(Messages.text("connect.others"), others);
+        Node proxyField = FieldRow.field(Messages.text("connect.proxy"), proxy);
+        form.route()
+                .through()
+                .subscribe(_ -> {
+                    Visibility.show(othersField, !form.route().typed().kubernetes());
+                    Visibility.show(proxyField, form.route().typed().direct());
+                });
         return new VBox(
                 FieldRow.GAP,
-                FieldRow.field(Messages.text("connect.others"), others),
-                FieldRow.field(Messages.text("connect.proxy"), proxy),
+                othersField,
+                proxyField,
                 new HeaderFields(model),
                 FieldRow.field(Messages.text("connect.note"), note));
     }

@@ -7,16 +7,20 @@ import dev.reseat.profile.EnvironmentSecrets;
 import dev.reseat.profile.MissingField;
 import dev.reseat.profile.OfferedConnection;
 import dev.reseat.profile.SavedConnection;
+import dev.reseat.profile.SavedRoute;
+import dev.reseat.tunnel.Pod;
 import dev.reseat.ui.state.SavedConnections;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.ServerAddress;
 import dev.reseat.vault.Token;
+import dev.reseat.vault.Tunnel;
 import dev.reseat.vault.signin.AuthMethod;
 import dev.reseat.vault.signin.Environment;
 import dev.reseat.vault.signin.EnvironmentDefaults;
 import dev.reseat.vault.signin.EnvironmentDefaults.Sourced;
 import dev.reseat.vault.signin.Login;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -35,11 +39,23 @@ import javafx.beans.property.StringProperty;
 
 /// The values typed to connect, initially from the user's environment.
 public final class Form {
+    private static final int USUAL_PORT = 8200;
+
     /// Texts by their names in a saved connection.
     private final Map<String, StringProperty> texts = new LinkedHashMap<>();
 
     private final ObjectProperty<EnvironmentDefaults> offer;
     private final SavedConnections saved;
+
+    /// Comes before the address, which follows it in Kubernetes.
+    private final RouteForm route =
+            new RouteForm(
+                    text("reachedThrough"),
+                    text("kubernetesContext"),
+                    text("kubernetesNamespace"),
+                    text("kubernetesPod"),
+                    text("sshBastion"));
+
     private final StringProperty name = text("name");
     private final StringProperty address = text("address");
     private final StringProperty namespace = text("namespace");
@@ -70,7 +86,13 @@ public final class Form {
     private final BooleanProperty keepSecret = new SimpleBooleanProperty();
     private final Map<AuthMethod, Account> others = new EnumMap<>(AuthMethod.class);
     private Environment guessed = Environment.PRODUCTION;
-    private Runnable filled = () -> {};
+    private final Map<Tunnel, NodeAddress> located = new HashMap<>();
+    private SavedRoute way = route.typed();
+
+    /// The address that was typed before Kubernetes replaced it.
+    private String ownAddress = "";
+
+    private final List<Runnable> filled = new ArrayList<>();
     private EnvironmentSecrets offered;
 
     /// What was typed for one method.
@@ -86,6 +108,41 @@ public final class Form {
         address.addListener((_, before, typed) ->
                 takeNamespace(ServerAddress.namespaceIn(before), ServerAddress.namespaceIn(typed)));
         method.addListener((_, before, now) -> change(before, now));
+        route.parts().forEach(part -> part.subscribe(this::followRoute));
+    }
+
+    /// Keeps the address of Kubernetes up to date. A way that begins somewhere else leads to another server.
+    private void followRoute() {
+        SavedRoute before = way;
+        way = route.typed();
+        if (way.kubernetes() && !before.kubernetes()) {
+            ownAddress = address.get();
+        }
+        if (way.tunnel().orElse(null) instanceof Tunnel.Kubernetes to) {
+            // Until kubectl has told scheme and port, the usual ones stand in.
+            NodeAddress usual =
+                    new Pod(to.pod(), true, "https", USUAL_PORT).addressIn(to.namespace());
+            address.set(to.problem().isPresent() ? "" : located.getOrDefault(to, usual).value());
+        } else if (before.kubernetes()) {
+            address.set(ownAddress);
+        }
+        if (!way.origin().equals(before.origin())) {
+            guess(NodeAddress.typed(address.get()));
+            protect(NodeAddress.typed(address.get()));
+        }
+    }
+
+    /// Stores the address that stands for a pod's cluster.
+    void locate(Tunnel.Kubernetes pod, NodeAddress at) {
+        located.put(pod, at);
+        followRoute();
+    }
+
+    /// Returns the typed pod if its address isn't known yet.
+    Optional<Tunnel.Kubernetes> unlocated() {
+        return way.tunnel().orElse(null) instanceof Tunnel.Kubernetes to && !located.containsKey(to)
+                ? Optional.of(to)
+                : Optional.empty();
     }
 
     private StringProperty text(String field) {
@@ -112,10 +169,15 @@ public final class Form {
     /// Guesses the environment for a new host. A server on this computer is local, and any other is production until the user
     /// changes it. Never replaces the user's selection by a less protected one.
     private void guessAnew(NodeAddress before, NodeAddress typed) {
-        if (typed.host().equals(before.host())) {
-            return;
+        // The address in Kubernetes follows the answers of kubectl, which may come after the user's
+        // selection.
+        if (!typed.host().equals(before.host()) && !(way.kubernetes() && before.host().isEmpty())) {
+            guess(typed);
         }
-        Environment guess = OfferedConnection.guess(typed);
+    }
+
+    private void guess(NodeAddress typed) {
+        Environment guess = way.direct() ? OfferedConnection.guess(typed) : Environment.PRODUCTION;
         boolean chosen = environment.get() != guessed;
         if (!chosen || guess.compareTo(environment.get()) < 0) {
             guessed = guess;
@@ -130,7 +192,7 @@ public final class Form {
                         .map(NodeAddress::value)
                         .toList();
         saved.all().stream()
-                .filter(s -> meant.contains(s.address()))
+                .filter(s -> meant.contains(s.address()) && s.route().origin().equals(way.origin()))
                 .map(SavedConnection::environment)
                 .filter(e -> e.compareTo(environment.get()) < 0)
                 .min(Comparator.naturalOrder())
@@ -144,12 +206,14 @@ public final class Form {
 
     /// Shows a saved connection, and forgets what was typed before.
     void show(SavedConnection saved) {
+        located.clear();
         update(saved);
+        ownAddress = "";
         others.clear();
         secret.set("");
         tls.passphrase().set("");
         extras.headers().forget();
-        filled.run();
+        filled.forEach(Runnable::run);
     }
 
     /// Empties the form for a new connection.
@@ -163,6 +227,11 @@ public final class Form {
         // Replaces user and path by those of this method.
         method.set(saved.method());
         Map<String, String> stored = saved.texts();
+        if (!saved.address().isEmpty()) {
+            saved.route()
+                    .tunnel()
+                    .ifPresent(to -> located.put(to, new NodeAddress(saved.address())));
+        }
         texts.forEach((field, text) -> text.set(stored.getOrDefault(field, "")));
         environment.set(saved.environment());
         readOnly.set(saved.readOnly());
@@ -175,6 +244,7 @@ public final class Form {
         offered = offered().moved(NodeAddress.typed(address.get()), other);
         // The old text may have named the namespace.
         String within = namespace.get();
+        way.tunnel().ifPresent(to -> located.put(to, other));
         address.set(other.value());
         namespace.set(within);
     }
@@ -200,7 +270,7 @@ public final class Form {
 
     /// Runs an action each time that the form shows another connection.
     void whenFilled(Runnable action) {
-        filled = action;
+        filled.add(action);
     }
 
     /// Returns what is typed, without the secret.
@@ -211,6 +281,11 @@ public final class Form {
     private Map<String, String> typedTexts() {
         Map<String, String> typed = new HashMap<>();
         texts.forEach((field, text) -> typed.put(field, text.get().strip()));
+        if (!way.direct()) {
+            // These fields are hidden then, so that nobody could correct them.
+            typed.remove("proxy");
+            typed.computeIfPresent("otherAddresses", (_, text) -> way.kubernetes() ? "" : text);
+        }
         typed.put("environment", environment.get().label());
         typed.put("method", method.get().id());
         typed.put("readOnly", String.valueOf(readOnly.get()));
@@ -243,7 +318,7 @@ public final class Form {
         OfferedConnection offered = new OfferedConnection(offer());
         offered.texts().forEach((field, value) -> text(field).set(value));
         method.set(offered.method());
-        filled.run();
+        filled.forEach(Runnable::run);
     }
 
     /// Returns an error message for an invalid address, path or proxy. Doesn't access the disk.
@@ -257,7 +332,7 @@ public final class Form {
     private static String sentence(ConnectionMistake mistake) {
         String value = mistake.value();
         return switch (mistake.kind()) {
-            case ADDRESS, PROXY -> mistake.why();
+            case TUNNEL, ADDRESS, PROXY -> mistake.why();
             case NAMESPACE -> Messages.text("connect.namespace.mistake", value);
             case PATH -> Messages.text("connect.fileMissing", value);
             case SERVER_NAME -> Messages.text("connect.serverName.invalid", value);
@@ -382,6 +457,10 @@ public final class Form {
 
     public TlsForm tls() {
         return tls;
+    }
+
+    RouteForm route() {
+        return route;
     }
 
     ExtrasForm extras() {

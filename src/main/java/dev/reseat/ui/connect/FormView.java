@@ -7,7 +7,6 @@ import dev.reseat.ui.kit.PanelWidgets;
 import dev.reseat.ui.kit.Visibility;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.Tone;
-import dev.reseat.vault.ServerAddress;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -19,7 +18,6 @@ import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.ProgressIndicator;
-import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.FlowPane;
@@ -36,7 +34,7 @@ final class FormView extends VBox {
     private static final Duration QUIET = Duration.millis(450);
 
     private final ConnectModel model;
-    private final TextField address;
+    private final RouteFields route;
     private final FieldErrors errors = new FieldErrors();
     private final SignInFields fields;
     private final CardStack trouble = new CardStack("cards", this::focusFields);
@@ -47,14 +45,13 @@ final class FormView extends VBox {
 
     FormView(ConnectModel model) {
         this.model = model;
-        this.address = FieldRow.code(model, "connect-address", model.form().address());
+        this.route = new RouteFields(model, errors, this::focusFirst);
         this.fields = new SignInFields(model, errors);
-        errors.check(address, () -> ServerAddress.problemWith(model.form().address().get()));
         getStyleClass().add("connect-form");
         getChildren()
                 .setAll(
                         titleRow(),
-                        address(),
+                        route,
                         new ServerLine(model),
                         new VBox(
                                 FieldRow.GAP,
@@ -85,6 +82,7 @@ final class FormView extends VBox {
                         tls.ca(),
                         tls.serverName(),
                         tls.pinned(),
+                        model.form().route().bastion(),
                         model.form().clusterId())
                 .forEach(typed -> typed.addListener((_, _, _) -> quiet.playFromStart()));
     }
@@ -105,13 +103,16 @@ final class FormView extends VBox {
         server.show(cards);
         // Screen readers read it at the address, because the description itself never has the
         // focus.
-        address.setAccessibleHelp(
-                Stream.concat(
-                                Stream.of(seen.brief().sentence())
-                                        .filter(s ->
-                                                cards.stream().noneMatch(c -> c.title().equals(s))),
-                                cards.stream().map(Card::spoken))
-                        .collect(Collectors.joining(" ")));
+        route.address()
+                .setAccessibleHelp(
+                        Stream.concat(
+                                        Stream.of(seen.brief().sentence())
+                                                .filter(s ->
+                                                        cards.stream()
+                                                                .noneMatch(
+                                                                        c -> c.title().equals(s))),
+                                        cards.stream().map(Card::spoken))
+                                .collect(Collectors.joining(" ")));
     }
 
     /// Changes the form. Signs in again if that has failed before.
@@ -121,11 +122,6 @@ final class FormView extends VBox {
         if (again) {
             model.signIn();
         }
-    }
-
-    private Node address() {
-        address.setPromptText(Messages.text("connect.address.example"));
-        return FieldRow.field(Messages.text("connect.address"), address);
     }
 
     /// The name of the saved connection, and what can be done with it.
@@ -259,9 +255,7 @@ final class FormView extends VBox {
     }
 
     void focusFirst() {
-        if (address.getText().isBlank()) {
-            address.requestFocus();
-        } else {
+        if (!route.focusEmpty()) {
             fields.focusFirst();
         }
     }

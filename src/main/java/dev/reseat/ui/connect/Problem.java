@@ -2,6 +2,7 @@ package dev.reseat.ui.connect;
 
 import dev.reseat.profile.Entrance;
 import dev.reseat.profile.SavedConnection;
+import dev.reseat.tunnel.TunnelFailure;
 import dev.reseat.ui.kit.Action;
 import dev.reseat.ui.kit.Card;
 import dev.reseat.ui.kit.Fact;
@@ -51,8 +52,11 @@ public record Problem(
         Optional<Remedy> instead = failure.instead().map(Remedy::use);
         return new Problem(
                 failure.what(),
-                // Nothing was sent to a server whose certificate isn't trusted.
-                shown.isPresent() ? "" : failure.tried().toString(),
+                // Nothing was sent to a server whose certificate isn't trusted, or whose tunnel
+                // failed.
+                shown.isPresent() || failure instanceof VaultFailure.RouteFailed
+                        ? ""
+                        : failure.tried().toString(),
                 // A button does what it says.
                 instead.isPresent() ? "" : failure.advice(),
                 failure.words(),
@@ -60,6 +64,10 @@ public record Problem(
                 instead.or(() -> shown.map(Remedy::trust)),
                 // The message names the step that failed.
                 instead.isPresent() || shown.isPresent() ? List.of() : steps);
+    }
+
+    static Problem of(TunnelFailure failure) {
+        return new Problem(failure.sentence(), "", "", failure.output());
     }
 
     static Problem of(Entrance.OtherCluster other) {
@@ -115,8 +123,11 @@ public record Problem(
             return this;
         }
         Namespace other = login.namespace() == null ? Namespace.ROOT : work;
-        Optional<Remedy> there = Optional.of(Remedy.signIn(other, work));
-        return new Problem(what, tried, advice, words, certificate, there, steps);
+        return solvedBy(Remedy.signIn(other, work));
+    }
+
+    Problem solvedBy(Remedy way) {
+        return new Problem(what, tried, advice, words, certificate, Optional.of(way), steps);
     }
 
     static Problem typed(String sentence) {

@@ -1,6 +1,5 @@
 package dev.reseat.ui.connect;
 
-import dev.reseat.profile.Entrance;
 import dev.reseat.ui.kit.Card;
 import dev.reseat.ui.kit.Line;
 import dev.reseat.ui.text.Messages;
@@ -34,12 +33,14 @@ record ServerDescription(
     static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("d MMM uuuu", Locale.ENGLISH);
 
     static ServerDescription hint(String text) {
-        Notice brief = new Notice(text, "", Tone.NEUTRAL);
+        return of(new Notice(text, "", Tone.NEUTRAL));
+    }
+
+    static ServerDescription of(Notice brief) {
         return new ServerDescription(brief, Optional.empty(), Optional.empty(), false);
     }
 
-    static ServerDescription of(Entrance.OtherCluster other) {
-        Problem problem = Problem.of(other);
+    static ServerDescription of(Problem problem) {
         Notice brief = new Notice(problem.what(), "", Tone.DANGER);
         return new ServerDescription(brief, Optional.of(problem), Optional.empty(), false);
     }

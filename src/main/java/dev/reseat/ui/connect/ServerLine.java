@@ -42,7 +42,9 @@ final class ServerLine extends HBox {
         String sentence = problem.equals(Optional.of(brief.sentence())) ? "" : brief.sentence();
         Visibility.show(lamp, !sentence.isEmpty());
         boolean nowhere =
-                model.form().address().get().isBlank() && model.form().offer().address() == null;
+                model.form().address().get().isBlank()
+                        && model.form().route().typed().direct()
+                        && model.form().offer().address() == null;
         text.textProperty().unbind();
         text.setText(
                 nowhere && sentence.isEmpty() ? Messages.text("connect.address.unset") : sentence);

@@ -75,7 +75,8 @@ final class ServerPreview {
                 greeting instanceof SignIn.Greeting.Met met
                         ? entrance.doubt(met)
                         : Optional.empty();
-        return other.map(ServerDescription::of)
+        return other.map(Problem::of)
+                .map(ServerDescription::of)
                 .orElseGet(() -> ServerDescription.of(greeting, server, clock));
     }
 

@@ -3,6 +3,7 @@ package dev.reseat.ui.state;
 import dev.reseat.profile.ConnectionFiles;
 import dev.reseat.profile.Keychain;
 import dev.reseat.session.RunHistory;
+import dev.reseat.tunnel.Tunnels;
 import java.time.Clock;
 
 /// Services that the window's models need from the program.
@@ -19,4 +20,6 @@ public record UiServices(
         OpenWindows windows,
         Keychain keychain,
         Notifications notifications,
-        LastSeen lastSeen) {}
+        LastSeen lastSeen,
+        Tunnels tunnels,
+        TunnelPrompts prompts) {}

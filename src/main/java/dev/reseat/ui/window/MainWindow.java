@@ -3,6 +3,8 @@ package dev.reseat.ui.window;
 import dev.reseat.profile.SavedConnection;
 import dev.reseat.session.Connection;
 import dev.reseat.ui.connect.ConnectView;
+import dev.reseat.ui.connect.HelperLinesView;
+import dev.reseat.ui.connect.SshQuestionView;
 import dev.reseat.ui.kit.EnvironmentBadge;
 import dev.reseat.ui.kit.FileDialogs;
 import dev.reseat.ui.kit.Lazy;
@@ -52,8 +54,8 @@ public final class MainWindow extends BorderPane {
                 new VBox(
                         edge,
                         new BannerBar(
-                                new Banners(model, asked, reload.past()::open),
-                                this::focusContent)));
+                                new Banners(model, asked, reload.past()::open), this::focusContent),
+                        new HelperLinesView(model.services().prompts(), this::focusContent)));
         overlays.getStyleClass().add("layers");
         setCenter(overlays);
         // large text must not make the content larger than the window, because dialogs would lie
@@ -63,6 +65,7 @@ public final class MainWindow extends BorderPane {
         model.textPercentProperty().addListener((_, _, _) -> fitHeight());
         model.connectionProperty().subscribe(this::show);
         model.connect().busyProperty().subscribe(this::prepare);
+        SshQuestionView.follow(model.services().prompts(), overlays);
         new KeyBindings(commands).listen(this);
         addEventFilter(KeyEvent.KEY_PRESSED, this::connectByNumber);
         FileDialogs.answer(this);

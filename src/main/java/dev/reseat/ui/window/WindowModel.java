@@ -176,6 +176,14 @@ public final class WindowModel {
         }
     }
 
+    /// Disconnects as [#disconnect()] does, and lets the user select another way to the same cluster.
+    public void changeRoute() {
+        leave(() -> {
+            disconnectNow();
+            connect.offerWays();
+        });
+    }
+
     /// Disconnects in the given way, at once or when the user has agreed.
     void leave(Runnable disconnect) {
         if (mayLeave.test(disconnect)) {

@@ -338,7 +338,9 @@ class ChangesModelTest {
                         host.windows(),
                         host.keychain(),
                         host.notifications(),
-                        memory));
+                        memory,
+                        host.tunnels(),
+                        host.prompts()));
     }
 
     @Test

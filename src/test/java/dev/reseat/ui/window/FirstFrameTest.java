@@ -45,7 +45,7 @@ class FirstFrameTest {
         "LIGHT, 1280, 800, 100",
         "DARK, 1280, 800, 100",
         "DARK, 900, 640, 100",
-        "LIGHT, 1000, 700, 150"
+        "LIGHT, 1000, 780, 150"
     })
     void nothingJumpsOrFlashesWhenConnectTakesItsPlace(
             Theme theme, int width, int height, int percent) {

@@ -3,6 +3,7 @@ package dev.reseat.ui.window;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.FakeCluster;
+import dev.reseat.fakes.FakeKubectl;
 import dev.reseat.fakes.FakePast;
 import dev.reseat.fakes.FakePractice;
 import dev.reseat.fakes.FakeRuns;
@@ -14,6 +15,7 @@ import dev.reseat.fakes.SampleCluster;
 import dev.reseat.reload.Journal;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.screen.Shown;
+import dev.reseat.tunnel.Tunnels;
 import dev.reseat.ui.changes.ChangedSample;
 import dev.reseat.ui.reload.ReloadState;
 import dev.reseat.ui.state.DetailsTarget;
@@ -52,10 +54,16 @@ final class SampleWindow {
     private boolean panel;
 
     private SampleWindow(
-            FakeCluster cluster, SignIn signIn, EnvironmentDefaults offer, FakePast past) {
+            FakeCluster cluster,
+            SignIn signIn,
+            EnvironmentDefaults offer,
+            FakePast past,
+            Tunnels tunnels) {
         this.cluster = cluster;
         UiServices services = FakeServices.of(new Threads(Runnable::run, this::work), clock, past);
-        shell = new WindowModel(services, signIn, offer, new FakePractice());
+        shell =
+                new WindowModel(
+                        FakeServices.with(services, tunnels), signIn, offer, new FakePractice());
         parts = WindowParts.of(shell, runs);
     }
 
@@ -67,7 +75,11 @@ final class SampleWindow {
 
     /// A window that has not connected yet.
     static SampleWindow before(SignIn signIn, EnvironmentDefaults offer) {
-        return new SampleWindow(new FakeCluster(), signIn, offer, new FakePast());
+        return before(signIn, offer, new FakeKubectl());
+    }
+
+    static SampleWindow before(SignIn signIn, EnvironmentDefaults offer, Tunnels tunnels) {
+        return new SampleWindow(new FakeCluster(), signIn, offer, new FakePast(), tunnels);
     }
 
     static SampleWindow connected() {
@@ -91,7 +103,8 @@ final class SampleWindow {
             ClusterSnapshot snapshot, Environment environment, FakePast past) {
         FakeCluster cluster = new FakeCluster(snapshot);
         SampleWindow window =
-                new SampleWindow(cluster, FakeSignIn.to(cluster), Pictures.OFFER, past);
+                new SampleWindow(
+                        cluster, FakeSignIn.to(cluster), Pictures.OFFER, past, new FakeKubectl());
         window.shell.connect().environmentProperty().set(environment);
         window.shell.connect().signIn();
         return window.go(Screen.MOUNTS);

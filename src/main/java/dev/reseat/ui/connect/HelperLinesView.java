@@ -1,0 +1,55 @@
+package dev.reseat.ui.connect;
+
+import dev.reseat.ui.kit.Action;
+import dev.reseat.ui.kit.Card;
+import dev.reseat.ui.kit.CardStack;
+import dev.reseat.ui.kit.Line;
+import dev.reseat.ui.kit.OpenLink;
+import dev.reseat.ui.kit.TextClipboard;
+import dev.reseat.ui.kit.Visibility;
+import dev.reseat.ui.state.TunnelPrompts;
+import dev.reseat.ui.text.Messages;
+import dev.reseat.ui.text.Tone;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import javafx.scene.layout.VBox;
+
+/// Shows what `kubectl`, its credential helper or `ssh` tells the user, such as a login page and its code.
+public final class HelperLinesView extends VBox {
+    private static final Pattern LINK = Pattern.compile("https?://\\S*[^\\s.,;:)\"']");
+
+    private final TunnelPrompts prompts;
+    private final CardStack stack;
+
+    /// @param left moves the focus on when the lines go
+    public HelperLinesView(TunnelPrompts prompts, Runnable left) {
+        this.prompts = prompts;
+        this.stack = new CardStack("banners", left);
+        getChildren().add(stack);
+        prompts.linesProperty()
+                .subscribe(lines -> {
+                    stack.show(
+                            lines.isEmpty() ? List.of() : List.of(card(String.join("\n", lines))));
+                    Visibility.show(this, !lines.isEmpty());
+                });
+    }
+
+    private Card card(String text) {
+        Card card =
+                Card.banner("helper-lines", Tone.ATTENTION, Messages.text("connect.helper.says"))
+                        .with(new Line(Line.Mark.CODE, text));
+        List<String> links = LINK.matcher(text).results().map(MatchResult::group).toList();
+        if (!links.isEmpty()) {
+            String link = links.getLast();
+            Runnable open = () -> OpenLink.ask(this, link, () -> TextClipboard.copy(link));
+            card =
+                    card.with(
+                            Action.plain("helper-open", Messages.text("connect.helper.open"), open)
+                                    .about(link));
+        }
+        return card.with(
+                Action.copy("helper-copy", text),
+                Action.close("helper-close", prompts::forgetLines));
+    }
+}

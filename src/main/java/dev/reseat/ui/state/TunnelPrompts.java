@@ -1,0 +1,100 @@
+package dev.reseat.ui.state;
+
+import dev.reseat.tunnel.Prompts;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import javafx.beans.property.ReadOnlyObjectProperty;
+
+/// Brings the questions of `ssh` and the lines of credential helpers to one window, before and after signing in. Thread-safe.
+public final class TunnelPrompts implements Prompts {
+    private static final int MOST_LINES = 8;
+    private static final int LONGEST_LINE = 2_000;
+
+    private final Deque<Question> open = new ArrayDeque<>();
+    private final Deque<String> told = new ArrayDeque<>();
+    private final FxValue<Optional<Question>> question;
+    private final FxValue<List<String>> lines;
+    private boolean closed;
+
+    /// A question that waits for the user.
+    ///
+    /// @param secret false if it takes *yes*
+    /// @param answer completed with nothing to cancel
+    public record Question(
+            String text, boolean secret, CompletableFuture<Optional<String>> answer) {}
+
+    public TunnelPrompts(Executor fx) {
+        question = new FxValue<>(Optional.empty(), fx);
+        lines = new FxValue<>(List.of(), fx);
+    }
+
+    @Override
+    public Optional<String> ask(String text, boolean secret) {
+        Question asked = new Question(text, secret, new CompletableFuture<>());
+        if (!add(asked)) {
+            return Optional.empty();
+        }
+        try {
+            return asked.answer().get();
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return Optional.empty();
+        } catch (ExecutionException e) {
+            throw new IllegalStateException("no answer is an exception", e);
+        } finally {
+            remove(asked);
+        }
+    }
+
+    /// Queues a question behind the others, so that none replaces the one that the user is answering.
+    private synchronized boolean add(Question asked) {
+        if (closed) {
+            return false;
+        }
+        open.add(asked);
+        question.publish(Optional.ofNullable(open.peek()));
+        return true;
+    }
+
+    private synchronized void remove(Question asked) {
+        open.remove(asked);
+        question.publish(Optional.ofNullable(open.peek()));
+    }
+
+    @Override
+    public synchronized void tell(String line) {
+        String text = line.substring(0, Math.min(line.length(), LONGEST_LINE)).strip();
+        if (!text.isEmpty() && !told.contains(text)) {
+            told.add(text);
+            if (told.size() > MOST_LINES) {
+                told.removeFirst();
+            }
+            lines.publish(List.copyOf(told));
+        }
+    }
+
+    public synchronized void forgetLines() {
+        told.clear();
+        lines.publish(List.of());
+    }
+
+    /// Cancels all questions, also later ones. A reload can outlive its window, and must not wait for an answer then.
+    public synchronized void close() {
+        closed = true;
+        open.forEach(asked -> asked.answer().complete(Optional.empty()));
+    }
+
+    public ReadOnlyObjectProperty<Optional<Question>> questionProperty() {
+        return question.property();
+    }
+
+    /// The newest lines, oldest first.
+    public ReadOnlyObjectProperty<List<String>> linesProperty() {
+        return lines.property();
+    }
+}

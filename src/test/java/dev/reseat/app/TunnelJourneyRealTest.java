@@ -1,0 +1,191 @@
+package dev.reseat.app;
+
+import static dev.reseat.ui.window.QuickRobot.until;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.reseat.fakes.FakeKeychain;
+import dev.reseat.profile.Defaults;
+import dev.reseat.profile.Directories;
+import dev.reseat.reload.Verdict;
+import dev.reseat.screen.Eyes;
+import dev.reseat.screen.Shown;
+import dev.reseat.servers.BaoBinary;
+import dev.reseat.servers.Bastion;
+import dev.reseat.servers.LabPlugins;
+import dev.reseat.servers.PodCluster;
+import dev.reseat.servers.RaftCluster;
+import dev.reseat.servers.RealPlugins;
+import dev.reseat.servers.RealServer;
+import dev.reseat.servers.ServerSetUp;
+import dev.reseat.servers.UserPrograms;
+import dev.reseat.ui.reload.ReloadState;
+import dev.reseat.ui.window.Pictures;
+import dev.reseat.ui.window.QuickRobot;
+import dev.reseat.ui.window.Toolkit;
+import dev.reseat.vault.Node;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import javafx.application.Platform;
+import javafx.scene.control.TextInputControl;
+import javafx.scene.input.KeyCode;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// From an empty Connect screen to *verified* on three real nodes with TLS, through the real kubectl and the real ssh.
+@RealServer
+@RealPlugins
+class TunnelJourneyRealTest {
+    private static final int MOST_CLICKS = 8;
+
+    @TempDir Path folder;
+
+    @Test
+    void throughKubernetesNothingIsTypedButTheToken() {
+        try (PodCluster pods = PodCluster.start("journey-pods", BaoBinary.standard());
+                Person person = new Person("journey-kubernetes", pods.api().user(), pods.raft())) {
+            person.click("#connect-way-kubernetes");
+            until(() ->
+                    person.app
+                            .model()
+                            .connect()
+                            .form()
+                            .address()
+                            .get()
+                            .equals(pods.address().value()));
+            person.click("#connect-environment-staging");
+            person.enter(pods.raft().rootToken());
+            person.click("#connect-trust");
+            person.send();
+            person.seeVerified();
+        }
+    }
+
+    @Test
+    void throughSshBastionAndAddressAreTypedToo() {
+        try (Bastion bastion = Bastion.start("journey-bastion");
+                RaftCluster raft = Bastion.cluster("journey-machines", BaoBinary.standard());
+                Person person = new Person("journey-ssh", bastion.user(), raft)) {
+            person.click("#connect-way-ssh");
+            person.paste("bastion");
+            person.robot.type(KeyCode.TAB);
+            person.paste(raft.node(1).announced().toString());
+            person.click("#connect-environment-staging");
+            person.enter(raft.rootToken());
+            person.click("#connect-trust");
+            person.click("#shell-addresses-use");
+            // The reload's own ssh has to ask, while the window is connected.
+            bastion.useKeyWith("open sesame");
+            person.send();
+            until(() -> Shown.look("#ssh-answer").orElseThrow().isFocused());
+            person.enter("open sesame");
+            person.seeVerified();
+        }
+    }
+
+    /// Uses the whole program with mouse and keyboard, and counts the clicks.
+    private final class Person implements AutoCloseable {
+        private final String name;
+        private final UserPrograms programs;
+        private final RaftCluster raft;
+        private final App app;
+        private final Window window;
+        private final QuickRobot robot;
+        private int clicks;
+
+        /// @param name of the picture of the last screen
+        Person(String name, UserPrograms programs, RaftCluster raft) {
+            this.name = name;
+            this.programs = programs;
+            this.raft = raft;
+            raft.install(LabPlugins.engine("v1.0.0"), LabPlugins.engine("v1.1.0"));
+            raft.mount("payments", LabPlugins.engine("v1.0.0"));
+            raft.setUp().tune("payments", "v1.1.0");
+            Toolkit.start();
+            app =
+                    Toolkit.on(() ->
+                            new App(
+                                    new Directories(folder, folder, folder),
+                                    new Defaults(Map.of(), List.of()),
+                                    Platform::runLater,
+                                    new FakeKeychain(),
+                                    programs.tunnels()));
+            window = OpenProgram.window(app);
+            robot = new QuickRobot();
+            until(window.stage()::isFocused);
+        }
+
+        void click(String selector) {
+            Eyes.until(selector, () -> Shown.look(selector).isPresent());
+            robot.clickOn(selector);
+            clicks++;
+        }
+
+        /// Puts a text where the focus is.
+        void paste(String text) {
+            robot.interact(() ->
+                    ((TextInputControl) window.scene().getFocusOwner()).replaceSelection(text));
+        }
+
+        void enter(String text) {
+            paste(text);
+            robot.type(KeyCode.ENTER);
+        }
+
+        void send() {
+            until(() ->
+                    OpenProgram.hasRead(app.model())
+                            && nodes().stream().filter(node -> !node.withheld()).count() == 3);
+            click("#board-choose");
+            click("#board-choose-due");
+            click("#reload-review");
+            click("#reload-confirm-send");
+        }
+
+        private List<Node> nodes() {
+            return app.model()
+                    .snapshots()
+                    .shownProperty()
+                    .get()
+                    .orElseThrow()
+                    .snapshot()
+                    .nodes()
+                    .known()
+                    .orElseThrow();
+        }
+
+        void seeVerified() {
+            until(() -> app.reload().stateProperty().get() instanceof ReloadState.Ended);
+            Verdict verdict =
+                    Toolkit.on(() ->
+                            app.reload()
+                                    .stateProperty()
+                                    .get()
+                                    .run()
+                                    .orElseThrow()
+                                    .run()
+                                    .verdict()
+                                    .orElseThrow());
+            assertEquals(Verdict.Word.VERIFIED, verdict.word(), verdict::sentence);
+            assertTrue(verdict.sentence().contains("on 3 nodes"), verdict::sentence);
+            raft.nodes()
+                    .forEach(node ->
+                            assertEquals(
+                                    "v1.1.0",
+                                    new ServerSetUp(raft.api(node)).info("payments").version()));
+            assertTrue(clicks <= MOST_CLICKS, clicks + " clicks");
+        }
+
+        @Override
+        public void close() {
+            Toolkit.run(() -> {
+                Pictures.write(name, window.scene());
+                app.model().close();
+                window.hide();
+                app.close();
+            });
+            programs.awaitNoneRunning();
+        }
+    }
+}

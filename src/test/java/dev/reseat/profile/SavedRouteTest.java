@@ -1,0 +1,156 @@
+package dev.reseat.profile;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.fail;
+
+import dev.reseat.vault.signin.EnvironmentDefaults;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/// Connections with a tunnel in files, which earlier releases read too.
+class SavedRouteTest {
+    /// All fields that releases without tunnels know.
+    private static final Set<String> EARLIER =
+            Set.of(
+                    "format",
+                    "name",
+                    "address",
+                    "namespace",
+                    "ca",
+                    "clientCertificate",
+                    "clientKey",
+                    "serverName",
+                    "pinned",
+                    "environment",
+                    "method",
+                    "mount",
+                    "user",
+                    "readOnly",
+                    "keepSecret",
+                    "otherAddresses",
+                    "proxy",
+                    "note",
+                    "signInNamespace",
+                    "headers");
+
+    private final JsonConnections files = new JsonConnections();
+
+    @TempDir Path folder;
+
+    private static SavedConnection through(String way, String field, String value) {
+        Map<String, String> texts =
+                new HashMap<>(
+                        Map.of(
+                                "address",
+                                "https://127.0.0.1:8200",
+                                "reachedThrough",
+                                way,
+                                "kubernetesContext",
+                                "eu",
+                                "kubernetesNamespace",
+                                "vault",
+                                "kubernetesPod",
+                                "vault-0",
+                                "sshBastion",
+                                "jump",
+                                "knownClusterId",
+                                "7f3a"));
+        texts.put(field, value);
+        return SavedConnection.of(texts);
+    }
+
+    private static SavedConnection through(String way) {
+        return through(way, "name", "by " + way);
+    }
+
+    private List<SavedConnection> imported(byte[] content) throws IOException {
+        return files.read(
+                Files.write(folder.resolve("shared.json"), content), remark -> fail(remark));
+    }
+
+    @Test
+    void anExportWithoutATunnelHasOnlyFieldsThatEarlierReleasesKnow() {
+        JsonNode entry = JsonMapper.shared().readTree(files.content(List.of(through("")))).get(0);
+
+        assertEquals(
+                List.of(),
+                entry.propertyNames().stream().filter(name -> !EARLIER.contains(name)).toList());
+        assertEquals("https://127.0.0.1:8200", entry.path("address").asString());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"kubernetes", "ssh"})
+    void earlierReleasesFindNoAddressToDialDirectly(String way) throws IOException {
+        Path stored = folder.resolve("connections.json");
+        assertEquals(
+                "",
+                ConnectionsFile.read(stored, trouble -> fail(trouble))
+                        .write(List.of(through(way))));
+        byte[] exported = files.content(List.of(through(way)));
+
+        for (byte[] content : List.of(Files.readAllBytes(stored), exported)) {
+            assertFalse(JsonMapper.shared().readTree(content).get(0).has("address"));
+        }
+        assertEquals(
+                List.of(through(way)),
+                ConnectionsFile.read(stored, trouble -> fail(trouble)).connections());
+        assertEquals(List.of(through(way).knowing(ClusterIdentity.UNKNOWN)), imported(exported));
+    }
+
+    @Test
+    void anImportDoesNotVouchForACluster() throws IOException {
+        Path stored = folder.resolve("connections.json");
+        assertEquals(
+                "",
+                ConnectionsFile.read(stored, trouble -> fail(trouble)).write(List.of(through(""))));
+
+        assertEquals(
+                ClusterIdentity.UNKNOWN, imported(Files.readAllBytes(stored)).getFirst().cluster());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "ssh, sshBastion, -v",
+        "ssh, sshBastion, jump -v",
+        "ssh, sshBastion, ''",
+        "kubernetes, kubernetesContext, --help",
+        "kubernetes, kubernetesNamespace, -A",
+        "kubernetes, kubernetesPod, svc/vault",
+        "teleport, note, a newer way"
+    })
+    void anImportWithAnOptionOrAnUnknownWayReachesNoServer(String way, String field, String value)
+            throws IOException {
+        SavedConnection read =
+                imported(files.content(List.of(through(way, field, value)))).getFirst();
+        ConnectionAccess access =
+                new ConnectionAccess(
+                        read,
+                        EnteredSecrets.NONE,
+                        new EnvironmentSecrets(EnvironmentDefaults.NOTHING));
+
+        assertEquals(ConnectionMistake.Kind.TUNNEL, access.mistake().orElseThrow().kind());
+        assertThrows(IllegalStateException.class, access::server);
+    }
+
+    @Test
+    void theSameAddressHasAnotherSecretBehindEachTunnel() {
+        assertNotEquals(KeychainSecrets.entry(through("")), KeychainSecrets.entry(through("ssh")));
+        assertNotEquals(
+                KeychainSecrets.entry(through("kubernetes")),
+                KeychainSecrets.entry(through("kubernetes", "kubernetesContext", "us")));
+    }
+}
