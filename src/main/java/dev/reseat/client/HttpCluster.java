@@ -42,6 +42,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -58,6 +59,7 @@ final class HttpCluster implements Cluster {
     private final Nodes nodes;
     private final RevivedMounts revived;
     private final Holders holders;
+    private final AtomicBoolean logs;
     private volatile Caches caches;
 
     /// @param traits the traits known before sign-in
@@ -73,6 +75,7 @@ final class HttpCluster implements Cluster {
                         connection.clusterName(),
                         this::standbysPassOn);
         this.revived = new RevivedMounts(connection.client(), this.traits::get);
+        this.logs = new AtomicBoolean();
         this.holders = new Holders(connection::close);
         this.caches = new Caches(clock);
     }
@@ -84,6 +87,7 @@ final class HttpCluster implements Cluster {
         this.traits = signedIn.traits;
         this.nodes = signedIn.nodes;
         this.revived = signedIn.revived;
+        this.logs = signedIn.logs;
         this.holders = signedIn.holders;
         this.caches = new Caches(clock);
     }
@@ -332,6 +336,16 @@ final class HttpCluster implements Cluster {
             nodes.health().requireAnswering(node);
             return RunningReloadReader.read(connection.client(), node);
         });
+    }
+
+    @Override
+    public void allowLogs(boolean allowed) {
+        logs.set(allowed);
+    }
+
+    @Override
+    public boolean logsAllowed() {
+        return logs.get();
     }
 
     @Override

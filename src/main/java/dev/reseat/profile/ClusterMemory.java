@@ -93,6 +93,20 @@ public record ClusterMemory(Remembered store, ClusterIdentity cluster, NodeAddre
         return "node addresses " + cluster.key() + " " + address;
     }
 
+    /// Returns true if the user lets reloads read the nodes' logs. That holds only beside the same entered address, because its
+    /// risk depends on the network in between.
+    public boolean logs() {
+        return store.read(logsKey()).filter("true"::equals).isPresent();
+    }
+
+    public void logs(boolean allowed) {
+        store.keep(logsKey(), Boolean.toString(allowed));
+    }
+
+    private String logsKey() {
+        return "node logs " + cluster.key() + " " + address;
+    }
+
     /// Returns the read that the user named to test a mount.
     public Optional<TestRead> testRead(Namespace namespace, MountPath mount) {
         return read(TEST_READ, item(namespace, mount)).flatMap(path -> TestRead.of(mount, path));

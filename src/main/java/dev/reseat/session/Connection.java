@@ -76,12 +76,22 @@ public record Connection(
         return ClusterMemory.met(store, identity, address);
     }
 
-    /// Applies what the user has said about this cluster's nodes earlier: their addresses, and which of them get the token.
+    /// Applies what the user has said about this cluster's nodes earlier: their addresses, which of them get the token, and
+    /// whether their logs are read. A practice cluster's logs always are at first.
     public Connection recalling(Remembered store) {
         ClusterMemory memory = memory(store);
         cluster.accept(memory.accepted());
         memory.given().forEach(cluster::route);
+        cluster.allowLogs(environment == Environment.PRACTICE || memory.logs());
         return owning(memory.ownNodes());
+    }
+
+    /// Lets reloads read the nodes' logs or not, now and whenever the user connects to this cluster in the same way.
+    public void readLogs(boolean allowed, Remembered store) {
+        cluster.allowLogs(allowed);
+        if (environment != Environment.PRACTICE) {
+            memory(store).logs(allowed);
+        }
     }
 
     /// Gives a node an address, now and whenever the user connects to this cluster in the same way.

@@ -146,6 +146,11 @@ public interface Cluster extends AutoCloseable {
     /// Reads the reloads that a node is working on, of any client. Needs `read` on `sys/in-flight-req`.
     Part<List<RunningReload>> readRunningReloads(NodeAddress node);
 
+    /// Lets reloads read the nodes' logs, in all namespaces. Off at first, because an open stream can delay a failover.
+    void allowLogs(boolean allowed);
+
+    boolean logsAllowed();
+
     /// Reads the reports on a cluster-wide reload so far, if the server has the status route.
     Part<ReloadStatus> readStatus(String reloadId);
 

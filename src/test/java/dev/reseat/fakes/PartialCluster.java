@@ -42,6 +42,7 @@ import org.jspecify.annotations.Nullable;
 /// A cluster whose rarer requests fail the test. Fakes override those that they expect.
 abstract class PartialCluster implements Cluster {
     private String name = "";
+    private volatile boolean logs;
     private Set<NodeAddress> named = Set.of();
     private final Map<String, NodeAddress> routes = new ConcurrentHashMap<>();
     private volatile @Nullable Tunnel tunnel;
@@ -280,5 +281,15 @@ abstract class PartialCluster implements Cluster {
 
     public void through(Tunnel way) {
         tunnel = way;
+    }
+
+    @Override
+    public void allowLogs(boolean allowed) {
+        logs = allowed;
+    }
+
+    @Override
+    public boolean logsAllowed() {
+        return logs;
     }
 }
