@@ -68,6 +68,20 @@ class RunReportsTest {
     }
 
     @Test
+    void aDatabaseConnectionThatIsDownHasARow() {
+        ReloadEvent checked =
+                Samples.events().stream()
+                        .filter(ReloadEvent.ConnectionsChecked.class::isInstance)
+                        .findFirst()
+                        .orElseThrow();
+        Journal.Stored run = new Journal.Stored(Samples.plan(), List.of(checked));
+
+        assertTrue(render(run, ReportFormat.CSV).contains("\"ledger/ › main\",\"bao-0\",\"down\""));
+        String page = render(run, ReportFormat.MARKDOWN);
+        assertTrue(page.contains("| ledger/ › main | bao-0 | can’t start its plugin |"), page);
+    }
+
+    @Test
     void aRehearsalNamesItsNodesAndRequests() {
         String report = render(PastRun.rehearsal(), ReportFormat.MARKDOWN);
 

@@ -86,7 +86,7 @@ abstract class ConnectionCases {
         server.api().delete("sys/plugins/pins/database/" + PLUGIN);
         server.api().post("sys/leases/revoke-force/stores", Map.of()).ok();
         server.api().delete("sys/mounts/stores").ok();
-        server.install(file(OLD));
+        file(OLD).installInto(server.node().pluginDirectory());
     }
 
     static PluginFile file(String version) {
@@ -251,7 +251,9 @@ abstract class ConnectionCases {
 
         ReloadPlan plan = reload();
         assertTrue(plan.fails());
-        assertEquals(Map.of("one", State.CANNOT_START), states(run(plan, Word.PARTIAL)));
+        ReloadRun run = operator.run(plan);
+        server.setUp().register(file(OLD));
+        assertEquals(Map.of("one", State.CANNOT_START), states(run));
     }
 
     @Test

@@ -54,6 +54,10 @@ final class DatabaseCards {
                         : List.of();
     }
 
+    boolean any() {
+        return !results.all().isEmpty();
+    }
+
     boolean anyDown() {
         return !down.isEmpty();
     }

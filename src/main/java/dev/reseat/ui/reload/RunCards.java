@@ -188,7 +188,9 @@ final class RunCards {
     }
 
     private Card lasting() {
-        boolean sent = now.view().over() && run.mountsNotTouched() < plan.mounts().size();
+        boolean sent =
+                now.view().over()
+                        && (run.mountsNotTouched() < plan.mounts().size() || connections.any());
         return PlanCards.lasting("run-lasting", sent ? run.lasting() : List.of());
     }
 
