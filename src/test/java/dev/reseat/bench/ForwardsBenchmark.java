@@ -1,5 +1,7 @@
-package dev.reseat.real;
+package dev.reseat.bench;
 
+import dev.reseat.servers.BaoBinary;
+import dev.reseat.real.Operator;
 import dev.reseat.servers.NodeCertificate;
 import dev.reseat.servers.PodCluster;
 import dev.reseat.servers.Product;
@@ -16,7 +18,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /// Compares the time from *Sign in* to all nodes with three forwards by hand and `curl`, on the same pods and in turns.
 ///
-/// `java -cp CLASSES dev.reseat.real.ForwardsBenchmark openbao 9`
+/// `mvn -q test-compile exec:exec@forwards-benchmark`
 public final class ForwardsBenchmark {
     /// Opens a forward to each pod and reads its health and its mounts. `$1` is `;` for one after the other, `&` for all at once.
     private static final String BY_HAND =
@@ -31,22 +33,20 @@ public final class ForwardsBenchmark {
             eval "(node vault-0) $1 (node vault-1) $1 (node vault-2) $1 wait"
             """;
 
+    private static final int ROUNDS = 9;
+
     private ForwardsBenchmark() {}
 
     /// Prints the milliseconds of each round, and the medians.
-    ///
-    /// @param args `openbao` or `vault`, and the number of rounds; both may come as one argument
-    public static void main(String[] args) throws IOException {
-        String[] words = String.join(" ", args).strip().split("\\s+", -1);
-        Product product = Product.valueOf(words[0].toUpperCase(Locale.ROOT));
+    public static void main(String[] none) throws IOException {
         List<Long> reseat = new ArrayList<>();
         List<Long> inTurn = new ArrayList<>();
         List<Long> atOnce = new ArrayList<>();
-        try (PodCluster pods = PodCluster.start("benchmark", ServerBinary.standard(product))) {
+        try (PodCluster pods = PodCluster.start("benchmark", BaoBinary.standard())) {
             pods.raft().settled();
             // Fills kubectl's cache of the API, which every user has.
             var _ = byHand(pods, "&");
-            for (int round = Integer.parseInt(words[1]); round > 0; round--) {
+            for (int round = ROUNDS; round > 0; round--) {
                 reseat.add(withReseat(pods));
                 inTurn.add(byHand(pods, ";"));
                 atOnce.add(byHand(pods, "&"));
