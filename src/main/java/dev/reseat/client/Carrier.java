@@ -26,7 +26,7 @@ final class Carrier implements AutoCloseable {
                     });
 
     private final @Nullable Tunnel tunnel;
-    private final Opener opener;
+    private Opener opener;
     private @Nullable Open open;
     private @Nullable Pods pods;
     private int users;
@@ -39,8 +39,13 @@ final class Carrier implements AutoCloseable {
         Line to(String host) throws TunnelFailure;
     }
 
+    /// @param again opens it without asking the user, who may have closed the window before the token is revoked
     private record Open(
-            TunnelSockets.Entrance shared, Own own, Runnable close, @Nullable Pods pods) {}
+            TunnelSockets.Entrance shared,
+            Own own,
+            Runnable close,
+            @Nullable Pods pods,
+            @Nullable Opener again) {}
 
     /// The client for one change. Closing it ends its helper process.
     record Lane(OkHttpClient client, @Nullable Line line) implements AutoCloseable {
@@ -61,31 +66,33 @@ final class Carrier implements AutoCloseable {
     static Carrier open(ServerAddress server, Tunnels tunnels, Prompts prompts)
             throws TunnelFailure {
         Tunnel tunnel = Objects.requireNonNull(server.route().tunnel());
-        Carrier carrier =
-                new Carrier(
-                        tunnel,
-                        () ->
-                                switch (tunnel) {
-                                    case Tunnel.Kubernetes k -> {
-                                        PodForwards forwards = tunnels.open(k, prompts);
-                                        Pods pods = new Pods(k, server.address(), forwards.pods());
-                                        yield new Open(
-                                                host -> forwards.shared(pods.at(host)),
-                                                host -> forwards.own(pods.at(host)),
-                                                forwards::close,
-                                                pods);
-                                    }
-                                    case Tunnel.Ssh s -> {
-                                        SshProxy proxy = tunnels.open(s, prompts);
-                                        yield new Open(
-                                                _ -> proxy.shared(),
-                                                _ -> proxy.own(),
-                                                proxy::close,
-                                                null);
-                                    }
-                                });
+        Opener opener =
+                switch (tunnel) {
+                    case Tunnel.Kubernetes k -> () -> forwards(tunnels.open(k, prompts), k, server);
+                    case Tunnel.Ssh s -> () -> proxy(tunnels.open(s, prompts));
+                };
+        Carrier carrier = new Carrier(tunnel, opener);
         carrier.hold();
         return carrier;
+    }
+
+    private static Open forwards(PodForwards forwards, Tunnel.Kubernetes to, ServerAddress server) {
+        Pods pods = new Pods(to, server.address(), forwards.pods());
+        return new Open(
+                host -> forwards.shared(pods.at(host)),
+                host -> forwards.own(pods.at(host)),
+                forwards::close,
+                pods,
+                null);
+    }
+
+    private static Open proxy(SshProxy proxy) {
+        return new Open(
+                _ -> proxy.shared(),
+                _ -> proxy.own(),
+                proxy::close,
+                null,
+                () -> proxy(proxy.again()));
     }
 
     /// Keeps the tunnel open until one more [#close()], and opens it if it is closed. Blocks.
@@ -94,6 +101,7 @@ final class Carrier implements AutoCloseable {
             if (open == null) {
                 open = opener.open();
                 pods = open.pods();
+                opener = Objects.requireNonNullElse(open.again(), opener);
             }
             users++;
         }

@@ -8,6 +8,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /// The shared ssh outlives every open line. Its `ProxyJump` may be the `ControlMaster` through which the others jump.
 final class SshLines implements SshProxy {
     private final SharedLine.Start ssh;
+    private final String bastion;
     private final LoginGate gate = new LoginGate(System::nanoTime);
     private final SharedLine shared;
     private int openLines;
@@ -15,6 +16,7 @@ final class SshLines implements SshProxy {
 
     private SshLines(SharedLine.Start ssh, String bastion) {
         this.ssh = ssh;
+        this.bastion = bastion;
         shared =
                 new SharedLine(
                         "The SSH connection to " + bastion,
@@ -52,6 +54,11 @@ final class SshLines implements SshProxy {
             count(-1);
             throw e;
         }
+    }
+
+    @Override
+    public SshProxy again() throws TunnelFailure {
+        return open(ssh, bastion);
     }
 
     @Override

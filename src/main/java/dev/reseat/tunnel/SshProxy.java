@@ -13,6 +13,9 @@ public interface SshProxy extends AutoCloseable {
     /// Starts an ssh with its own connection for one changing request. The caller closes it.
     Line own() throws TunnelFailure;
 
+    /// Opens another proxy to this bastion, also after closing. Doesn't ask again for a passphrase that has worked.
+    SshProxy again() throws TunnelFailure;
+
     /// Ends the shared ssh, but no open [Line].
     @Override
     void close();

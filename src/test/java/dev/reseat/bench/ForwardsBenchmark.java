@@ -1,11 +1,9 @@
 package dev.reseat.bench;
 
-import dev.reseat.servers.BaoBinary;
 import dev.reseat.real.Operator;
+import dev.reseat.servers.BaoBinary;
 import dev.reseat.servers.NodeCertificate;
 import dev.reseat.servers.PodCluster;
-import dev.reseat.servers.Product;
-import dev.reseat.servers.ServerBinary;
 import dev.reseat.servers.UserPrograms;
 import dev.reseat.vault.ClusterSnapshot;
 import dev.reseat.vault.SealStatus;

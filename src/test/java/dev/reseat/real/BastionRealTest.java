@@ -4,13 +4,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.reseat.reload.Verdict;
 import dev.reseat.servers.Bastion;
+import dev.reseat.servers.DevServer;
 import dev.reseat.servers.NodeCertificate;
 import dev.reseat.servers.Product;
 import dev.reseat.servers.RaftCluster;
 import dev.reseat.servers.RealPlugins;
 import dev.reseat.servers.RealServer;
 import dev.reseat.servers.ServerBinary;
+import dev.reseat.tunnel.Answers;
 import dev.reseat.vault.NodeAddress;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -46,6 +50,29 @@ class BastionRealTest {
                 assertEquals(product == Product.VAULT ? 1 : 3, found.run().placedCells().count());
                 assertEquals(3, bastion.logins(), "for reads, for the reload, and for reads again");
             }
+            bastion.user().awaitNoneRunning();
+        }
+    }
+
+    @Test
+    void theTokenIsRevokedAfterClosingWithoutAnotherQuestion() {
+        try (Bastion bastion = Bastion.start("bastion");
+                DevServer server = DevServer.start("on-bastion")) {
+            bastion.useKeyWith("open sesame");
+            String token = Tokens.reading(server.node().api().as(server.rootToken()), "sys/mounts");
+            NodeAddress address = new NodeAddress(server.node().address().toString());
+            Operator operator =
+                    Operator.through(
+                            bastion.user(),
+                            new Answers("open sesame"),
+                            NodeCertificate.trusting(address, Bastion.TUNNEL),
+                            token);
+            operator.close();
+            bastion.user().awaitNoneRunning();
+
+            assertEquals(Optional.empty(), operator.cluster().revokeToken());
+
+            assertEquals(403, server.node().api().as(token).get("sys/mounts").status());
             bastion.user().awaitNoneRunning();
         }
     }

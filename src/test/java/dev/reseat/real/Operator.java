@@ -102,8 +102,13 @@ public final class Operator implements AutoCloseable {
 
     /// Signs in through the server's tunnel, with the programs of a test's user.
     public static Operator through(UserPrograms user, ServerAddress server, String token) {
+        return through(user, Prompts.NONE, server, token);
+    }
+
+    static Operator through(
+            UserPrograms user, Prompts prompts, ServerAddress server, String token) {
         return at(
-                new HttpSignIn(InstantSource.system()).through(user.tunnels(), Prompts.NONE),
+                new HttpSignIn(InstantSource.system()).through(user.tunnels(), prompts),
                 server,
                 token);
     }

@@ -7,14 +7,14 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /// A user who gives these answers in order, and then cancels.
-final class Answers implements Prompts {
+public final class Answers implements Prompts {
     record Question(String text, boolean secret) {}
 
     final List<Question> asked = new CopyOnWriteArrayList<>();
     final List<String> told = new CopyOnWriteArrayList<>();
     private final Queue<String> answers;
 
-    Answers(String... answers) {
+    public Answers(String... answers) {
         this.answers = new ConcurrentLinkedQueue<>(List.of(answers));
     }
 
