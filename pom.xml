@@ -516,6 +516,18 @@
                             </arguments>
                         </configuration>
                     </execution>
+                    <!-- mvn -q test-compile exec:exec@forwards-benchmark -->
+                    <execution>
+                        <id>forwards-benchmark</id>
+                        <configuration>
+                            <classpathScope>test</classpathScope>
+                            <arguments combine.self="override">
+                                <argument>-classpath</argument>
+                                <classpath />
+                                <argument>dev.reseat.bench.ForwardsBenchmark</argument>
+                            </arguments>
+                        </configuration>
+                    </execution>
                     <!-- mvn -q test-compile exec:exec@board-benchmark -->
                     <execution>
                         <id>board-benchmark</id>
