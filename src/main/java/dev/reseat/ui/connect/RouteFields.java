@@ -181,7 +181,7 @@ final class RouteFields extends VBox {
                             chosen.run();
                         });
         choice.label(labels);
-        choice.setMinWidth(0);
+        choice.getStyleClass().add("narrow-segments");
         return FieldRow.field(Messages.text("connect.class"), new HBox(choice));
     }
 

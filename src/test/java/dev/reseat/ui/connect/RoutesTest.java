@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.FakeKubectl;
 import dev.reseat.fakes.FakeServices;
+import dev.reseat.profile.ClusterIdentity;
 import dev.reseat.profile.SavedConnection;
 import dev.reseat.profile.SavedRoute;
 import dev.reseat.tunnel.TunnelFailure;
@@ -163,6 +164,36 @@ class RoutesTest {
 
         assertEquals(Environment.PRODUCTION, model.form().environment().get());
         assertEquals("Token is missing.", ConnectScreen.problem(model));
+    }
+
+    @Test
+    void aSavedForwardKeepsItsPlaceWhenItGetsARouteToTheSameCluster() {
+        SavedConnection forward =
+                screen.host()
+                        .connections()
+                        .add(
+                                SavedConnection.of(
+                                        Map.of(
+                                                "name",
+                                                "eu",
+                                                "address",
+                                                LOOPBACK,
+                                                "knownClusterId",
+                                                "7f3a")));
+        ConnectModel model = screen.model();
+        model.reachThrough(SavedRoute.KUBERNETES);
+
+        model.saved()
+                .remember(
+                        Optional.of(forward),
+                        model.form().typed().knowing(new ClusterIdentity("other", "eu/secrets")));
+        assertEquals(forward, screen.saved());
+
+        model.saved()
+                .remember(
+                        Optional.of(forward),
+                        model.form().typed().knowing(new ClusterIdentity("7f3a", "eu/secrets")));
+        assertEquals("eu/secrets", screen.saved().route().place());
     }
 
     @Test
