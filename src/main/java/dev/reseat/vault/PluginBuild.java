@@ -8,7 +8,7 @@ package dev.reseat.vault;
 ///     [ServerTraits#failed].
 public record PluginBuild(String version, String sha256) {
     /// The build of a mount whose plugin the server doesn't name. See [Mount#unnamed()].
-    public static final PluginBuild UNTOLD = new PluginBuild("unknown version", "");
+    public static final PluginBuild UNTOLD = new PluginBuild("unknown", "");
 
     /// Creates the build that a mount runs, and corrects two false reports of servers (observed with Vault 2.0.1).
     ///

@@ -51,7 +51,13 @@ record MountFacts(
         ServerTraits traits)
         implements Content {
     static MountFacts of(Assessment assessment, Assessed assessed, NodeReports words) {
-        BadgeText order = new BadgeText(Messages.text("mounts.state.inOrder"), Tone.NEUTRAL, "");
+        boolean ignored =
+                assessed.mount().alwaysBuiltin() && !assessed.mount().configuredVersion().isEmpty();
+        BadgeText order =
+                new BadgeText(
+                        Messages.text(ignored ? "plugins.builtin" : "mounts.state.inOrder"),
+                        Tone.NEUTRAL,
+                        "");
         return new MountFacts(
                 assessed,
                 MountBadge.of(assessed.state()).orElse(order),
@@ -90,7 +96,9 @@ record MountFacts(
     }
 
     private static String version(PluginBuild build) {
-        return build.version().isEmpty() ? build.label() : build.version();
+        return build.version().isEmpty() || build.version().startsWith("+")
+                ? build.label()
+                : build.version();
     }
 
     /// Lists mounts with the same external build. If the plugin is multiplexed, they share one process. The server doesn't report

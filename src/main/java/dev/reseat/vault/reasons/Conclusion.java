@@ -36,6 +36,8 @@ record Conclusion(Evidence e) {
             case MountState.CannotSave s -> s.why();
             case MountState.Differs d -> d.why();
             case MountState.NoCatalogRow _ -> register();
+            case MountState.Unknown _ when e.mount().unnamed() ->
+                    "It is an external plugin, so keep the unversioned entries of the catalog.";
             case MountState.Unknown u -> tell(u);
             case MountState.InOrder _ -> inOrder();
         };

@@ -102,7 +102,7 @@ class DetailsPicturesTest {
                 picture(
                         "details-unnamed",
                         w -> w.show(OddEntries.snapshot()).open(mount("legacy/")),
-                        "unknown version"),
+                        "It is an external plugin"),
                 small(
                         "details-maybe-used",
                         w ->
