@@ -50,6 +50,13 @@ final class Answerers {
             return !named || (!leader.isEmpty() && active != leader.equals(node.clusterAddress()));
         }
 
+        /// Returns a later word, with this one's name if the standby hasn't told it again.
+        Told after(Told later) {
+            return later.active || !later.hostname.isEmpty()
+                    ? later
+                    : new Told(false, later.leader, hostname);
+        }
+
         private boolean differs(Told other) {
             return active != other.active
                     || (!hostname.isEmpty()

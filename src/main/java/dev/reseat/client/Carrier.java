@@ -129,6 +129,8 @@ final class Carrier implements AutoCloseable {
             return client;
         }
         OkHttpClient carried = sockets(host -> opened().shared().to(host)).carry(client);
+        // OkHttp shares no connection between hosts as long as the verifier isn't its own, although
+        // all have one IP address here.
         HostnameVerifier names = client.hostnameVerifier();
         return pods().map(Pods::certified)
                 .map(certified ->

@@ -356,6 +356,7 @@ final class HttpCluster implements Cluster {
 
     @Override
     public Part<TokenFacts> readToken() {
+        nodes.checkOwnCluster();
         return part(connection.tokenReader()::facts);
     }
 
@@ -389,6 +390,7 @@ final class HttpCluster implements Cluster {
                             e));
         }
         try (carrier) {
+            nodes.checkOwnCluster();
             ReadRequest q = ReadRequest.get(connection.at(), "auth/token/revoke-self").body("{}");
             ReadResponse reply = connection.client().ask(q);
             return reply.ok() ? Optional.empty() : Optional.of(Failures.of(reply));

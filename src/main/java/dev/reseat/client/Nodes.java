@@ -121,7 +121,8 @@ final class Nodes {
     /// Asks the known nodes for their health. A sealed server lists none, but says of itself that it is sealed.
     private Listed sealed() {
         List<Node> known = new ArrayList<>(list.remembered());
-        if (known.stream().noneMatch(n -> n.apiAddress().equals(addresses.typed()))) {
+        if (client.pods().isEmpty()
+                && known.stream().noneMatch(n -> n.apiAddress().equals(addresses.typed()))) {
             known.addFirst(NodeList.unnamed(addresses.typed(), NodeRole.UNKNOWN));
         }
         return new Listed(Parallel.each(known, routes::ask), null);

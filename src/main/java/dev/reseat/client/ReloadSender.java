@@ -34,6 +34,9 @@ final class ReloadSender implements AutoCloseable {
 
     private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+    /// Longest time between the checks of a request and its tunnel being open. A login may wait for the user.
+    private static final Duration LOGIN = Duration.ofMinutes(1);
+
     /// @param setup for connecting, including TLS; nothing has been sent before that, so the attempt can be canceled
     /// @param silence for any sign of life on an open connection
     record Limits(Duration setup, Duration silence) {
@@ -78,6 +81,7 @@ final class ReloadSender implements AutoCloseable {
             return new Answer.Refused(
                     0, "the token has signs that no header can carry", "nothing was sent");
         }
+        long checked = System.nanoTime();
         Carrier.Lane lane;
         try {
             lane = clients.network().carrier().own(clients.reload(), node);
@@ -85,6 +89,13 @@ final class ReloadSender implements AutoCloseable {
             return new Answer.Refused(
                     0,
                     ConnectionErrors.words(e, clients.network().redactor(now)),
+                    "nothing was sent");
+        }
+        if (System.nanoTime() - checked > LOGIN.toNanos()) {
+            lane.close();
+            return new Answer.Refused(
+                    0,
+                    "the tunnel’s login took so long that the last check is out of date",
                     "nothing was sent");
         }
         SendState sent = new SendState(clients.network().redactor(now));

@@ -39,6 +39,9 @@ final class Routes {
     /// The node that answered last at each entered address.
     private final Map<NodeAddress, NodeAddress> owners = new ConcurrentHashMap<>();
 
+    /// The last word of the server at each address that was chosen for a node.
+    private final Map<NodeAddress, Told> lastWords = new ConcurrentHashMap<>();
+
     private final Set<NodeAddress> checkedPods = ConcurrentHashMap.newKeySet();
 
     /// @param standbysPassOn true if no standby of this server version ever answers about a mount itself
@@ -105,7 +108,9 @@ final class Routes {
     /// A forward keeps its pod, so it is checked only when it is new.
     private Node inPod(Node asked) {
         Node checked = checkedPods.contains(asked.asked()) ? asked : identified(asked);
-        if (checked.trouble() == null && checked.seal() == SealStatus.UNSEALED) {
+        if (checked.trouble() == null
+                && checked.seal() == SealStatus.UNSEALED
+                && lastWords.containsKey(asked.asked())) {
             checkedPods.add(asked.asked());
         } else {
             checkedPods.remove(asked.asked());
@@ -151,7 +156,10 @@ final class Routes {
             return asked;
         }
         NodeAddress at = asked.asked();
-        Optional<Told> told = inPods ? answerers.at(at) : answerers.steadily(at);
+        // No answer, or one without a name, doesn't take back an earlier one.
+        (inPods ? answerers.at(at) : answerers.steadily(at))
+                .ifPresent(now -> lastWords.merge(at, now, Told::after));
+        Optional<Told> told = Optional.ofNullable(lastWords.get(at));
         if (answerers.balances(at)) {
             return misrouted(asked, "several nodes", Optional.empty());
         }

@@ -70,6 +70,7 @@ public record Check(
         /// The active node is asked at the connection's address, which may be a load balancer.
         ASKED_ELSEWHERE,
         REACHES_STANDBY,
+        NEEDS_ACTIVE_NODE,
         PASSED_ON,
         /// The reload reaches nodes that serve, but that Reseat can't see. It is sent only if the user accepts that.
         UNSEEN_NODES,

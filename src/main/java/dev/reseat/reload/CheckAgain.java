@@ -26,6 +26,7 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Reads and probes once more what a run touched, at each node. The verdict doesn't change. Sends nothing that changes the
 /// server.
@@ -83,7 +84,14 @@ public final class CheckAgain {
             int column = i;
             PlannedNode node = nodes.get(i);
             if (node.unseen() == null) {
-                tasks.add(() -> node(column, node, threads));
+                routed(node, listed)
+                        .ifPresentOrElse(
+                                now -> tasks.add(() -> node(column, now, threads)),
+                                () ->
+                                        untold.add(
+                                                node.name()
+                                                        + ": Reseat can’t tell whether it still answers at "
+                                                        + node.asked()));
             } else {
                 tasks.add(() -> unseen(node, threads));
             }
@@ -102,7 +110,11 @@ public final class CheckAgain {
             // Another active node has started every mount by itself.
             down.values().removeIf(d -> !d.node().equals(nodes.getFirst().name()));
         }
-        connections(nodes);
+        connections(
+                nodes.stream()
+                        .flatMap(
+                                n -> n.unseen() == null ? routed(n, listed).stream() : Stream.of(n))
+                        .toList());
         List<DownMount> found = down.values().stream().sorted(DownMount.BY_NODE).toList();
         silent.forEach((why, mounts) ->
                 untold.add(
@@ -127,6 +139,22 @@ public final class CheckAgain {
         }
         recorder.record(
                 (n, at) -> new ReloadEvent.CheckedAgain(n, at, looked.get(), found, gaps, faults));
+    }
+
+    /// Finds a node's present route, because a forward can lead to another node by now. Empty if its old address may do so.
+    static Optional<PlannedNode> routed(PlannedNode node, List<Node> listed) {
+        Optional<Node> now = listed.stream().filter(node::is).findFirst();
+        if (now.isPresent() && (!node.unnamedStandby() || now.get().name().equals(node.name()))) {
+            boolean kept = now.get().asked().equals(node.asked());
+            return kept || (now.get().trouble() == null && now.get().way() == Node.Way.OWN)
+                    ? Optional.of(
+                            new PlannedNode(node.name(), now.get().asked(), node.role(), null))
+                    : Optional.empty();
+        }
+        return node.unnamedStandby()
+                        || listed.stream().anyMatch(n -> n.asked().equals(node.asked()))
+                ? Optional.empty()
+                : Optional.of(node);
     }
 
     private void connections(List<PlannedNode> nodes) {

@@ -44,6 +44,11 @@ public record PlannedNode(
                 || (name.equals(asked.value()) && asked.equals(node.asked()));
     }
 
+    /// Returns true for a standby of which only the address is known.
+    public boolean unnamedStandby() {
+        return role == NodeRole.STANDBY && name.equals(asked.value());
+    }
+
     /// Names who gets a request that is sent to this node.
     String receiver() {
         return sharing > 0 ? "one of " + sharing + " nodes" : name;

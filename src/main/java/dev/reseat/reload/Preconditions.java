@@ -2,12 +2,12 @@ package dev.reseat.reload;
 
 import dev.reseat.vault.Cluster;
 import dev.reseat.vault.Node;
-import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.NodeRole;
 import dev.reseat.vault.Part;
 import dev.reseat.vault.SealStatus;
 import dev.reseat.vault.TokenFacts;
 import dev.reseat.vault.VaultFailure;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -65,15 +65,16 @@ record Preconditions(Cluster cluster, RateLimit limit, ReloadPlan plan) {
             return active(nodes, planned);
         }
         boolean unnamed =
-                planned.name().equals(step.asked().value())
-                        && plan.choice().nodes().isEmpty()
+                planned.unnamedStandby()
                         && nodes.stream().noneMatch(n -> n.asked().equals(step.asked()));
         return unnamed ? Optional.empty() : chosen(nodes, step, planned);
     }
 
     private static Optional<String> chosen(List<Node> nodes, Step step, PlannedNode planned) {
         Optional<Node> node =
-                nodes.stream().filter(n -> n.asked().equals(step.asked())).findFirst();
+                nodes.stream()
+                        .filter(n -> n.asked().equals(step.asked()))
+                        .min(Comparator.comparing(n -> !planned.is(n)));
         if (node.isEmpty() || node.get().troubled().isPresent()) {
             return Optional.of(step.asked().value() + " doesn’t answer. Plan again when it does.");
         }
@@ -131,11 +132,6 @@ record Preconditions(Cluster cluster, RateLimit limit, ReloadPlan plan) {
 
     /// Names the nodes whose results the plan counts on, and that are sealed or out of reach now.
     static List<String> left(ReloadPlan plan, List<Node> nodes) {
-        Set<NodeAddress> gone =
-                nodes.stream()
-                        .filter(n -> n.troubled().isPresent() || n.seal().closed())
-                        .map(Node::asked)
-                        .collect(Collectors.toSet());
         Set<String> accepted =
                 plan.unseen().stream().flatMap(c -> c.nodes().stream()).collect(Collectors.toSet());
         Stream<String> planned =
@@ -143,7 +139,7 @@ record Preconditions(Cluster cluster, RateLimit limit, ReloadPlan plan) {
                         .filter(n ->
                                 !plan.followsActive()
                                         && n.unseen() == null
-                                        && gone.contains(n.asked()))
+                                        && nodes.stream().anyMatch(now -> isLost(n, now)))
                         .map(PlannedNode::name);
         Stream<String> reached =
                 nodes.stream()
@@ -154,6 +150,13 @@ record Preconditions(Cluster cluster, RateLimit limit, ReloadPlan plan) {
                                         && !accepted.contains(n.name()))
                         .map(Node::name);
         return Stream.concat(planned, reached).distinct().toList();
+    }
+
+    /// Returns true if a listed node shows that a planned one no longer answers at its address.
+    private static boolean isLost(PlannedNode planned, Node now) {
+        return now.asked().equals(planned.asked())
+                ? now.troubled().isPresent() || now.seal().closed() || !planned.is(now)
+                : planned.is(now);
     }
 
     /// A node that joined or returned after the review would be reloaded too, and it has no cells.
@@ -171,6 +174,7 @@ record Preconditions(Cluster cluster, RateLimit limit, ReloadPlan plan) {
                 .filter(n ->
                         plan.everywhere()
                                 && !n.absent()
+                                && !n.unrouted()
                                 && plan.nodes().stream().noneMatch(p -> p.is(n)))
                 .map(Node::name)
                 .toList();

@@ -150,6 +150,7 @@ class RoutesTest {
         int before = withToken(played.server()).size();
 
         is(played.server(), "bao-0", "b");
+        cluster.readToken();
         ClusterSnapshot seen = PlayedCluster.last(cluster);
         Answer answer = cluster.send(played.server().address(), PlannedRequests.ofStepDown());
 
@@ -166,5 +167,18 @@ class RoutesTest {
         return server.asked().stream()
                 .filter(r -> r.getHeaders().get("X-Vault-Token") != null)
                 .toList();
+    }
+
+    @Test
+    void aRefusedAddressStaysRefusedWhileTheStandbyTellsNoName() {
+        is(played.server(), "bao-0", "a");
+        is(other, "bao-2", "a");
+        HttpCluster cluster = played.cluster(List.of());
+        cluster.route("bao-1", other.address());
+        nodes(cluster);
+
+        other.play("GET", "/v1/sys/host-info", 429, "{\"errors\":[\"rate limit quota exceeded\"]}");
+
+        assertInstanceOf(VaultFailure.RouteFailed.class, nodes(cluster).get(1).trouble());
     }
 }

@@ -77,18 +77,17 @@ class ForwardRealTest {
     }
 
     @Test
-    void aStandbyPassesAGlobalReloadOnAndShowsItsOwnResultsOnceItIsNamed() {
-        NodeAddress forward = forwards.to(standby);
-        try (Operator operator = forwards.signIn(forward)) {
-            operator.cluster().route(Forwards.listed(operator, standby).name(), forward);
-
+    void aStandbyPassesAGlobalReloadOnAndShowsItsOwnResults() {
+        try (Operator operator = forwards.signIn(forwards.to(standby))) {
             Findings found =
                     new Findings(
                             operator.run(move.plan(operator, ReloadScope.GLOBAL, Pace.TOGETHER)));
 
             assertFalse(found.verdict().confirmed(), found::whole);
             assertEquals(0, proved(found, 0), found::whole);
-            assertEquals(3, found.run().cells().counts().proved(), found::whole);
+            assertEquals(3, proved(found, 1), found::whole);
+            assertEquals(6, found.run().cells().counts().unseen(), found::whole);
+            assertTrue(found.run().finished(), found::whole);
             assertEquals(
                     List.of(LabMove.NEW.version()),
                     cluster.nodes().stream().map(this::runsAt).distinct().toList());

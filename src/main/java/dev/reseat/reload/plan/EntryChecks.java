@@ -7,6 +7,7 @@ import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.Risk;
 import dev.reseat.reload.rehearsal.PluginChange;
+import dev.reseat.reload.rehearsal.Rehearsal;
 import dev.reseat.reload.rehearsal.Unrehearsable;
 import dev.reseat.vault.Assessment;
 import dev.reseat.vault.Catalog;
@@ -110,10 +111,16 @@ record EntryChecks(Assessment assessment, ReloadPlan plan, CheckList found) {
                 changes.stream()
                         .flatMap(c -> Unrehearsable.why(c, catalog, plan.traits()).stream())
                         .toList();
-        if (plan.traits().rehearsable() && !changes.isEmpty() && reasons.size() == changes.size()) {
-            found.note(
-                    Code.NO_REHEARSAL,
-                    "You can’t rehearse this, because " + reasons.getFirst() + ".");
+        if (plan.traits().rehearsable() && !changes.isEmpty()) {
+            Rehearsal.unseen(plan.traits(), assessment.snapshot().nodes().known().orElse(List.of()))
+                    .or(() ->
+                            reasons.stream()
+                                    .filter(_ -> reasons.size() == changes.size())
+                                    .findFirst())
+                    .ifPresent(why ->
+                            found.note(
+                                    Code.NO_REHEARSAL,
+                                    "You can’t rehearse this, because " + why + "."));
         }
     }
 }

@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Lists the nodes that a reload should reach, and which of them can report on themselves.
 final class ExpectedNodes {
+    private static final String NO_ROUTE = "not reachable from here";
+
     private ExpectedNodes() {}
 
     /// Returns the nodes in the order in which they are asked.
@@ -31,7 +33,10 @@ final class ExpectedNodes {
         List<Node> nodes = snapshot.nodes().known().orElse(List.of());
         ServerTraits traits = snapshot.traits();
         if (!choice.nodes().isEmpty()) {
-            return oneAfterTheOther(nodes, choice.nodes(), traits);
+            return choice.nodes().equals(List.of(connected))
+                            && isUnnamedStandby(snapshot, connected)
+                    ? List.of(unnamedStandby(connected))
+                    : oneAfterTheOther(nodes, choice.nodes(), traits);
         }
         Optional<Node> active = snapshot.active();
         PlannedNode first =
@@ -51,7 +56,34 @@ final class ExpectedNodes {
             PlannedNode column = new PlannedNode(n.name(), n.asked(), n.role(), why);
             columns.add(unseen == null ? shared(nodes, column) : column);
         }
-        return columns;
+        return first.role() == NodeRole.ACTIVE
+                        && traits.offersGlobal()
+                        && isUnnamedStandby(snapshot, connected)
+                ? withUnnamed(columns, connected)
+                : columns;
+    }
+
+    /// Returns true if the cluster is read through a standby that answers for itself, but doesn't tell which one it is.
+    private static boolean isUnnamedStandby(ClusterSnapshot snapshot, NodeAddress connected) {
+        return snapshot.traits().standbys() == ServerTraits.Standbys.ANSWER_FOR_THEMSELVES
+                && snapshot.active().filter(Node::unrouted).isPresent()
+                && snapshot.nodes().known().orElse(List.of()).stream()
+                        .allMatch(n -> n.troubled().isPresent());
+    }
+
+    private static PlannedNode unnamedStandby(NodeAddress at) {
+        return new PlannedNode(at.value(), at, NodeRole.STANDBY, null);
+    }
+
+    /// Gives the unnamed standby one of the standbys' columns. Any of them may be that one, so the others lose their names.
+    private static List<PlannedNode> withUnnamed(List<PlannedNode> columns, NodeAddress connected) {
+        List<PlannedNode> all =
+                new ArrayList<>(List.of(columns.getFirst(), unnamedStandby(connected)));
+        for (int i = 2; i < columns.size(); i++) {
+            String name = columns.size() == 3 ? "the other standby" : "other standby " + (i - 1);
+            all.add(new PlannedNode(name, columns.get(i).asked(), NodeRole.STANDBY, NO_ROUTE));
+        }
+        return all;
     }
 
     /// Returns the node that acts if the active one has no route, so that requests go to a standby. A standby that runs plugins does
@@ -69,13 +101,14 @@ final class ExpectedNodes {
                 choice.target() instanceof ReloadTarget.OfMounts
                         || choice.target() instanceof ReloadTarget.OfPlugin;
         if (reload
-                && traits.othersRunPlugins()
+                && traits.standbys() == ServerTraits.Standbys.ANSWER_FOR_THEMSELVES
                 && !(choice.scope() == ReloadScope.GLOBAL && traits.offersGlobal())) {
             return new PlannedNode(
                     standby.map(Node::name).orElse(door.value()), door, NodeRole.STANDBY, null);
         }
         Node active = snapshot.active().orElseThrow();
-        int anyOf = standby.isEmpty() && traits.othersRunPlugins() ? nodes.size() : 0;
+        int anyOf =
+                traits.standbys() == ServerTraits.Standbys.SHOW_REPLICATED_STATE ? nodes.size() : 0;
         return new PlannedNode(active.name(), door, NodeRole.ACTIVE, why(active), false, anyOf);
     }
 
@@ -85,7 +118,7 @@ final class ExpectedNodes {
         boolean silent =
                 trouble instanceof VaultFailure.Unreachable
                         || trouble instanceof VaultFailure.TimedOut;
-        return node.unrouted() && silent ? "not reachable from here" : trouble.brief();
+        return node.unrouted() && silent ? NO_ROUTE : trouble.brief();
     }
 
     /// Returns true if a node runs nothing: it is sealed, or the active node no longer hears from it.
@@ -121,7 +154,9 @@ final class ExpectedNodes {
         return chosen.stream()
                 .map(a -> {
                     Optional<Node> node =
-                            nodes.stream().filter(n -> n.asked().equals(a)).findFirst();
+                            nodes.stream()
+                                    .filter(n -> n.asked().equals(a))
+                                    .min(Comparator.comparing(n -> !n.active()));
                     return asked(nodes, node, a, traits);
                 })
                 .sorted(Comparator.comparing(n -> (n.role() == NodeRole.ACTIVE) != activeFirst))

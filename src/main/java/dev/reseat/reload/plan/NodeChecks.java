@@ -122,6 +122,15 @@ record NodeChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) {
 
     /// Says whom the requests reach while the active node has no route.
     private void throughStandby(Node active) {
+        if (plan.choice().version() != null
+                && plan.traits().standbys() == Standbys.ANSWER_FOR_THEMSELVES
+                && !plan.traits().standbyLearnsTune()) {
+            found.stop(
+                    Code.NEEDS_ACTIVE_NODE,
+                    List.of(active.name()),
+                    "Changing the version needs a route to the active node, %s: on this server, standbys take on a changed version only when they restart."
+                            .formatted(active.name()));
+        }
         if (!plan.choice().nodes().isEmpty()) {
             return;
         }
@@ -140,17 +149,21 @@ record NodeChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) {
                     List.of(first.name()),
                     "This reloads %s, not the active node: %s isn’t reachable from here, and standbys of this server reload themselves."
                             .formatted(standby, active.name()));
+        } else if (plan.traits().standbys() == Standbys.SHOW_REPLICATED_STATE
+                && !plan.mounts().isEmpty()
+                && plan.choice().scope() == ReloadScope.LOCAL) {
+            found.warn(
+                    Risk.PARTIAL,
+                    Code.REACHES_STANDBY,
+                    List.of(active.name()),
+                    "%s isn’t reachable from here, so the request goes to %s. If that is a performance standby, it reloads only itself."
+                            .formatted(active.name(), standby));
         } else {
             found.note(
                     Code.PASSED_ON,
                     List.of(active.name()),
-                    "%s isn’t reachable from here, so %s passes the request on.%s"
-                            .formatted(
-                                    active.name(),
-                                    standby,
-                                    named.isEmpty() && plan.reachesAll()
-                                            ? " To see that standby’s results, give it this address in its details, or use a token with read on sys/host-info."
-                                            : ""));
+                    "%s isn’t reachable from here, so %s passes the request on."
+                            .formatted(active.name(), standby));
         }
     }
 
@@ -159,8 +172,10 @@ record NodeChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) {
             return;
         }
         for (PlannedNode n : plan.nodes()) {
-            if (nodes().stream()
-                    .noneMatch(m -> m.asked().equals(n.asked()) && m.troubled().isEmpty())) {
+            if (!n.unnamedStandby()
+                    && nodes().stream()
+                            .noneMatch(
+                                    m -> m.asked().equals(n.asked()) && m.troubled().isEmpty())) {
                 found.stop(
                         Code.NODE_SILENT,
                         List.of(n.name()),

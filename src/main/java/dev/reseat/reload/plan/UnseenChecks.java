@@ -7,7 +7,6 @@ import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.Risk;
 import dev.reseat.vault.ClusterSnapshot;
 import dev.reseat.vault.Node;
-import dev.reseat.vault.NodeRole;
 import dev.reseat.vault.Part;
 import dev.reseat.vault.Raft;
 import java.util.ArrayList;
@@ -57,6 +56,10 @@ record UnseenChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) 
                 unseen.put(n.name(), n.unseen());
             }
         }
+        // A standby that doesn't tell its name is one of the listed nodes, so only the plan's names
+        // are true of them.
+        boolean unnamed = plan.nodes().stream().anyMatch(PlannedNode::unnamedStandby);
+        List<String> planned = List.copyOf(unseen.keySet());
         List<String> beside = new ArrayList<>();
         for (Node n : snapshot.nodes().known().orElse(List.of())) {
             if (n.troubled().isPresent() && !ExpectedNodes.absent(snapshot, n)) {
@@ -74,14 +77,10 @@ record UnseenChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) 
                     names,
                     "Reseat can’t check %s (%s%s). If the reload fails there, it may not notice and go on."
                             .formatted(
-                                    Plurals.some(names),
+                                    Plurals.some(unnamed && !planned.isEmpty() ? planned : names),
                                     reasons.iterator().next(),
                                     reasons.size() > 1 ? ", …" : ""));
         }
-        // A standby that doesn't tell its name is one of them.
-        PlannedNode first = plan.nodes().getFirst();
-        boolean unnamed =
-                first.role() == NodeRole.STANDBY && first.name().equals(first.asked().value());
         if (!beside.isEmpty() && !unnamed) {
             found.note(
                     Code.UNSEEN_OUTSIDE_PLAN,

@@ -3,6 +3,7 @@ package dev.reseat.reload.rehearsal;
 import dev.reseat.reload.Journal;
 import dev.reseat.reload.JournalException;
 import dev.reseat.reload.PlannedNode;
+import dev.reseat.reload.Plurals;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.RunClock;
 import dev.reseat.reload.rehearsal.RehearsalResult.Awaited;
@@ -63,6 +64,26 @@ public final class Rehearsal {
                                 .formatted(traits.label()));
     }
 
+    /// Returns why a rehearsal would start programs where Reseat can't see them, as a clause. Empty if it wouldn't.
+    public static Optional<String> unseen(ServerTraits traits, List<Node> nodes) {
+        List<String> names =
+                nodes.stream()
+                        .filter(n -> n.active() || traits.othersRunPlugins())
+                        .filter(n ->
+                                (n.unrouted() && !n.absent())
+                                        || (n.way() == Node.Way.BALANCED
+                                                && traits.othersRunPlugins()
+                                                && nodes.size() > 1))
+                        .map(Node::name)
+                        .toList();
+        return names.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        "it would also run on "
+                                + Plurals.some(names)
+                                + ", which Reseat can’t check from here");
+    }
+
     /// Tries each new build of a plan on each node.
     ///
     /// @param publish receives the result so far after each change
@@ -77,7 +98,12 @@ public final class Rehearsal {
             ReloadPlan plan,
             Predicate<PluginChange> hasVariables,
             Consumer<RehearsalResult> publish) {
-        List<PlannedNode> nodes = nodes();
+        List<Node> listed = listed();
+        Optional<String> unseen = unseen(cluster.traits(), listed);
+        if (unseen.isPresent()) {
+            return result.leaving("Nothing was tried, because " + unseen.get() + ".");
+        }
+        List<PlannedNode> nodes = nodes(listed);
         if (nodes.isEmpty()) {
             return result.leaving(
                     "Nothing was tried, because the cluster’s nodes can’t be listed.");
@@ -176,7 +202,7 @@ public final class Rehearsal {
                         .filter(m -> m.cluster().isEmpty() || m.cluster().equals(cluster.name()))
                         .filter(m -> m.namespace().equals(cluster.namespace()))
                         .toList();
-        List<PlannedNode> nodes = left.isEmpty() ? List.of() : nodes();
+        List<PlannedNode> nodes = left.isEmpty() ? List.of() : nodes(listed());
         if (!nodes.isEmpty()) {
             left.forEach(m ->
                     remove(m, new ThrowAwayCommands(cluster, clock, m, nodes, (_, _, _) -> {})));
@@ -184,12 +210,19 @@ public final class Rehearsal {
         return result;
     }
 
-    /// The nodes that run plugins. Empty if the whole list can't be read.
-    private List<PlannedNode> nodes() {
-        List<Node> all =
-                cluster.readNodes() instanceof Part.Known<List<Node>> k ? k.value() : List.of();
+    /// Empty if the whole list can't be read.
+    private List<Node> listed() {
+        return cluster.readNodes() instanceof Part.Known<List<Node>> k ? k.value() : List.of();
+    }
+
+    /// The nodes that run plugins. A standby passes changes on to an active node that has no route.
+    private List<PlannedNode> nodes(List<Node> all) {
         return all.stream()
                 .filter(n -> n.active() || cluster.traits().othersRunPlugins())
+                .map(n ->
+                        n.active() && n.unrouted()
+                                ? n.routed(cluster.entry(), Node.Way.PASSED_ON)
+                                : n)
                 .map(PlannedNode::of)
                 .toList();
     }
