@@ -33,8 +33,7 @@ final class ExpectedNodes {
         List<Node> nodes = snapshot.nodes().known().orElse(List.of());
         ServerTraits traits = snapshot.traits();
         if (!choice.nodes().isEmpty()) {
-            return choice.nodes().equals(List.of(connected))
-                            && isUnnamedStandby(snapshot, connected)
+            return choice.nodes().equals(List.of(connected)) && isUnnamedStandby(snapshot)
                     ? List.of(unnamedStandby(connected))
                     : oneAfterTheOther(nodes, choice.nodes(), traits);
         }
@@ -58,13 +57,13 @@ final class ExpectedNodes {
         }
         return first.role() == NodeRole.ACTIVE
                         && traits.offersGlobal()
-                        && isUnnamedStandby(snapshot, connected)
+                        && isUnnamedStandby(snapshot)
                 ? withUnnamed(columns, connected)
                 : columns;
     }
 
     /// Returns true if the cluster is read through a standby that answers for itself, but doesn't tell which one it is.
-    private static boolean isUnnamedStandby(ClusterSnapshot snapshot, NodeAddress connected) {
+    private static boolean isUnnamedStandby(ClusterSnapshot snapshot) {
         return snapshot.traits().standbys() == ServerTraits.Standbys.ANSWER_FOR_THEMSELVES
                 && snapshot.active().filter(Node::unrouted).isPresent()
                 && snapshot.nodes().known().orElse(List.of()).stream()
