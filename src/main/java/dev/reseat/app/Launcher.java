@@ -1,5 +1,6 @@
 package dev.reseat.app;
 
+import dev.reseat.profile.ConnectionsFile;
 import dev.reseat.profile.Defaults;
 import dev.reseat.profile.Directories;
 import dev.reseat.tour.ExitCode;
@@ -70,10 +71,15 @@ final class Launcher {
 
     private int tour(Path folder) {
         headless();
-        if (options.data == null) {
+        boolean ownData = options.data == null;
+        if (ownData) {
             options.data = folder.resolve("data");
         }
         Directories folders = folders();
+        if (ownData) {
+            // Only an earlier tour has saved these, and scripts start a new server for each.
+            var _ = ConnectionsFile.read(folders.connectionsFile(), _ -> {}).forgetClusters();
+        }
         Optional<String> missing = SystemLibrary.missing(SystemLibrary.TEXT);
         if (missing.isPresent()) {
             Terminal.out("No pictures are drawn. " + missing.get());

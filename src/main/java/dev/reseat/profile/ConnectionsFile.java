@@ -53,6 +53,16 @@ public final class ConnectionsFile {
         }
     }
 
+    /// Lets all connections take whichever cluster answers next.
+    ///
+    /// @return empty on success, otherwise a sentence for the user
+    public String forgetClusters() {
+        List<SavedConnection> all = connections();
+        return all.stream().anyMatch(c -> c.cluster().known())
+                ? write(all.stream().map(c -> c.knowing(ClusterIdentity.UNKNOWN)).toList())
+                : "";
+    }
+
     /// Returns the unknown fields of a stored connection, which may have got another name or address.
     private JsonFields before(SavedConnection connection) {
         return stored.stream()

@@ -122,6 +122,21 @@ class SavedRouteTest {
                 ClusterIdentity.UNKNOWN, imported(Files.readAllBytes(stored)).getFirst().cluster());
     }
 
+    @Test
+    void forgettingTheClustersKeepsTheConnections() {
+        Path stored = folder.resolve("connections.json");
+        assertEquals(
+                "",
+                ConnectionsFile.read(stored, trouble -> fail(trouble))
+                        .write(List.of(through("ssh"))));
+
+        assertEquals("", ConnectionsFile.read(stored, trouble -> fail(trouble)).forgetClusters());
+
+        assertEquals(
+                List.of(through("ssh").knowing(ClusterIdentity.UNKNOWN)),
+                ConnectionsFile.read(stored, trouble -> fail(trouble)).connections());
+    }
+
     @ParameterizedTest
     @CsvSource({
         "ssh, sshBastion, -v",
