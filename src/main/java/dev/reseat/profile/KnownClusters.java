@@ -35,7 +35,7 @@ public record KnownClusters(List<SavedConnection> saved, Remembered remembered) 
     Stream<SavedConnection> leadingTo(SavedConnection used, ClusterIdentity found) {
         return saved.stream()
                 .filter(s ->
-                        s.cluster().known() && found.known()
+                        (s.cluster().known() && found.known())
                                 ? s.cluster().matches(found)
                                 : s.sharesEntry(used));
     }
