@@ -6,6 +6,7 @@ module dev.reseat {
     // JDK
     requires java.sql;
     requires jdk.httpserver;
+    requires jdk.unsupported;
 
     // the window
     requires javafx.controls;
@@ -29,6 +30,8 @@ module dev.reseat {
             info.picocli,
             javafx.graphics,
             tools.jackson.databind;
+    opens dev.reseat.cli to
+            info.picocli;
     opens dev.reseat.history to
             tools.jackson.databind;
     opens dev.reseat.practice to

@@ -170,6 +170,14 @@ class ArchitectureTest {
     }
 
     @Test
+    void commandLineKnowsNoWindow() {
+        mayKnow(
+                "cli",
+                List.of("vault", "tunnel", "reload", "release", "history", "profile", "session"),
+                "it is a second face on the session, and starts without a display");
+    }
+
+    @Test
     void tourDrivesTheWindow() {
         mayKnow(
                 "tour",
@@ -279,14 +287,14 @@ class ArchitectureTest {
         onlyIn("okhttp3..", List.of("client"), "one room talks to servers");
         onlyIn(
                 "tools.jackson..",
-                List.of("client", "tunnel", "practice", "history", "profile.json", "app"),
+                List.of("client", "tunnel", "practice", "history", "profile.json", "cli", "app"),
                 "records and nouns do not know how they are written down");
         onlyIn("java.sql..", List.of("history", "app"), "one room knows the disk's language");
         onlyIn(
                 "com.microsoft.credentialstorage..",
                 List.of("profile"),
                 "one room knows the keychain");
-        onlyIn("picocli..", List.of("app"), "one room knows the command line");
+        onlyIn("picocli..", List.of("cli", "app"), "no other room knows the command line");
         onlyIn("ch.qos.logback..", List.of("app"), "others log by System.Logger");
     }
 

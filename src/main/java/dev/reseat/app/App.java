@@ -10,7 +10,6 @@ import dev.reseat.profile.JsonConnections;
 import dev.reseat.profile.Keychain;
 import dev.reseat.profile.SavedConnection;
 import dev.reseat.profile.SystemKeychain;
-import dev.reseat.profile.json.JsonFile;
 import dev.reseat.reload.ReloadRun;
 import dev.reseat.session.JournaledRuns;
 import dev.reseat.session.LeftRun;
@@ -120,8 +119,7 @@ final class App implements AutoCloseable {
                                 () -> SqliteJournal.open(folders.journalFile(), Clock.systemUTC()),
                                 new SystemClock(),
                                 io,
-                                new ThrowAwayFile(
-                                        new JsonFile(folders.throwAwayFile()), trouble::add)));
+                                new ThrowAwayFile(folders.throwAwayFile(), trouble::add)));
         looks = opened(new PreferencesFile(folders.looksFile(), io, trouble::add));
         connections = opened(SavedConnections.open(folders.connectionsFile(), threads, trouble));
         seen = opened(new SeenClusters(folders.seenClusters(), io));

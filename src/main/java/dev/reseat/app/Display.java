@@ -18,8 +18,8 @@ enum Display {
     /// Tells the user what to do about [#NONE].
     static final String NO_DISPLAY =
             "There is no display here (DISPLAY is not set), so no window can open. Start Reseat on a"
-                    + " desktop, or connect with ssh -X. Without a display, reseat --tour DIR runs a"
-                    + " complete reload unattended and writes to DIR.";
+                    + " desktop, or connect with ssh -X. Without a display, use reseat status"
+                    + " and reseat reload, or reseat --tour DIR for a demo.";
 
     /// @param os the property `os.name`
     /// @param environment a variable that is set to nothing counts as unset

@@ -3,7 +3,7 @@ package dev.reseat.app;
 import dev.reseat.profile.ConnectionsFile;
 import dev.reseat.profile.Defaults;
 import dev.reseat.profile.Directories;
-import dev.reseat.tour.ExitCode;
+import dev.reseat.session.ExitCode;
 import dev.reseat.tour.ModelThread;
 import dev.reseat.tour.Tour;
 import dev.reseat.tour.TourStage;
@@ -13,6 +13,7 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -22,6 +23,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import javafx.application.Platform;
+import org.jspecify.annotations.Nullable;
 
 /// Decides between opening a window, running a tour, and handing over to a running Reseat. Creates the program while JavaFX
 /// starts.
@@ -197,11 +199,16 @@ final class Launcher {
     }
 
     private Directories folders() {
+        return folders(options.data, System.getenv());
+    }
+
+    /// Finds the user's folders, and creates the one for history and log.
+    static Directories folders(@Nullable Path data, Map<String, String> environment) {
         Directories folders =
                 Directories.of(
-                        options.data,
+                        data,
                         System.getProperty("os.name", ""),
-                        System.getenv(),
+                        environment,
                         Path.of(System.getProperty("user.home", ".")));
         try {
             folders.makeState();

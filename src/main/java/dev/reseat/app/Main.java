@@ -1,6 +1,8 @@
 package dev.reseat.app;
 
-import dev.reseat.tour.ExitCode;
+import dev.reseat.cli.Commands;
+import dev.reseat.cli.Nearest;
+import dev.reseat.session.ExitCode;
 import dev.reseat.tunnel.AskPassProgram;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,8 +13,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 
-/// Entry point. Parses the command line, and answers `--help` and `--version` without JavaFX. Only this class and
-/// [Launcher] print to the terminal and exit.
+/// Entry point. Parses the command line, and answers `--help` and `--version` without JavaFX. Only this class,
+/// [Launcher] and [CommandHost] print to the terminal and exit.
 public final class Main {
     private static final Pattern WORD = Pattern.compile("\"([^\"]*)\"|(\\S+)");
 
@@ -24,6 +26,9 @@ public final class Main {
             return;
         }
         String[] all = all(args);
+        if (all.length > 0 && Commands.NAMES.contains(all[0])) {
+            System.exit(Commands.run(List.of(all), new CommandHost(System.getenv())));
+        }
         try {
             Options options = all.length == 0 ? new Options() : read(all);
             if (options != null) {
@@ -32,14 +37,36 @@ public final class Main {
         } catch (RuntimeException | Error e) {
             // Java would only print it, and the toolkit's threads would keep the process alive.
             e.printStackTrace();
-            StartFailure.tell("Reseat could not start: " + e, namesTour(all));
+            StartFailure.tell("Reseat could not start: " + e, unattended(all));
             System.exit(ExitCode.STUCK);
         }
     }
 
     /// Works also if the command line can't be parsed.
-    private static boolean namesTour(String[] args) {
-        return Stream.of(args).anyMatch(word -> word.startsWith("--tour"));
+    private static boolean unattended(String[] args) {
+        return Stream.of(args)
+                .anyMatch(word ->
+                        word.startsWith("--tour")
+                                || word.equals("--json")
+                                || Commands.NAMES.contains(word));
+    }
+
+    /// Explains arguments that hold a command, or something like one.
+    private static Optional<String> misplacedCommand(String[] args) {
+        return Stream.of(args)
+                .filter(Commands.NAMES::contains)
+                .findFirst()
+                .map(name -> "Put the command first: reseat " + name + " …")
+                .or(() ->
+                        Optional.of(args[0])
+                                .filter(word -> word.matches("[a-zA-Z]+"))
+                                .flatMap(word -> Nearest.to(word, Commands.NAMES))
+                                .map(name ->
+                                        "There is no command "
+                                                + args[0]
+                                                + ". Did you mean "
+                                                + name
+                                                + "?"));
     }
 
     /// Parses the options. Returns null if the answer has already been printed.
@@ -49,6 +76,10 @@ public final class Main {
         commandLine.setColorScheme(CommandLine.Help.defaultColorScheme(CommandLine.Help.Ansi.OFF));
         try {
             CommandLine.ParseResult parsed = commandLine.parseArgs(args);
+            if (parsed.isUsageHelpRequested()) {
+                Commands.NAMES.forEach(
+                        name -> commandLine.addSubcommand(Commands.definition(name)));
+            }
             if (CommandLine.printHelpIfRequested(parsed)) {
                 return null;
             }
@@ -58,8 +89,10 @@ public final class Main {
             }
         } catch (CommandLine.ParameterException e) {
             StartFailure.tell(
-                    e.getMessage() + System.lineSeparator() + "Try reseat --help.",
-                    namesTour(args));
+                    misplacedCommand(args).orElse(e.getMessage())
+                            + System.lineSeparator()
+                            + "Try reseat --help.",
+                    unattended(args));
             System.exit(ExitCode.USAGE);
         }
         return options;

@@ -23,16 +23,17 @@ import picocli.CommandLine.Parameters;
         versionProvider = Version.class,
         mixinStandardHelpOptions = true,
         sortOptions = false,
+        commandListHeading = "%nCommands:%n",
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            "0:Done.",
-            "1:Reseat couldn't start, or an unattended reload got stuck.",
-            "2:An option is wrong, or a mount of --tour-mount doesn't exist. Nothing was reloaded.",
-            "3:An unattended reload needs attention: it failed or is unfinished, a node that serves gave no answer, or a check prevented it."
+            "0:Done, also if nothing is due.",
+            "1:Reseat couldn't start or connect, or got stuck.",
+            "2:An option or a name is wrong. Nothing was reloaded.",
+            "3:It needs attention: a reload failed or is unfinished, a node that serves gave no answer, a check prevented it, or status --check found something."
         },
         description = {
             "Reload Vault and OpenBao plugins, and see on every node whether it worked.",
-            "Opens the window. Without a display, use --tour."
+            "Without a command, opens the window. reseat COMMAND --help explains a command."
         })
 final class Options {
     @Option(
@@ -55,8 +56,7 @@ final class Options {
     @Option(
             names = "--tour",
             paramLabel = "DIR",
-            description =
-                    "Run a complete reload unattended, and save screenshots and cells.json to DIR.")
+            description = "Run a demo: a complete reload, with screenshots and cells.json in DIR.")
     @Nullable Path tour;
 
     @Option(

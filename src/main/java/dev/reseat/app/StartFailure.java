@@ -4,7 +4,6 @@ import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
 
-import java.io.Console;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.lang.foreign.Arena;
@@ -25,7 +24,7 @@ final class StartFailure {
 
     private StartFailure() {}
 
-    /// @param unattended true for a tour, which must never open a dialog
+    /// @param unattended true for a tour or a command, which must never open a dialog
     static void tell(String why, boolean unattended) {
         Terminal.err(why);
         if (unattended) {
@@ -39,15 +38,10 @@ final class StartFailure {
                     .endsWith("reseat.exe")) {
                 messageBox(why);
             }
-        } else if (!hasTerminal() && Display.of(system, System.getenv()) != Display.NONE) {
+        } else if (Terminal.console().isEmpty()
+                && Display.of(system, System.getenv()) != Display.NONE) {
             startFirst(dialogs(system, why));
         }
-    }
-
-    @SuppressWarnings("SystemConsoleNull") // it can be null, depending on the Java version
-    private static boolean hasTerminal() {
-        Console console = System.console();
-        return console != null && console.isTerminal();
     }
 
     /// Returns commands that show a text, the best first.

@@ -1,7 +1,9 @@
 package dev.reseat.app;
 
+import java.io.Console;
 import java.io.PrintStream;
 import java.nio.charset.CharsetEncoder;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /// Prints lines in the encoding of the terminal. Those of Windows lack typographic signs, which Java would print as `?`.
@@ -16,8 +18,18 @@ final class Terminal {
         print(System.err, line);
     }
 
+    /// Returns empty unless standard input and standard output are a terminal.
+    @SuppressWarnings("SystemConsoleNull") // it can be null, depending on the Java version
+    static Optional<Console> console() {
+        return Optional.ofNullable(System.console()).filter(Console::isTerminal);
+    }
+
     static void print(PrintStream stream, String line) {
         CharsetEncoder encoder = stream.charset().newEncoder();
+        if (encoder.canEncode(line)) {
+            stream.println(line);
+            return;
+        }
         stream.println(
                 line.codePoints()
                         .mapToObj(Character::toString)

@@ -7,22 +7,26 @@ import dev.reseat.vault.Namespace;
 import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.PluginType;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/// Remembers throw-away mounts in a small file, because Reseat may end before it has removed them.
+/// Remembers throw-away mounts in a small file, because Reseat may end before it has removed them. Hides those that another
+/// process is rehearsing with.
 final class ThrowAwayFile implements ThrowAwayMounts {
     /// Fields of an entry. The first versions stored none for the cluster, which is the second.
     private static final int FIELDS = 6;
 
     private final JsonFile file;
+    private final RehearsalLocks locks;
 
     /// @param trouble receives a sentence about each mount that this version can't remove
-    ThrowAwayFile(JsonFile file, Consumer<String> trouble) {
-        this.file = file;
+    ThrowAwayFile(Path path, Consumer<String> trouble) {
+        this.file = new JsonFile(path);
+        this.locks = new RehearsalLocks(path.resolveSibling("rehearsals.lock"));
         file.read(trouble)
                 .forEach((name, entry) -> {
                     if (fields(entry).size() != FIELDS) {
@@ -37,7 +41,7 @@ final class ThrowAwayFile implements ThrowAwayMounts {
     public synchronized List<ThrowAwayMount> all() {
         return read().entrySet().stream()
                 .map(e -> Map.entry(e.getKey(), fields(e.getValue())))
-                .filter(e -> e.getValue().size() == FIELDS)
+                .filter(e -> e.getValue().size() == FIELDS && !locks.heldByOther(e.getKey()))
                 .map(e -> mount(e.getKey(), e.getValue()))
                 .toList();
     }
@@ -69,6 +73,10 @@ final class ThrowAwayFile implements ThrowAwayMounts {
 
     @Override
     public synchronized void add(ThrowAwayMount mount) throws IOException {
+        locks.change(mount.name(), true, () -> write(mount));
+    }
+
+    private void write(ThrowAwayMount mount) throws IOException {
         Map<String, String> all = new HashMap<>(read());
         all.put(
                 mount.name(),
@@ -87,8 +95,18 @@ final class ThrowAwayFile implements ThrowAwayMounts {
 
     @Override
     public synchronized void remove(ThrowAwayMount mount) {
-        Map<String, String> all = new HashMap<>(read());
-        all.remove(mount.name());
-        file.write(all);
+        try {
+            locks.change(
+                    mount.name(),
+                    false,
+                    () -> {
+                        Map<String, String> all = new HashMap<>(read());
+                        all.remove(mount.name());
+                        file.write(all);
+                    });
+        } catch (IOException e) {
+            System.getLogger(ThrowAwayFile.class.getName())
+                    .log(System.Logger.Level.WARNING, "a removed mount stays listed", e);
+        }
     }
 }

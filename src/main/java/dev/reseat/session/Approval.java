@@ -17,6 +17,10 @@ import java.util.stream.Stream;
 /// @param ticket for the report; may be empty
 public record Approval(
         ReloadPlan plan, boolean reviewed, Set<Check.Code> accepted, String name, String ticket) {
+    /// The codes that [#risks(ReloadPlan)] can have.
+    public static final List<Check.Code> RISKS =
+            List.of(Check.Code.FAILS_ON_NODE, Check.Code.UNSEEN_NODES);
+
     public Approval {
         accepted = Set.copyOf(accepted);
     }

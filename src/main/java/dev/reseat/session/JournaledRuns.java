@@ -48,6 +48,7 @@ public final class JournaledRuns implements Runs, RunHistory, AutoCloseable {
     private final List<Begun> begun = new CopyOnWriteArrayList<>();
     private final Object starting = new Object();
     private volatile boolean finishing;
+    private volatile CompletableFuture<Void> prepared = CompletableFuture.completedFuture(null);
 
     /// The run that was left last, which may still be starting.
     private volatile @Nullable RunId leftLast;
@@ -141,12 +142,24 @@ public final class JournaledRuns implements Runs, RunHistory, AutoCloseable {
 
     @Override
     public void connected(Connection on) {
+        CompletableFuture<Void> done = new CompletableFuture<>();
+        prepared = done;
         threads.execute(() -> {
-            recallUnsaved(on);
-            if (!throwAways.all().isEmpty()) {
-                withRehearsal(on, Rehearsal::removeLeftovers);
+            try {
+                recallUnsaved(on);
+                if (!throwAways.all().isEmpty()) {
+                    withRehearsal(on, Rehearsal::removeLeftovers);
+                }
+            } finally {
+                done.complete(null);
             }
         });
+    }
+
+    /// Blocks until the newest connection knows the journal, and what an interrupted rehearsal left there is removed.
+    public void awaitConnected() {
+        prepared.join();
+        awaitAll();
     }
 
     @Override

@@ -1,10 +1,12 @@
 package dev.reseat.session;
 
+import dev.reseat.reload.Plurals;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.rehearsal.PluginChange;
 import dev.reseat.reload.rehearsal.RehearsalResult;
 import dev.reseat.vault.Namespace;
 import java.util.List;
+import java.util.Optional;
 
 /// A rehearsal and the versions that it was about.
 ///
@@ -37,6 +39,23 @@ public record Rehearsed(Subject subject, RehearsalResult result, boolean running
         return subject.address().equals(other.address())
                 && subject.cluster().equals(other.cluster())
                 && subject.namespace().equals(other.namespace());
+    }
+
+    /// Returns a doubt unless every node has shown whether the versions start. A node that fails is a risk of the next plan.
+    public Optional<Doubt> doubt() {
+        List<String> nodes =
+                result.trials().stream()
+                        .filter(t -> !t.fails() && !(t.outcome() instanceof RehearsalResult.Starts))
+                        .map(t -> t.node().name())
+                        .distinct()
+                        .toList();
+        String where = nodes.isEmpty() ? "any node" : Plurals.some(nodes);
+        return nodes.isEmpty() && !result.trials().isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        new Doubt(
+                                Doubt.Code.REHEARSAL_UNCLEAR,
+                                "The rehearsal has no result for " + where + "."));
     }
 
     public Rehearsed with(RehearsalResult now, boolean goesOn) {

@@ -34,7 +34,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// One connection to one cluster, and the only way to change anything there. Every rule that makes a change safe is checked here,
-/// whether the window, the tour or a test asks. Thread-safe. Methods that talk to a server block, and say so.
+/// whether the window, the command line or a test asks. Thread-safe. Methods that talk to a server block, and say so.
 public final class Session {
     private final Connection connection;
     private final Shared shared;

@@ -8,6 +8,7 @@ import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.Verdict;
 import dev.reseat.session.Approval;
 import dev.reseat.session.Connection;
+import dev.reseat.session.ExitCode;
 import dev.reseat.session.JournaledRuns;
 import dev.reseat.session.Refusal;
 import dev.reseat.tour.ModelThread.Stuck;

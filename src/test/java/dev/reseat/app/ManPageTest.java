@@ -3,6 +3,7 @@ package dev.reseat.app;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.cli.Commands;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -72,9 +73,17 @@ class ManPageTest {
     }
 
     @Test
+    void everyCommandStandsThereAsHelpDescribesIt() {
+        for (String name : Commands.NAMES) {
+            assertDescribed(
+                    name, Commands.definition(name).getCommandSpec().usageMessage().description());
+        }
+    }
+
+    @Test
     void noOtherOptionStandsThere() {
         Set<String> named = new TreeSet<>();
-        Pattern.compile("(?<![\\w-])--[a-z-]+")
+        Pattern.compile("(?<![\\w-])(?<!status )--[a-z-]+")
                 .matcher(page)
                 .results()
                 .forEach(m -> named.add(m.group()));

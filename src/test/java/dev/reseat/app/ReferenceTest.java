@@ -73,7 +73,9 @@ class ReferenceTest {
                                 .map(o -> o.longestName())
                                 .collect(Collectors.toCollection(TreeSet::new));
 
-        assertEquals(options, found("(?<![\\w-])(--[a-z][a-z-]*)", below("## Command line", page)));
+        assertEquals(
+                options,
+                found("(?<![\\w-])(?<!status )(--[a-z][a-z-]*)", below("## Command line", page)));
     }
 
     @Test

@@ -16,7 +16,6 @@ import dev.reseat.history.SqliteJournal;
 import dev.reseat.profile.ClusterIdentity;
 import dev.reseat.profile.Directories;
 import dev.reseat.profile.SavedConnection;
-import dev.reseat.profile.json.JsonFile;
 import dev.reseat.reload.Journal;
 import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.ReportFormat;
@@ -275,9 +274,7 @@ class StoredByReleasesTest {
     void whatARehearsalLeftBehindIsKnown(String commit) {
         Directories folders = written(commit);
         ThrowAwayMount left =
-                new ThrowAwayFile(new JsonFile(folders.throwAwayFile()), troubles::add)
-                        .all()
-                        .getFirst();
+                new ThrowAwayFile(folders.throwAwayFile(), troubles::add).all().getFirst();
         assertEquals("v0.9.1", left.first());
         assertEquals("v0.9.2", left.tried());
         assertTrue(left.address().value().startsWith("http://127.0.0.1:"));

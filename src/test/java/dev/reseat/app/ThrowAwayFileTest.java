@@ -3,7 +3,6 @@ package dev.reseat.app;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import dev.reseat.profile.json.JsonFile;
 import dev.reseat.reload.rehearsal.ThrowAwayMount;
 import dev.reseat.vault.Namespace;
 import dev.reseat.vault.NodeAddress;
@@ -24,7 +23,7 @@ class ThrowAwayFileTest {
     @TempDir private Path folder;
 
     private ThrowAwayFile file() {
-        return new ThrowAwayFile(new JsonFile(folder.resolve("rehearsals.json")), troubles::add);
+        return new ThrowAwayFile(folder.resolve("rehearsals.json"), troubles::add);
     }
 
     @Test
@@ -54,8 +53,7 @@ class ThrowAwayFileTest {
     @Test
     void aMountThatCannotBeNotedIsAnError() throws IOException {
         Path inTheWay = Files.createFile(folder.resolve("state"));
-        ThrowAwayFile file =
-                new ThrowAwayFile(new JsonFile(inTheWay.resolve("rehearsals.json")), troubles::add);
+        ThrowAwayFile file = new ThrowAwayFile(inTheWay.resolve("rehearsals.json"), troubles::add);
         ThrowAwayMount mount =
                 new ThrowAwayMount(
                         "one", ADDRESS, "vault-1", Namespace.ROOT, PluginType.AUTH, "v1", "v2");

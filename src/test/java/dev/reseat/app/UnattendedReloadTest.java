@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.reseat.tour.ExitCode;
+import dev.reseat.session.ExitCode;
 import dev.reseat.tour.ModelThread;
 import dev.reseat.tour.Tour;
 import java.io.IOException;

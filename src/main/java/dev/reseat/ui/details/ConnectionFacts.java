@@ -1,6 +1,7 @@
 package dev.reseat.ui.details;
 
 import dev.reseat.reload.ReloadTarget;
+import dev.reseat.session.Choices;
 import dev.reseat.ui.kit.Action;
 import dev.reseat.ui.kit.Card;
 import dev.reseat.ui.kit.Fact;
@@ -138,22 +139,10 @@ record ConnectionFacts(
                         .filter(p -> p.type() == row.type() && p.name().equals(row.name()))
                         .map(Catalog.Pin::version)
                         .findFirst();
-        List<DatabaseConnection> others =
-                connections.stream()
-                        .filter(c -> c.read() && !uses(c, pin).equals(version))
-                        // The plugin of the server needs no version, and no pin can name it.
-                        .filter(c -> !row.builtin() || (pin.isEmpty() && !c.version().isEmpty()))
-                        .toList();
-        if (version.isEmpty() || others.isEmpty()) {
+        ReloadTarget.Connections moved = Choices.move(row, connections, pin);
+        if (version.isEmpty() || moved.connections().isEmpty()) {
             return Optional.empty();
         }
-        ReloadTarget.Connections moved =
-                new ReloadTarget.Connections(
-                        others.getFirst().plugin(),
-                        version,
-                        others.stream()
-                                .map(c -> new ReloadTarget.Connections.Config(c.engine(), c.name()))
-                                .toList());
         return Optional.of(
                 Action.link(
                         id,
@@ -163,14 +152,8 @@ record ConnectionFacts(
                                         : pin.get().equals(version)
                                                 ? "details.connections.reset"
                                                 : "details.connections.pin",
-                                others.size()),
+                                moved.connections().size()),
                         () -> panel.model().host().change(moved)));
-    }
-
-    /// The version that it runs, or else the one that it would start.
-    private static String uses(DatabaseConnection c, Optional<String> pin) {
-        String running = c.running();
-        return running == null || running.isEmpty() ? pin.orElse(c.version()) : running;
     }
 
     private static Fact row(Panel panel, DatabaseConnection c, boolean ofEngine) {

@@ -8,6 +8,7 @@ import dev.reseat.reload.NextStep;
 import dev.reseat.reload.NextStep.Kind;
 import dev.reseat.reload.Plurals;
 import dev.reseat.reload.ReloadPlan;
+import dev.reseat.session.Recommendation;
 import dev.reseat.ui.kit.Action;
 import dev.reseat.ui.kit.Card;
 import dev.reseat.ui.kit.Line;
@@ -16,6 +17,7 @@ import dev.reseat.ui.text.Tone;
 import dev.reseat.vault.MountPath;
 import dev.reseat.vault.PluginErrorGuide;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -44,7 +46,7 @@ final class DatabaseCards {
                         ? ConnectionResults.of(now.run())
                         : new ConnectionResults(List.of(), List.of());
         this.down = results.down();
-        Recommendation best = Recommendation.of(now, now.steps());
+        Recommendation best = now.best(now.steps());
         this.recommends = best instanceof Recommendation.Nothing;
         this.moves =
                 now.open() && !(best instanceof Recommendation.Check)
@@ -92,15 +94,8 @@ final class DatabaseCards {
             return card.with(
                     moves(Kind.RETRY).map(m -> Line.step("", button(m, 0))).toArray(Line[]::new));
         }
-        List<MountPath> engines =
-                down.stream().map(d -> d.result().connection().engine()).distinct().toList();
-        NextStep again =
-                new NextStep(
-                        Kind.RETRY,
-                        engines,
-                        plan.choice().scope(),
-                        plan.choice().nodes().isEmpty() ? List.of() : plan.nodes(),
-                        null);
+        NextStep again = Recommendation.reopening(plan, results);
+        List<MountPath> engines = again.mounts();
         String text =
                 Messages.text(
                         "reload.next.heal",
@@ -142,11 +137,8 @@ final class DatabaseCards {
         return card;
     }
 
-    /// Recommends going back if a connection is down, and going on if the new version has connected somewhere.
     private Action button(NextMove move, int nth) {
-        boolean works =
-                results.all().stream()
-                        .anyMatch(r -> r.result().state() == ConnectionResult.State.CONNECTS);
+        boolean best = Recommendation.among(moves, results).equals(Optional.of(move));
         Runnable plans = () -> does.change().accept(move.target());
         return switch (move.kind()) {
             case GO_BACK ->
@@ -157,7 +149,7 @@ final class DatabaseCards {
                                     plan.changesSettings()
                                             ? move.target().label()
                                             : move.target().plugin() + " " + move.target().label()),
-                            anyDown() && nth == 0,
+                            best,
                             plans);
             case CONTINUE ->
                     action(
@@ -165,7 +157,7 @@ final class DatabaseCards {
                             move.without()
                                     .map(c -> Messages.text("run.connections.without", c.name()))
                                     .orElse(Messages.text("run.continue")),
-                            !anyDown() && works,
+                            best,
                             plans);
             case RETRY, HEAL, STEP_DOWN ->
                     action(

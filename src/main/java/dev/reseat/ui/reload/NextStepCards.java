@@ -10,6 +10,7 @@ import dev.reseat.reload.Plurals;
 import dev.reseat.reload.PodCommands;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadRun;
+import dev.reseat.session.Recommendation;
 import dev.reseat.ui.kit.Action;
 import dev.reseat.ui.kit.Card;
 import dev.reseat.ui.kit.Line;
@@ -47,7 +48,7 @@ final class NextStepCards {
         this.run = now.run();
         this.plan = run.plan();
         this.damage = now.view().damage();
-        this.best = Recommendation.of(now, now.steps());
+        this.best = now.best(now.steps());
         // a check can change what is left to do
         this.steps = best instanceof Recommendation.Check ? List.of() : now.steps();
     }

@@ -9,6 +9,8 @@ import dev.reseat.reload.ReloadChoice.Pinning;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
+import dev.reseat.session.Choices;
+import dev.reseat.session.Scope;
 import dev.reseat.vault.ClusterSnapshot;
 import dev.reseat.vault.MountPath;
 import dev.reseat.vault.Node;
@@ -42,7 +44,8 @@ public final class PlanOptions {
 
     private final IntegerProperty target = new SimpleIntegerProperty(BY_MOUNTS);
     private final IntegerProperty scope = new SimpleIntegerProperty(CLUSTER);
-    private final IntegerProperty pace = new SimpleIntegerProperty(0);
+    private final IntegerProperty pace =
+            new SimpleIntegerProperty(PACES.indexOf(Choices.USUAL_PACE));
     private final ObjectProperty<List<NodeAddress>> nodes = new SimpleObjectProperty<>(List.of());
 
     private final ObjectProperty<VersionOptions.Wanted> version =
@@ -72,11 +75,12 @@ public final class PlanOptions {
     /// @param snapshot decides which scopes there are
     PlanInput.Wanted wanted(Set<MountPath> mounts, ClusterSnapshot snapshot) {
         check(snapshot);
-        boolean global = scope.get() == CLUSTER && snapshot.traits().offersGlobal();
-        boolean each = scope.get() == NODE_BY_NODE && snapshot.traits().offersNodeByNode();
+        boolean global = scope.get() == CLUSTER && Scope.GLOBAL.offeredBy(snapshot.traits());
+        boolean each =
+                scope.get() == NODE_BY_NODE && Scope.NODE_BY_NODE.offeredBy(snapshot.traits());
         List<NodeAddress> chosen = nodes.get();
         if (each && chosen.isEmpty()) {
-            chosen = inService(snapshot).stream().map(Node::asked).toList();
+            chosen = Scope.inService(snapshot).stream().map(Node::asked).toList();
         }
         return new PlanInput.Wanted(
                 mounts,
@@ -96,13 +100,6 @@ public final class PlanOptions {
                 reset();
             }
         }
-    }
-
-    /// The nodes that can be reloaded now.
-    static List<Node> inService(ClusterSnapshot snapshot) {
-        return snapshot.nodes().known().orElse(List.of()).stream()
-                .filter(n -> n.troubled().isEmpty() && !n.seal().closed())
-                .toList();
     }
 
     /// Resets what must not silently become part of the next plan.
@@ -193,7 +190,7 @@ public final class PlanOptions {
         Set<String> names =
                 plan.nodes().stream().map(PlannedNode::name).collect(Collectors.toSet());
         List<PlannedNode> same =
-                inService(here).stream()
+                Scope.inService(here).stream()
                         .filter(n -> !choice.nodes().isEmpty() && names.contains(n.name()))
                         .map(PlannedNode::of)
                         .toList();

@@ -3,6 +3,7 @@ package dev.reseat.ui.reload;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
+import dev.reseat.session.Scope;
 import dev.reseat.ui.kit.PanelWidgets;
 import dev.reseat.ui.kit.Segmented;
 import dev.reseat.ui.kit.Visibility;
@@ -157,7 +158,7 @@ final class PlanOptionsView extends VBox {
     private List<Node> nodes() {
         return model.assessmentProperty()
                 .get()
-                .map(a -> PlanOptions.inService(a.snapshot()))
+                .map(a -> Scope.inService(a.snapshot()))
                 .orElse(List.of());
     }
 }

@@ -11,6 +11,7 @@ import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.Verdict;
+import dev.reseat.session.Recommendation;
 import dev.reseat.ui.kit.Action;
 import dev.reseat.ui.kit.Card;
 import dev.reseat.ui.kit.Line;
@@ -119,7 +120,7 @@ final class RunCards {
     /// What the verdict says beside the title, without what the cards below show.
     private String remarks(Verdict verdict) {
         // nothing but a check is offered then
-        boolean checks = Recommendation.of(now, List.of()) instanceof Recommendation.Check;
+        boolean checks = now.best(List.of()) instanceof Recommendation.Check;
         // the title has the first sentence, unless it says what else is down
         boolean untold = plan.mounts().isEmpty() && !damage.none();
         // where earlier releases gave advice of that day

@@ -2,6 +2,7 @@ package dev.reseat.ui.reload;
 
 import dev.reseat.reload.NextStep;
 import dev.reseat.reload.ReloadRun;
+import dev.reseat.session.Recommendation;
 import dev.reseat.ui.state.RunView;
 import dev.reseat.vault.Assessment;
 import java.util.List;
@@ -32,6 +33,11 @@ record RunSituation(
     /// Returns true if the user can act on the run from this window.
     boolean open() {
         return view.over() && here;
+    }
+
+    /// Returns the action whose button is blue.
+    Recommendation best(List<NextStep> steps) {
+        return open() ? Recommendation.of(run(), known, steps) : new Recommendation.Nothing();
     }
 
     /// Returns the reloads that can repair or finish the run, the most urgent first.

@@ -1,5 +1,6 @@
 package dev.reseat.ui.window;
 
+import dev.reseat.session.Due;
 import dev.reseat.ui.kit.Icon;
 import dev.reseat.ui.kit.Theme;
 import dev.reseat.ui.namespaces.AllNamespacesModel;
@@ -7,8 +8,6 @@ import dev.reseat.ui.search.Command;
 import dev.reseat.ui.search.Command.Doing;
 import dev.reseat.ui.search.Shortcut;
 import dev.reseat.ui.text.Messages;
-import dev.reseat.vault.Assessment.Assessed;
-import dev.reseat.vault.Mount;
 import dev.reseat.vault.MountPath;
 import dev.reseat.vault.Namespace;
 import java.util.ArrayList;
@@ -157,12 +156,7 @@ final class Commands {
 
     private List<MountPath> due() {
         return model.snapshots().shownProperty().get().stream()
-                .filter(a -> a.due() > 0)
-                .flatMap(a -> a.mounts().stream())
-                .filter(Assessed::due)
-                .map(Assessed::mount)
-                .filter(m -> !m.singleton())
-                .map(Mount::path)
+                .flatMap(a -> Due.mounts(a).stream())
                 .toList();
     }
 

@@ -11,6 +11,7 @@ import dev.reseat.reload.Progress;
 import dev.reseat.reload.ReloadEvent.Cause;
 import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.ReloadScope;
+import dev.reseat.session.Recommendation;
 import dev.reseat.ui.state.RunView;
 import dev.reseat.vault.Answer;
 import java.util.List;
@@ -67,7 +68,7 @@ class RecommendationTest {
                 what + ": " + action,
                 () -> {
                     RunSituation now = situation.get();
-                    assertEquals(action, words(Recommendation.of(now, now.steps())));
+                    assertEquals(action, words(now.best(now.steps())));
                 });
     }
 
@@ -149,9 +150,6 @@ class RecommendationTest {
                         .toList();
         assertEquals(
                 "HEAL on 0",
-                words(
-                        Recommendation.of(
-                                RunCardsTest.situation(view(runs.run()), false, true, true),
-                                steps)));
+                words(RunCardsTest.situation(view(runs.run()), false, true, true).best(steps)));
     }
 }

@@ -1,10 +1,10 @@
-package dev.reseat.tour;
+package dev.reseat.session;
 
 /// Exit codes of the program. Scripts rely on them.
 public final class ExitCode {
     public static final int DONE = 0;
 
-    /// Reseat could not start, or a tour got stuck.
+    /// Reseat could not start or connect, or got stuck.
     public static final int STUCK = 1;
 
     /// The command line names something that doesn't exist.

@@ -1,16 +1,19 @@
-package dev.reseat.ui.reload;
+package dev.reseat.session;
 
 import dev.reseat.reload.CheckAgain;
+import dev.reseat.reload.ConnectionResult;
 import dev.reseat.reload.ConnectionResults;
+import dev.reseat.reload.NextMove;
 import dev.reseat.reload.NextStep;
+import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.Verdict;
 import java.util.List;
 import java.util.Optional;
 
-/// The one action that the evidence recommends after a run. Only its button is blue. Pure.
-sealed interface Recommendation {
-    /// Nothing is left to do, or nothing can be done from this window.
+/// The one action that the evidence recommends after a run. Pure.
+public sealed interface Recommendation {
+    /// Nothing is left to do, or nothing can be done from here.
     record Nothing() implements Recommendation {}
 
     /// Checks the mounts again, because it isn't known how they are.
@@ -20,15 +23,14 @@ sealed interface Recommendation {
 
     /// Finds the action. The order is: repair, then finish, and go back only if the new version works nowhere.
     ///
+    /// @param known true if it is known how the mounts are now; false for a past run until it is checked again
     /// @param steps the possible reloads, the most urgent first
-    static Recommendation of(RunSituation now, List<NextStep> steps) {
-        ReloadRun run = now.run();
+    static Recommendation of(ReloadRun run, boolean known, List<NextStep> steps) {
         // whatever refused it has to change first
-        if (!now.open()
-                || run.verdict().filter(v -> v.word() == Verdict.Word.REFUSED).isPresent()) {
+        if (run.verdict().filter(v -> v.word() != Verdict.Word.REFUSED).isEmpty()) {
             return new Nothing();
         }
-        if (CheckAgain.finds(run) && (!now.known() || unsure(run))) {
+        if (CheckAgain.finds(run) && (!known || unsure(run))) {
             return new Check();
         }
         // repairing a database connection comes before the rest of the plan
@@ -41,6 +43,34 @@ sealed interface Recommendation {
                 .or(() -> first(steps, false))
                 .<Recommendation>map(Plan::new)
                 .orElseGet(Nothing::new);
+    }
+
+    /// Finds the move of database connections to take if no reload is recommended. It goes back if a connection is down, and goes
+    /// on if the new version has connected somewhere.
+    static Optional<NextMove> among(List<NextMove> moves, ConnectionResults results) {
+        boolean down = !results.down().isEmpty();
+        boolean works =
+                results.all().stream()
+                        .anyMatch(r -> r.result().state() == ConnectionResult.State.CONNECTS);
+        return moves.stream()
+                .filter(m ->
+                        down
+                                ? m.kind() == NextStep.Kind.GO_BACK
+                                : works && m.kind() == NextStep.Kind.CONTINUE)
+                .findFirst();
+    }
+
+    /// Returns the reload that opens the database connections again which a reload of their engines has left down.
+    static NextStep reopening(ReloadPlan plan, ConnectionResults results) {
+        return new NextStep(
+                NextStep.Kind.RETRY,
+                results.down().stream()
+                        .map(d -> d.result().connection().engine())
+                        .distinct()
+                        .toList(),
+                plan.choice().scope(),
+                plan.choice().nodes().isEmpty() ? List.of() : plan.nodes(),
+                null);
     }
 
     private static Optional<NextStep> first(List<NextStep> steps, boolean back) {

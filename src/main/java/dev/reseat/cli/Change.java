@@ -1,0 +1,361 @@
+package dev.reseat.cli;
+
+import dev.reseat.cli.Output.Tone;
+import dev.reseat.history.PlanExport;
+import dev.reseat.reload.AttentionNeeded;
+import dev.reseat.reload.Check;
+import dev.reseat.reload.EventWords;
+import dev.reseat.reload.Journal;
+import dev.reseat.reload.JournalException;
+import dev.reseat.reload.NextStep;
+import dev.reseat.reload.Pace;
+import dev.reseat.reload.Progress;
+import dev.reseat.reload.ReloadChoice;
+import dev.reseat.reload.ReloadEvent;
+import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.ReloadRun;
+import dev.reseat.reload.SecretValues;
+import dev.reseat.reload.rehearsal.PluginChange;
+import dev.reseat.session.Aftermath;
+import dev.reseat.session.Approval;
+import dev.reseat.session.Choices;
+import dev.reseat.session.Doubt;
+import dev.reseat.session.Due;
+import dev.reseat.session.ExitCode;
+import dev.reseat.session.Refusal;
+import dev.reseat.session.Rehearsed;
+import dev.reseat.session.Session;
+import dev.reseat.session.Started;
+import dev.reseat.vault.Assessment;
+import dev.reseat.vault.Cluster;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
+
+/// Takes one change from its plan to its verdict: show, ask, rehearse, apply and report. The session decides each step.
+final class Change {
+    private static final String PLAN = "reseat-plan/1";
+
+    private final Invocation call;
+    private final Output out;
+    private final ClusterOptions where;
+    private final ApprovalOptions options;
+    private final Session session;
+    private final Assessment now;
+    private final List<Doubt> doubts = new ArrayList<>();
+    private boolean rehearse;
+
+    /// Work on this computer that follows the user's approval.
+    interface Preparation {
+        void run() throws Failure;
+    }
+
+    private Change(
+            Invocation call, ClusterOptions where, ApprovalOptions options, Session session) {
+        this.call = call;
+        this.out = call.output();
+        this.where = where;
+        this.options = options;
+        this.session = session;
+        this.now = call.read(session);
+    }
+
+    /// Signs in and reads the cluster.
+    static Change connect(Invocation call, ClusterOptions where, ApprovalOptions options)
+            throws Failure {
+        options.check();
+        Session session = call.connect(where, !options.dryRun);
+        if (options.logs) {
+            session.connection().cluster().allowLogs(true);
+        }
+        return new Change(call, where, options, session);
+    }
+
+    Assessment now() {
+        return now;
+    }
+
+    Cluster cluster() {
+        return session.connection().cluster();
+    }
+
+    Change rehearsing(boolean wanted) {
+        rehearse = wanted;
+        return this;
+    }
+
+    /// Asks the history whether a failed run has left the mounts due.
+    void doubtDue() throws Failure {
+        try {
+            doubts.addAll(
+                    call.hasHistory()
+                            ? Due.doubts(now, session.connection(), call.runs())
+                            : List.of());
+        } catch (JournalException e) {
+            throw new Failure(Failure.Code.FILE, String.valueOf(e.getMessage()));
+        }
+    }
+
+    /// Returns the changes of one kind that can follow a run of the history.
+    List<ReloadChoice> following(String id, NextStep.Kind kind, Pace pace) throws Failure {
+        ReloadRun run = call.find(id).run();
+        ReloadPlan.Origin origin = run.plan().origin();
+        if (!session.connection().reaches(run.plan())) {
+            String why =
+                    "This run was on %s at %s, in the namespace %s. Connect as it did."
+                            .formatted(
+                                    origin.connection(),
+                                    origin.address(),
+                                    origin.namespace().label());
+            throw new Failure(
+                    new Refusal(Refusal.Code.OTHER_CLUSTER, why),
+                    call.practice().isPresent() ? "A practice cluster ends with its command." : "");
+        }
+        if (run.verdict().isEmpty()) {
+            throw new Failure(
+                    Failure.Code.STILL_RUNNING,
+                    "Another Reseat is still carrying this run out. Wait for its verdict.");
+        }
+        Aftermath after = Aftermath.of(session, run, false);
+        return Stream.concat(
+                        after.steps().stream()
+                                .filter(s -> s.kind() == kind)
+                                .map(s -> Choices.of(s, pace)),
+                        after.moves().stream()
+                                .filter(m -> m.kind() == kind)
+                                .map(m -> Choices.of(m.target())))
+                .toList();
+    }
+
+    /// Ends a command that has nothing to do.
+    int nothing(String why) {
+        out.say(Tone.GOOD, why);
+        out.document().putNull("plan");
+        return out.end(PLAN, ExitCode.DONE);
+    }
+
+    int make(ReloadChoice choice) throws Failure {
+        return make(choice, SecretValues.NONE, () -> {});
+    }
+
+    /// Returns the exit code.
+    int make(ReloadChoice choice, SecretValues secrets, Preparation preparation) throws Failure {
+        ReloadPlan plan = session.plan(choice);
+        PlanText.print(plan, out);
+        review(plan);
+        boolean rehearses = rehearse && rehearsable(plan);
+        if (options.dryRun) {
+            out.say("Dry run: nothing was sent.");
+            return out.end(PLAN, plan.leftOut().isEmpty() ? ExitCode.DONE : ExitCode.ATTENTION);
+        }
+        String name = confirm(plan);
+        preparation.run();
+        if (rehearses) {
+            plan = rehearse(plan, name);
+        } else if (!options.yes) {
+            // The question may have been open for minutes.
+            session.read();
+        }
+        Approval approval = options.of(plan, name);
+        RunProgress progress = new RunProgress(out);
+        return switch (session.apply(
+                options.yes ? approval.unreviewed() : approval,
+                secrets,
+                progress::add,
+                call.signals()::beginChange)) {
+            case Refusal refusal ->
+                    throw refused(
+                            refusal,
+                            refusal.code() == Refusal.Code.RISK_NOT_ACCEPTED
+                                    ? session.plan(choice)
+                                    : plan);
+            case Started.Begun begun -> {
+                call.signals().follow(begun);
+                List<ReloadEvent> events = progress.follow(begun);
+                yield end(begun.progress(), events);
+            }
+        };
+    }
+
+    /// Refuses a plan before the user is asked, if the answer couldn't change that.
+    private void review(ReloadPlan plan) throws Failure {
+        describe(plan);
+        Optional<Refusal> refusal =
+                session.objection(options.of(plan, session.connection().name()));
+        if (refusal.isPresent() && refusal.get().code() != Refusal.Code.RISK_NOT_ACCEPTED) {
+            throw refused(refusal.get(), plan);
+        }
+        if (!unaccepted(plan).isEmpty()) {
+            throw refused(new Refusal(Refusal.Code.RISK_NOT_ACCEPTED, ""), plan);
+        }
+    }
+
+    private void describe(ReloadPlan plan) {
+        if (out.json()) {
+            out.document().set("plan", PlanExport.of(plan));
+            out.document()
+                    .put("confirm", session.needsName(plan) ? session.connection().name() : null);
+            unaccepted(plan).keySet().forEach(out.document().putArray("accept")::add);
+        }
+    }
+
+    /// Returns the sentences of the risks that the options don't accept, by their codes.
+    private Map<String, String> unaccepted(ReloadPlan plan) {
+        Map<String, String> risks = new LinkedHashMap<>();
+        Approval.risks(plan)
+                .forEach(c -> risks.merge(c.code().name(), c.text(), (a, b) -> a + " " + b));
+        doubts.forEach(d -> risks.merge(d.code().name(), d.text(), (a, b) -> a + " " + b));
+        options.accepted.forEach(risks::remove);
+        return risks;
+    }
+
+    private Failure refused(Refusal refusal, ReloadPlan plan) {
+        describe(plan);
+        Map<String, String> risks = unaccepted(plan);
+        return switch (refusal.code()) {
+            case RISK_NOT_ACCEPTED ->
+                    new Failure(
+                            new Refusal(
+                                    refusal.code(),
+                                    "Nothing was reloaded. "
+                                            + (risks.isEmpty()
+                                                    ? refusal.why()
+                                                    : String.join(" ", risks.values()))),
+                            risks.isEmpty()
+                                    ? ""
+                                    : "To go on anyway, add: --accept "
+                                            + String.join(" --accept ", risks.keySet()));
+            case NAME_MISSING ->
+                    new Failure(
+                            refusal,
+                            options.yes
+                                    ? "Add: --confirm " + call.quoted(session.connection().name())
+                                    : "");
+            default -> new Failure(refusal, "");
+        };
+    }
+
+    /// Returns false if the plan starts no new version.
+    private boolean rehearsable(ReloadPlan plan) throws Failure {
+        if (PluginChange.of(plan).isEmpty()) {
+            out.note("No mount gets a new binary, so there is nothing to rehearse.");
+            return false;
+        }
+        if (!session.mayRehearse(plan)) {
+            String why =
+                    plan.checks().stream()
+                            .filter(c -> c.code() == Check.Code.NO_REHEARSAL)
+                            .map(Check::text)
+                            .findFirst()
+                            .orElse(
+                                    "Your token may not create the temporary mount of a rehearsal, or its rights can’t be read.");
+            throw new Failure(Failure.Code.NO_REHEARSAL, why + " Nothing was reloaded.");
+        }
+        return true;
+    }
+
+    /// Returns the connection's name as the user gave it. May be empty.
+    private String confirm(ReloadPlan plan) throws Failure {
+        String own = session.connection().name();
+        String name = Objects.requireNonNullElse(options.name, "");
+        if (!name.isEmpty() && !name.strip().equals(own.strip())) {
+            throw new Failure(
+                    new Refusal(
+                            Refusal.Code.NAME_MISSING,
+                            "Nothing was sent, because this connection is %s, not %s."
+                                    .formatted(own, name)),
+                    "");
+        }
+        if (!options.yes) {
+            boolean named = session.needsName(plan);
+            Host.Keyboard keys =
+                    call.host()
+                            .keyboard()
+                            .orElseThrow(() ->
+                                    new Failure(
+                                            Failure.Code.NOT_CONFIRMED,
+                                            "Nothing was sent, because there is no terminal to ask on. Add: --yes"
+                                                    + (named
+                                                            ? " --confirm " + call.quoted(own)
+                                                            : "")));
+            boolean byName = named && name.isEmpty();
+            String question =
+                    byName
+                            ? "This is production. Type " + Output.harmless(own) + " to go on: "
+                            : "Go on? [y/N] ";
+            String answer = keys.line(question).orElse("").strip();
+            if (byName ? answer.isEmpty() : !answer.matches("(?i)y|yes")) {
+                throw new Failure(
+                        new Refusal(
+                                Refusal.Code.WITHDRAWN, "Nothing was sent, because you canceled."),
+                        "");
+            }
+            name = byName ? answer : name;
+        }
+        Optional<Refusal> refusal = session.objection(options.of(plan, name));
+        if (refusal.isPresent()) {
+            throw refused(refusal.get(), plan);
+        }
+        return name;
+    }
+
+    /// Returns the plan with the result, if that allows it.
+    private ReloadPlan rehearse(ReloadPlan plan, String name) throws Failure {
+        if (!call.signals().beginChange()) {
+            throw new Failure(Failure.Code.INTERRUPTED, "Interrupted. No reload was sent.");
+        }
+        out.say("Rehearsing at a temporary mount…");
+        AtomicReference<Rehearsed> last = new AtomicReference<>(Rehearsed.begun(plan));
+        Optional<Refusal> refusal = session.rehearse(options.of(plan, name), last::set);
+        if (refusal.isPresent()) {
+            throw refused(refusal.get(), plan);
+        }
+        last.get().result().left().lines().forEach(out::note);
+        last.get().doubt().ifPresent(doubts::add);
+        session.read();
+        ReloadPlan after = session.plan(plan.choice());
+        PlanText.checks(
+                after.checks().stream().filter(c -> !plan.checks().contains(c)).toList(), out);
+        review(after);
+        if (!after.steps().equals(plan.steps()) || !after.mounts().equals(plan.mounts())) {
+            throw refused(
+                    new Refusal(
+                            Refusal.Code.CHANGED,
+                            "Nothing was reloaded, because the cluster has changed during the rehearsal."),
+                    after);
+        }
+        return after;
+    }
+
+    private int end(Progress progress, List<ReloadEvent> events) {
+        ReloadRun run = progress.run();
+        boolean done = !AttentionNeeded.after(run) && run.finished();
+        progress.notRecorded().lines().forEach(out::note);
+        RunText.print(run, true, out);
+        List<ReloadEvent> all = new ArrayList<>(events);
+        out.document().remove(List.of("accept", "confirm"));
+        out.document().putArray("next");
+        if (!done && run.verdict().isPresent()) {
+            Aftermath after = Aftermath.of(session, run, true);
+            all.addAll(after.check());
+            after.run()
+                    .checkedAgain()
+                    .ifPresent(check -> out.say(EventWords.checkedAgain(check, run.plan())));
+            new NextCommands(call, where, options, after).print();
+        }
+        boolean saved = Report.deliver(call, new Journal.Stored(run.plan(), all), options.report);
+        boolean whole = done && run.plan().leftOut().isEmpty();
+        return out.end(
+                Report.FORMAT,
+                !whole
+                        ? ExitCode.ATTENTION
+                        : saved && progress.notRecorded().isEmpty()
+                                ? ExitCode.DONE
+                                : ExitCode.STUCK);
+    }
+}

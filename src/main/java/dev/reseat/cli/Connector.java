@@ -1,0 +1,369 @@
+package dev.reseat.cli;
+
+import dev.reseat.profile.ConnectionAccess;
+import dev.reseat.profile.ConnectionMistake;
+import dev.reseat.profile.ConnectionsFile;
+import dev.reseat.profile.Directories;
+import dev.reseat.profile.EnteredSecrets;
+import dev.reseat.profile.Entrance;
+import dev.reseat.profile.EnvironmentOffer;
+import dev.reseat.profile.EnvironmentSecrets;
+import dev.reseat.profile.KeychainSecrets;
+import dev.reseat.profile.KnownClusters;
+import dev.reseat.profile.MissingField;
+import dev.reseat.profile.OfferedConnection;
+import dev.reseat.profile.Remembered;
+import dev.reseat.profile.SavedConnection;
+import dev.reseat.profile.SavedRoute;
+import dev.reseat.session.Connection;
+import dev.reseat.tunnel.Installation;
+import dev.reseat.tunnel.TunnelFailure;
+import dev.reseat.tunnel.Tunnels;
+import dev.reseat.vault.NodeAddress;
+import dev.reseat.vault.ServerAddress;
+import dev.reseat.vault.Token;
+import dev.reseat.vault.TokenHelper;
+import dev.reseat.vault.Tunnel;
+import dev.reseat.vault.VaultFailure;
+import dev.reseat.vault.signin.AuthMethod;
+import dev.reseat.vault.signin.Environment;
+import dev.reseat.vault.signin.EnvironmentDefaults;
+import dev.reseat.vault.signin.EnvironmentDefaults.Sourced;
+import dev.reseat.vault.signin.Login;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/// Signs in to the cluster that the options name. Blocks.
+final class Connector {
+    /// The variable with the password or token of a saved connection, or of a cluster in Kubernetes.
+    static final String SECRET = "RESEAT_SECRET";
+
+    private final Host host;
+    private final Output output;
+    private final Directories folders;
+    private final ClusterOptions options;
+    private final Remembered memory;
+    private final EnvironmentOffer environment;
+    private final Questions questions;
+
+    Connector(Invocation call, Directories folders, ClusterOptions options, Remembered memory) {
+        this.host = call.host();
+        this.output = call.output();
+        this.folders = folders;
+        this.options = options;
+        this.memory = memory;
+        this.environment =
+                new EnvironmentOffer(
+                        host.environment(),
+                        folders.home(),
+                        host.defaults(),
+                        folders.certificates());
+        this.questions = new Questions(host, options.allowHttp);
+    }
+
+    Connection to(Host.PracticeServer practice) throws Failure {
+        SavedConnection unsaved =
+                SavedConnection.of(
+                        Map.of(
+                                "name",
+                                practice.name(),
+                                "environment",
+                                Environment.PRACTICE.name()));
+        Entrance.Entered in =
+                enter(
+                        new Entrance(
+                                host.signIn(environment, questions),
+                                new KnownClusters(List.of(), memory),
+                                unsaved,
+                                false),
+                        practice.address(),
+                        new Login(AuthMethod.TOKEN, "", "", practice.token().reveal()));
+        return Connection.of(unsaved, in.cluster(), practice.address().address());
+    }
+
+    /// @param changing true if the command may change the cluster, so that it needs the marks of the saved connections
+    Connection connect(boolean changing) throws Failure {
+        EnvironmentDefaults offer = environment.read();
+        host.defaults().trouble().forEach(output::note);
+        environment.trouble().lines().forEach(output::note);
+        List<String> unread = new ArrayList<>();
+        List<SavedConnection> saved =
+                ConnectionsFile.read(folders.connectionsFile(), unread::add).connections();
+        unread.forEach(output::note);
+        if (!unread.isEmpty() && (changing || options.connection != null)) {
+            throw new Failure(
+                    Failure.Code.FILE,
+                    "Without %s, Reseat can’t tell whether you marked this cluster as production or read-only. Repair or remove the file."
+                            .formatted(folders.connectionsFile()));
+        }
+        SavedConnection used = chosen(saved, offer);
+        ConnectionAccess access = access(used, offer);
+        Entrance entrance =
+                new Entrance(
+                        host.signIn(environment, questions),
+                        new KnownClusters(saved, memory),
+                        used,
+                        options.connection != null);
+        try {
+            KeychainSecrets kept = new KeychainSecrets(host.keychain());
+            ServerAddress server = kept.complete(access.server(), used);
+            Entrance.Entered in = enter(entrance, server, kept.complete(access.login(), used));
+            // A mark that comes from a saved connection asks for that one's name.
+            boolean guarded =
+                    used.environment() != in.connection().environment()
+                            && !in.markedLike().isEmpty();
+            return Connection.of(
+                    guarded ? in.connection().named(in.markedLike().getFirst()) : in.connection(),
+                    in.cluster(),
+                    server.address());
+        } catch (IOException e) {
+            throw new Failure(
+                    Failure.Code.NO_SECRET,
+                    "Couldn’t use the keychain: %s. Set %s instead."
+                            .formatted(e.getMessage(), SECRET));
+        }
+    }
+
+    private SavedConnection chosen(List<SavedConnection> saved, EnvironmentDefaults offer)
+            throws Failure {
+        String name = options.connection;
+        if (name != null) {
+            return saved.stream()
+                    .filter(c -> c.name().equals(name))
+                    .findFirst()
+                    .orElseThrow(() ->
+                            Failure.unknown(
+                                    "saved connection",
+                                    name,
+                                    saved.stream().map(SavedConnection::name).toList()));
+        }
+        if (options.kubernetes()) {
+            try {
+                return inKubernetes(offer);
+            } catch (TunnelFailure e) {
+                boolean misnamed =
+                        List.of(
+                                        TunnelFailure.Kind.BAD_NAME,
+                                        TunnelFailure.Kind.NO_CONTEXT,
+                                        TunnelFailure.Kind.NO_NAMESPACE)
+                                .contains(e.kind());
+                throw new Failure(
+                        misnamed ? Failure.Code.UNKNOWN_NAME : Failure.Code.NOT_CONNECTED,
+                        e.sentence());
+            }
+        }
+        if (offer.address() == null) {
+            throw new Failure(
+                    Failure.Code.NO_ADDRESS,
+                    "Set VAULT_ADDR or BAO_ADDR, or use --connection, --kube-context or --practice.");
+        }
+        return new OfferedConnection(offer).connection();
+    }
+
+    private SavedConnection inKubernetes(EnvironmentDefaults offer) throws TunnelFailure, Failure {
+        Tunnels tunnels = host.tunnels();
+        List<String> contexts = tunnels.contexts();
+        String context =
+                Objects.requireNonNullElse(
+                        options.context, contexts.isEmpty() ? "" : contexts.getFirst());
+        if (!contexts.contains(context)) {
+            throw contexts.isEmpty()
+                    ? new Failure(
+                            Failure.Code.NOT_CONNECTED,
+                            "kubectl knows no context. Check KUBECONFIG.")
+                    : Failure.unknown("Kubernetes context", context, contexts);
+        }
+        String namespace =
+                options.namespace == null ? tunnels.usualNamespace(context) : options.namespace;
+        String pod =
+                options.pod == null
+                        ? onlyCluster(
+                                tunnels.installations(context, namespace, questions), namespace)
+                        : options.pod;
+        Map<String, String> texts = new OfferedConnection(offer).texts();
+        NodeAddress address =
+                tunnels.addressOf(new Tunnel.Kubernetes(context, namespace, pod), questions);
+        texts.putAll(
+                Map.of(
+                        "name",
+                        context + "/" + namespace,
+                        "address",
+                        address.value(),
+                        "environment",
+                        OfferedConnection.guess(address).label(),
+                        "reachedThrough",
+                        SavedRoute.KUBERNETES,
+                        "kubernetesContext",
+                        context,
+                        "kubernetesNamespace",
+                        namespace,
+                        "kubernetesPod",
+                        pod));
+        return SavedConnection.of(texts);
+    }
+
+    private static String onlyCluster(List<Installation> found, String namespace) throws Failure {
+        List<String> pods = found.stream().map(each -> each.pods().getFirst().name()).toList();
+        if (pods.size() != 1) {
+            throw new Failure(
+                    Failure.Code.UNKNOWN_NAME,
+                    pods.isEmpty()
+                            ? "No pod in the namespace %s runs Vault or OpenBao. Name another with --kube-namespace."
+                                    .formatted(namespace)
+                            : "The namespace %s has several clusters. Choose one with --kube-pod: %s."
+                                    .formatted(namespace, String.join(", ", pods)));
+        }
+        return pods.getFirst();
+    }
+
+    private ConnectionAccess access(SavedConnection used, EnvironmentDefaults offer)
+            throws Failure {
+        EnvironmentSecrets secrets = new EnvironmentSecrets(offer);
+        ConnectionAccess access =
+                new ConnectionAccess(
+                        used, new EnteredSecrets(givenSecret(used, offer), "", Map.of()), secrets);
+        Optional<ConnectionMistake> mistake = access.mistake();
+        if (mistake.isPresent()) {
+            String field = mistake.get().kind().name().toLowerCase(Locale.ROOT).replace('_', ' ');
+            throw new Failure(
+                    Failure.Code.NOT_CONNECTED,
+                    "The connection can’t be used (%s). %s %s"
+                            .formatted(field, mistake.get().value(), mistake.get().why())
+                            .replace("  ", " ")
+                            .strip());
+        }
+        for (Optional<MissingField> missing = access.missing();
+                missing.isPresent();
+                missing = access.missing()) {
+            access =
+                    new ConnectionAccess(used, ask(missing.get(), used, access.entered()), secrets);
+        }
+        return access;
+    }
+
+    /// Returns empty to leave the secret to the environment or the keychain.
+    private String givenSecret(SavedConnection used, EnvironmentDefaults offer) throws Failure {
+        Sourced<Token> token = offer.token();
+        if (options.connection == null && !options.kubernetes()) {
+            TokenHelper helper = offer.helper();
+            try {
+                return token == null && helper != null && used.method() == AuthMethod.TOKEN
+                        ? helper.get(new NodeAddress(used.address())).reveal()
+                        : "";
+            } catch (IOException e) {
+                throw new Failure(
+                        Failure.Code.NO_SECRET, "The token helper failed: " + e.getMessage() + ".");
+            }
+        }
+        String given = host.environment().getOrDefault(SECRET, "");
+        // A token variable without an address belongs to no other server. A token file may.
+        boolean free =
+                options.kubernetes()
+                        && offer.address() == null
+                        && token != null
+                        && List.of("VAULT_TOKEN", "BAO_TOKEN").contains(token.from());
+        return given.isBlank() && free && token != null ? token.value().reveal() : given;
+    }
+
+    private EnteredSecrets ask(MissingField missing, SavedConnection used, EnteredSecrets known)
+            throws Failure {
+        String secret =
+                used.method() == AuthMethod.TOKEN ? "token" : used.method().label() + " secret";
+        return switch (missing.kind()) {
+            case SECRET ->
+                    new EnteredSecrets(
+                            typed(
+                                    secret + " for " + used.name(),
+                                    options.connection == null && !options.kubernetes()
+                                            ? "Set VAULT_TOKEN or BAO_TOKEN."
+                                            : "Set "
+                                                    + SECRET
+                                                    + ". VAULT_TOKEN goes only to VAULT_ADDR."),
+                            known.passphrase(),
+                            known.headers());
+            case PASSPHRASE ->
+                    new EnteredSecrets(
+                            known.secret(),
+                            typed(
+                                    "passphrase of the client certificate",
+                                    "Use a PEM key without one."),
+                            known.headers());
+            case HEADER -> {
+                Map<String, String> headers = new HashMap<>(known.headers());
+                headers.put(
+                        missing.header(),
+                        typed(
+                                "value of the header " + missing.header(),
+                                "Set VAULT_HEADERS and VAULT_ADDR."));
+                yield new EnteredSecrets(known.secret(), known.passphrase(), headers);
+            }
+            case NAME, CLIENT_CERTIFICATE ->
+                    throw new Failure(
+                            Failure.Code.NO_SECRET,
+                            "The connection %s lacks its %s. Add that in the window."
+                                    .formatted(
+                                            used.name(),
+                                            missing.kind() == MissingField.Kind.NAME
+                                                    ? "user name or role ID"
+                                                    : "client certificate"));
+        };
+    }
+
+    private String typed(String what, String advice) throws Failure {
+        return questions
+                .ask("Enter the " + what + ":", true)
+                .filter(answer -> !answer.isBlank())
+                .orElseThrow(() ->
+                        new Failure(
+                                Failure.Code.NO_SECRET,
+                                "The %s is missing. %s".formatted(what, advice)));
+    }
+
+    private Entrance.Entered enter(Entrance entrance, ServerAddress server, Login login)
+            throws Failure {
+        return switch (entrance.signIn(server, login, questions)) {
+            case Entrance.Entered in -> in;
+            case Entrance.Failed(VaultFailure why) ->
+                    throw new Failure(
+                            Failure.Code.NOT_CONNECTED,
+                            why.what()
+                                    + " "
+                                    + why.advice()
+                                    + (why.words().isEmpty() ? "" : " Message: " + why.words()));
+            case Entrance.OtherCluster other -> throw unexpected(other);
+            case Entrance.Cancelled _ -> throw questions.unanswered();
+        };
+    }
+
+    private Failure unexpected(Entrance.OtherCluster other) {
+        output.document().put("detail", other.code().name());
+        String what =
+                switch (other.code()) {
+                    case OTHER_ID ->
+                            "Another cluster answers here than your saved connection knows.";
+                    case OTHER_PLACE ->
+                            "This cluster has the ID of the one in "
+                                    + other.expected().place()
+                                    + ", so it may be a copy.";
+                    case NO_ID ->
+                            "This server doesn’t tell its cluster ID, so it may be another cluster.";
+                    case PRODUCTION -> "Another saved connection marks this cluster as production.";
+                };
+        String names =
+                other.knownAs().stream()
+                        .map(SavedConnection::name)
+                        .collect(Collectors.joining(", "));
+        return new Failure(
+                Failure.Code.UNEXPECTED_CLUSTER,
+                what
+                        + (names.isEmpty() ? "" : " You saved it as " + names + ".")
+                        + " Reseat hasn’t sent your password or token. Check where the address leads, and accept the cluster in the window if it’s the right one.");
+    }
+}

@@ -1,0 +1,327 @@
+package dev.reseat.cli;
+
+import dev.reseat.profile.Directories;
+import dev.reseat.profile.Remembered;
+import dev.reseat.profile.json.JsonFile;
+import dev.reseat.reload.Journal;
+import dev.reseat.reload.JournalException;
+import dev.reseat.reload.Leftovers;
+import dev.reseat.reload.Plurals;
+import dev.reseat.reload.ReloadRun;
+import dev.reseat.reload.RunId;
+import dev.reseat.reload.RunName;
+import dev.reseat.reload.Verdict;
+import dev.reseat.reload.rehearsal.ThrowAwayMount;
+import dev.reseat.reload.rehearsal.ThrowAwayMounts;
+import dev.reseat.session.Connection;
+import dev.reseat.session.JournaledRuns;
+import dev.reseat.session.KeptTestReads;
+import dev.reseat.session.Session;
+import dev.reseat.vault.Assessment;
+import dev.reseat.vault.Cluster;
+import dev.reseat.vault.Namespace;
+import dev.reseat.vault.Node;
+import dev.reseat.vault.NodeAddress;
+import dev.reseat.vault.signin.Environment;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/// One call of a command: its files, its connection, and how it ends. It writes no settings, so it can run beside a window.
+final class Invocation implements AutoCloseable {
+    private final Host host;
+    private final Output output;
+    private final @Nullable Path data;
+    private final Directories folders;
+    private final Deque<Runnable> closing = new ArrayDeque<>();
+    private final ThrowAwayMounts throwAways;
+    private final JournaledRuns runs;
+    private final Signals signals;
+    private volatile boolean changes;
+    private Optional<Host.PracticeServer> practice = Optional.empty();
+
+    Invocation(Host host, Output output, @Nullable Path data) {
+        this.host = host;
+        this.output = output;
+        this.data = data;
+        this.folders = host.open(data);
+        this.throwAways = host.throwAways(folders, output::note);
+        this.runs = host.runs(folders, new OnlyWhenChanging());
+        this.signals = new Signals(output, this::abort);
+        closing.push(runs::close);
+    }
+
+    /// Keeps a command that only reads from removing what a rehearsal has left.
+    private final class OnlyWhenChanging implements ThrowAwayMounts {
+        @Override
+        public List<ThrowAwayMount> all() {
+            return changes ? throwAways.all() : List.of();
+        }
+
+        @Override
+        public void add(ThrowAwayMount mount) throws IOException {
+            throwAways.add(mount);
+        }
+
+        @Override
+        public void remove(ThrowAwayMount mount) {
+            throwAways.remove(mount);
+        }
+    }
+
+    /// What the user has said in the window. Changes last until the command ends.
+    private record Memory(Map<String, String> texts) implements Remembered {
+        @Override
+        public Optional<String> read(String name) {
+            return Optional.ofNullable(texts.get(name));
+        }
+
+        @Override
+        public void keep(String name, String text) {
+            texts.put(name, text);
+        }
+    }
+
+    Host host() {
+        return host;
+    }
+
+    Output output() {
+        return output;
+    }
+
+    JournaledRuns runs() {
+        return runs;
+    }
+
+    Signals signals() {
+        return signals;
+    }
+
+    Optional<Host.PracticeServer> practice() {
+        return practice;
+    }
+
+    boolean hasHistory() {
+        return Files.exists(folders.journalFile());
+    }
+
+    /// Begins a command that uses the same folders.
+    ShellCommand command(String... first) {
+        return new ShellCommand(host.windows(), data, first);
+    }
+
+    String quoted(String word) {
+        return ShellCommand.quoted(word, host.windows());
+    }
+
+    /// Gives a verdict to the runs that a crash has interrupted, and tells what they left.
+    void tellInterrupted() {
+        tell(interrupted());
+    }
+
+    private List<ReloadRun> interrupted() {
+        return hasHistory() ? runs.leftBehind(output::note) : List.of();
+    }
+
+    private void tell(List<ReloadRun> interrupted) {
+        ArrayNode all = output.document().putArray("interrupted");
+        for (ReloadRun run : interrupted) {
+            Verdict verdict = run.verdict().orElseThrow();
+            ObjectNode one =
+                    all.addObject()
+                            .put("run", run.plan().id().value())
+                            .put("connection", run.plan().origin().connection())
+                            .put("verdict", verdict.word().name());
+            ArrayNode set = one.putArray("leftSet");
+            Leftovers.of(run).entries().stream()
+                    .filter(Leftovers.Entry::pending)
+                    .forEach(e -> set.add(e.mount().value()));
+            output.note(
+                    "The run %s on %s (%s) was interrupted: %s. %s %s"
+                            .formatted(
+                                    RunText.id(run.plan().id()),
+                                    run.plan().origin().connection(),
+                                    RunName.of(run.plan()),
+                                    verdict.shown(),
+                                    verdict.sentence(),
+                                    verdict.beside())
+                            .strip());
+        }
+    }
+
+    /// Signs in, and tells what earlier runs have left. Blocks.
+    ///
+    /// @param changing false for a command that must send no change
+    Session connect(ClusterOptions where, boolean changing) throws Failure {
+        where.check();
+        changes = changing;
+        if (changing) {
+            host.onSignal(signals::received);
+        }
+        // Opening the journal takes as long as signing in.
+        CompletableFuture<List<ReloadRun>> interrupted =
+                CompletableFuture.supplyAsync(this::interrupted, Thread::startVirtualThread);
+        Remembered memory =
+                new Memory(
+                        new ConcurrentHashMap<>(
+                                new JsonFile(folders.looksFile()).read(output::note)));
+        Connection connection;
+        try {
+            connection = signIn(where, memory).recalling(memory);
+        } finally {
+            tell(interrupted.join());
+        }
+        connection
+                .cluster()
+                .accept(where.trusted.stream().map(NodeAddress::typed).collect(Collectors.toSet()));
+        Session session =
+                Session.open(
+                        connection, runs, InstantSource.system(), new KeptTestReads(memory)::of);
+        runs.awaitConnected();
+        throwAways.all().stream()
+                .filter(m -> m.address().equals(connection.address()))
+                .forEach(m ->
+                        output.note(
+                                "A rehearsal has left the mount %s. The window and the next command that changes this cluster remove it."
+                                        .formatted(m.name())));
+        return session;
+    }
+
+    private Connection signIn(ClusterOptions where, Remembered memory) throws Failure {
+        Connector connector = new Connector(this, folders, where, memory);
+        if (where.practice != null) {
+            practice =
+                    Optional.of(
+                            host.practice(
+                                    where.practice,
+                                    Objects.requireNonNullElse(where.badDay, "all-well")));
+            whenClosing(practice.get()::stop);
+        }
+        Connection connection =
+                practice.isPresent() ? connector.to(practice.get()) : connector.connect(changes);
+        whenClosing(() -> leave(connection.cluster()));
+        return connection;
+    }
+
+    /// Reads the cluster, and names the nodes that may not get the token. Blocks.
+    Assessment read(Session session) {
+        Assessment now = session.read();
+        Connection on = session.connection();
+        List<String> unaccepted =
+                on.cluster().unaccepted().stream().map(NodeAddress::value).sorted().toList();
+        boolean withheld =
+                now.snapshot().nodes().known().orElse(List.of()).stream().anyMatch(Node::withheld);
+        ArrayNode untrusted = output.document().putArray("untrustedNodes");
+        if (withheld && !unaccepted.isEmpty()) {
+            unaccepted.forEach(untrusted::add);
+            output.note(
+                    "Reseat doesn’t check %s, because only the cluster names these addresses. To send your token there, add: %s"
+                            .formatted(
+                                    Plurals.of(unaccepted.size(), "node"),
+                                    unaccepted.stream()
+                                            .map(a -> "--trust-node " + quoted(a))
+                                            .collect(Collectors.joining(" "))));
+        }
+        output.document()
+                .putObject("connection")
+                .put("name", on.name())
+                .put("address", on.address().value())
+                .put("namespace", now.snapshot().namespace().path())
+                .put("cluster", now.snapshot().clusterName())
+                .put("server", now.snapshot().traits().label())
+                .put("environment", environment(on).name())
+                .put("readOnly", on.cluster().readOnly());
+        Namespace namespace = now.snapshot().namespace();
+        output.say(
+                Output.Tone.STRONG,
+                "%s (%s%s): %s at %s%s"
+                        .formatted(
+                                on.name(),
+                                environment(on).label(),
+                                on.cluster().readOnly() ? ", read-only" : "",
+                                now.snapshot().traits().label(),
+                                on.address(),
+                                namespace.root() ? "" : ", namespace " + namespace.label()));
+        return now;
+    }
+
+    private static Environment environment(Connection on) {
+        return on.production() ? Environment.PRODUCTION : on.environment();
+    }
+
+    /// Finds a run by the beginning of its ID.
+    Journal.Stored find(String typed) throws Failure {
+        try {
+            List<RunId> all =
+                    hasHistory()
+                            ? runs.recent(Integer.MAX_VALUE).stream()
+                                    .map(Journal.Summary::run)
+                                    .toList()
+                            : List.of();
+            List<RunId> found =
+                    all.stream()
+                            .filter(id -> !typed.isEmpty() && id.value().startsWith(typed))
+                            .toList();
+            if (found.size() > 1) {
+                throw Failure.usage(
+                        "More than one run begins with %s: %s."
+                                .formatted(
+                                        typed,
+                                        Plurals.some(found.stream().map(RunId::value).toList())));
+            }
+            Optional<Journal.Stored> run =
+                    found.isEmpty() ? Optional.empty() : runs.read(found.getFirst());
+            return run.orElseThrow(
+                    () -> Failure.unknown("run", typed, all.stream().map(RunText::id).toList()));
+        } catch (JournalException e) {
+            throw new Failure(Failure.Code.FILE, String.valueOf(e.getMessage()));
+        }
+    }
+
+    /// Waits for the request that is out, with no time limit. Revokes a token that only this command has.
+    private void leave(Cluster cluster) {
+        runs.finish();
+        if (cluster.ownsToken()) {
+            cluster.revokeToken()
+                    .ifPresent(why ->
+                            host.err(
+                                    Output.harmless(
+                                            "The token wasn’t revoked: " + why.brief() + ".")));
+        }
+        cluster.close();
+        cluster.awaitClosed();
+    }
+
+    private synchronized void whenClosing(Runnable step) {
+        closing.push(step);
+    }
+
+    private void abort() {
+        int code =
+                output.fail(
+                        new Failure(Failure.Code.INTERRUPTED, "Interrupted. No reload was sent."));
+        close();
+        host.exit(code);
+    }
+
+    @Override
+    public synchronized void close() {
+        while (!closing.isEmpty()) {
+            closing.pop().run();
+        }
+    }
+}

@@ -1,0 +1,220 @@
+package dev.reseat.cli;
+
+import dev.reseat.reload.Plurals;
+import dev.reseat.reload.ReloadTarget.OfPlugin;
+import dev.reseat.vault.Assessment;
+import dev.reseat.vault.Assessment.Assessed;
+import dev.reseat.vault.Catalog;
+import dev.reseat.vault.DatabaseConnection;
+import dev.reseat.vault.Databases;
+import dev.reseat.vault.HiddenCharacters;
+import dev.reseat.vault.MountPath;
+import dev.reseat.vault.Node;
+import dev.reseat.vault.NodeAddress;
+import dev.reseat.vault.Part;
+import dev.reseat.vault.Plugin;
+import dev.reseat.vault.PluginType;
+import dev.reseat.vault.VaultFailure;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/// Finds what the user has named in a cluster. A name counts as wrong only if its list could be read. Pure.
+record Names(Assessment now) {
+
+    List<MountPath> mounts(List<String> typed) throws Failure {
+        Map<String, MountPath> all = new LinkedHashMap<>();
+        now.mounts().forEach(a -> all.put(a.mount().path().value(), a.mount().path()));
+        Set<MountPath> found = new TreeSet<>();
+        for (String name : typed) {
+            String path = name.endsWith("/") ? name : name + "/";
+            MountPath mount = all.getOrDefault(path, all.get(HiddenCharacters.inName(path)));
+            if (mount == null) {
+                need(
+                        "the mount " + path,
+                        path.startsWith("auth/")
+                                ? now.snapshot().auths()
+                                : now.snapshot().secrets());
+                throw Failure.unknown("mount", path, all.keySet());
+            }
+            found.add(mount);
+        }
+        return List.copyOf(found);
+    }
+
+    /// Prefers a plugin that is mounted, because builtins of several types share names.
+    OfPlugin plugin(String name, Optional<PluginType> type) throws Failure {
+        List<OfPlugin> mounted = now.mounts().stream().map(Names::pluginOf).distinct().toList();
+        List<OfPlugin> listed =
+                catalog().map(p -> new OfPlugin(p.type(), p.name())).distinct().toList();
+        for (List<OfPlugin> plugins : List.of(mounted, listed)) {
+            List<OfPlugin> found =
+                    plugins.stream()
+                            .filter(p -> p.name().equals(name) && type.orElse(p.type()) == p.type())
+                            .toList();
+            if (found.size() > 1) {
+                throw Failure.usage(
+                        "Several plugins are named %s. Choose one with --type: %s."
+                                .formatted(
+                                        name,
+                                        Plurals.some(
+                                                found.stream()
+                                                        .map(p -> p.type().word())
+                                                        .toList())));
+            } else if (found.size() == 1) {
+                return found.getFirst();
+            }
+        }
+        need("the plugin " + name, now.snapshot().catalog());
+        throw Failure.unknown(
+                type.map(t -> t.word() + " plugin").orElse("plugin"),
+                name,
+                Stream.concat(mounted.stream(), listed.stream())
+                        .filter(p -> type.orElse(p.type()) == p.type())
+                        .map(OfPlugin::name)
+                        .distinct()
+                        .toList());
+    }
+
+    private static OfPlugin pluginOf(Assessed a) {
+        return new OfPlugin(a.mount().path().type(), a.mount().plugin());
+    }
+
+    List<MountPath> mountsOf(OfPlugin plugin) throws Failure {
+        need(
+                "all mounts of " + plugin.name(),
+                plugin.type() == PluginType.AUTH
+                        ? now.snapshot().auths()
+                        : now.snapshot().secrets());
+        List<MountPath> mounts =
+                now.mounts().stream()
+                        .filter(a -> pluginOf(a).equals(plugin))
+                        .map(a -> a.mount().path())
+                        .toList();
+        if (mounts.isEmpty()) {
+            throw new Failure(
+                    Failure.Code.UNKNOWN_NAME,
+                    "No mount in this namespace uses " + plugin.name() + ".");
+        }
+        return mounts;
+    }
+
+    List<DatabaseConnection> connectionsOf(OfPlugin plugin) throws Failure {
+        String what = "all connections of " + plugin.name();
+        need(what, now.snapshot().databases());
+        Databases databases = now.snapshot().databases().known().orElse(Databases.NONE);
+        if (databases.cut() || !databases.closed().isEmpty()) {
+            String why =
+                    databases.closed().isEmpty()
+                            ? "there are too many"
+                            : databases.closed().getFirst().why().brief();
+            throw new Failure(
+                    Failure.Code.UNREAD,
+                    "Couldn’t find %s: %s. The window can move those that it shows."
+                            .formatted(what, why));
+        }
+        return databases.using(plugin.name());
+    }
+
+    Optional<String> pin(OfPlugin plugin) {
+        return now.snapshot()
+                .catalog()
+                .known()
+                .flatMap(c -> c.pin(plugin.type(), plugin.name()))
+                .map(Catalog.Pin::version);
+    }
+
+    OfPlugin onlyPlugin(List<MountPath> mounts) throws Failure {
+        List<OfPlugin> plugins =
+                mounts.stream()
+                        .flatMap(path -> now.mount(path).stream())
+                        .map(Names::pluginOf)
+                        .distinct()
+                        .toList();
+        if (plugins.size() != 1) {
+            throw Failure.usage(
+                    "--to needs mounts of one plugin, but these use "
+                            + Plurals.some(plugins.stream().map(OfPlugin::name).toList())
+                            + ".");
+        }
+        return plugins.getFirst();
+    }
+
+    /// Finds a version with or without its `v`. `builtin` names the server's own.
+    Plugin version(OfPlugin plugin, String typed) throws Failure {
+        need("the versions of " + plugin.name(), now.snapshot().catalog());
+        List<Plugin> rows =
+                catalog()
+                        .filter(p ->
+                                p.type() == plugin.type()
+                                        && p.name().equals(plugin.name())
+                                        && !p.build().version().isEmpty())
+                        .toList();
+        return rows.stream()
+                .filter(p ->
+                        List.of(typed, "v" + typed).contains(p.build().version())
+                                || p.build().label().equals(typed))
+                .findFirst()
+                .orElseThrow(() ->
+                        new Failure(
+                                Failure.Code.UNKNOWN_NAME,
+                                "The catalog has no version %s of %s. It has: %s."
+                                        .formatted(
+                                                typed,
+                                                plugin.name(),
+                                                rows.isEmpty()
+                                                        ? "none"
+                                                        : Plurals.some(
+                                                                rows.reversed().stream()
+                                                                        .map(p -> p.build().label())
+                                                                        .toList()))));
+    }
+
+    /// Finds nodes by their names or addresses.
+    List<NodeAddress> nodes(List<String> typed) throws Failure {
+        List<Node> all = now.snapshot().nodes().known().orElse(List.of());
+        Set<NodeAddress> found = new LinkedHashSet<>();
+        for (String name : typed) {
+            List<Node> named =
+                    all.stream()
+                            .filter(n ->
+                                    n.name().equals(name)
+                                            || n.asked().equals(new NodeAddress(name)))
+                            .toList();
+            if (named.isEmpty()) {
+                need("the node " + name, now.snapshot().nodes());
+                throw Failure.unknown("node", name, all.stream().map(Node::name).toList());
+            } else if (named.size() > 1) {
+                throw Failure.usage(
+                        "%s stands for %s. Use a name or an address that only one has."
+                                .formatted(name, Plurals.of(named.size(), "node")));
+            }
+            found.add(named.getFirst().asked());
+        }
+        return List.copyOf(found);
+    }
+
+    private Stream<Plugin> catalog() {
+        return now.snapshot().catalog().known().stream().flatMap(c -> c.plugins().stream());
+    }
+
+    private static void need(String what, Part<?> list) throws Failure {
+        Optional<VaultFailure> why =
+                list instanceof Part.Partial<?> p
+                        ? Optional.of(p.why())
+                        : list instanceof Part.Unreadable<?> u
+                                ? Optional.of(u.why())
+                                : Optional.empty();
+        if (why.isPresent()) {
+            throw new Failure(
+                    Failure.Code.UNREAD,
+                    "Couldn’t find %s: %s. %s"
+                            .formatted(what, why.get().brief(), why.get().advice()));
+        }
+    }
+}

@@ -1,0 +1,304 @@
+package dev.reseat.cli;
+
+import dev.reseat.cli.Output.Tone;
+import dev.reseat.release.Declaration;
+import dev.reseat.release.Finding;
+import dev.reseat.release.NewVersion;
+import dev.reseat.release.Program;
+import dev.reseat.release.Release;
+import dev.reseat.release.ReleaseException;
+import dev.reseat.release.VersionForm;
+import dev.reseat.reload.Plurals;
+import dev.reseat.session.ExitCode;
+import dev.reseat.vault.MountPath;
+import dev.reseat.vault.PluginBlock;
+import dev.reseat.vault.PluginType;
+import dev.reseat.vault.TextFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import tools.jackson.databind.node.ArrayNode;
+
+@Command(
+        name = "register",
+        description =
+                "Add a version of a plugin to the catalog. Copy its program to the servers first.",
+        footer = {
+            "  reseat register corp-sso_1.2.0_linux_amd64.zip --type auth --name corp-sso",
+            "  reseat register corp-sso.zip SHA256SUMS --name corp-sso --version v1.2.0 --env API_KEY --yes"
+        })
+final class RegisterCommand extends Subcommand {
+    @Parameters(
+            arity = "1..*",
+            paramLabel = "FILE",
+            description =
+                    "The program or its zip or tar.gz archive, and a checksum list if there is one.")
+    List<Path> files = new ArrayList<>();
+
+    @Option(
+            names = "--name",
+            order = 1,
+            required = true,
+            paramLabel = "NAME",
+            description = "The plugin's name in the catalog.")
+    String name = "";
+
+    @Option(
+            names = "--type",
+            order = 2,
+            paramLabel = "TYPE",
+            completionCandidates = ReloadCommand.Types.class,
+            description = "${COMPLETION-CANDIDATES}. Needed for a new plugin.")
+    @Nullable String type;
+
+    @Option(
+            names = "--version",
+            order = 3,
+            paramLabel = "VERSION",
+            description = "The version, if the files don't tell it.")
+    String version = "";
+
+    @Option(
+            names = "--program",
+            order = 4,
+            paramLabel = "NAME",
+            description = "The program to take, if the files hold several.")
+    @Nullable String program;
+
+    @Option(
+            names = "--command",
+            order = 5,
+            paramLabel = "NAME",
+            description =
+                    "The name of its file in the servers' plugin directory, instead of the proposed one.")
+    @Nullable String command;
+
+    @Option(
+            names = "--image",
+            order = 6,
+            paramLabel = "IMAGE",
+            description = "The container image that holds it.")
+    String image = "";
+
+    @Option(
+            names = "--env",
+            order = 7,
+            paramLabel = "NAME",
+            description =
+                    "Pass this variable of your environment on to the plugin. Repeat for more.")
+    List<String> variables = new ArrayList<>();
+
+    @Option(
+            names = "--args-file",
+            order = 8,
+            paramLabel = "FILE",
+            description =
+                    "The plugin's arguments, one in each line, instead of those of the version in use.")
+    @Nullable Path arguments;
+
+    @Option(
+            names = "--save",
+            order = 9,
+            paramLabel = "DIR",
+            description = "Save the program in DIR first, under the name that the catalog gets.")
+    @Nullable Path folder;
+
+    @Mixin ApprovalOptions approval = new ApprovalOptions();
+    @Mixin ClusterOptions where = new ClusterOptions();
+
+    @Override
+    int run(Invocation call) throws Failure {
+        Optional<PluginType> given = Words.parse("plugin type", type, PluginType.values());
+        String values = values(call.host().environment());
+        Optional<String> lines = arguments();
+        if (name.isBlank() || MountPath.leadsElsewhere(name)) {
+            throw Failure.usage("--name needs a plugin’s name.");
+        }
+        if (folder != null && !Files.isDirectory(folder)) {
+            throw Failure.usage("--save: the folder " + folder + " doesn’t exist.");
+        }
+        Output out = call.output();
+        Program found = read(out);
+        Change change = Change.connect(call, where, approval);
+        PluginType kind =
+                given.isPresent()
+                        ? given.get()
+                        : new Names(change.now()).plugin(name, given).type();
+        NewVersion rules = new NewVersion(kind, name, change.now());
+        VersionForm proposed = rules.form(found, version, rules.inherit(change.cluster()));
+        VersionForm form =
+                new VersionForm(
+                        kind,
+                        name,
+                        proposed.version(),
+                        proposed.sha256(),
+                        Objects.requireNonNullElse(command, proposed.command()),
+                        lines.orElse(proposed.arguments()),
+                        values,
+                        image,
+                        proposed.inherited());
+        describe(found, rules, form, out);
+        check(rules, form);
+        Optional<Declaration> declaration = rules.declaration(form);
+        if (declaration.isPresent()) {
+            rules.followers(form).ifPresent(out::note);
+            return declare(declaration.get(), found, form, out);
+        }
+        return change.make(
+                form.choice(),
+                form.secrets(),
+                () -> {
+                    save(found, form, out);
+                    call.practice()
+                            .ifPresent(nodes ->
+                                    nodes.copyProgram(
+                                            form.entry().command(), form.entry().build().sha256()));
+                });
+    }
+
+    private String values(Map<String, String> environment) throws Failure {
+        StringBuilder lines = new StringBuilder();
+        for (String variable : variables) {
+            String value = environment.get(variable);
+            if (variable.contains("=")) {
+                throw Failure.usage(
+                        "--env takes only a name, because other users can read arguments. Set the value in your environment.");
+            } else if (value == null || value.lines().count() > 1) {
+                throw Failure.usage(
+                        "--env: "
+                                + variable
+                                + (value == null ? " isn’t set." : " has more than one line."));
+            }
+            lines.append(variable).append('=').append(value).append('\n');
+        }
+        return lines.toString();
+    }
+
+    private Optional<String> arguments() throws Failure {
+        try {
+            return arguments == null ? Optional.empty() : Optional.of(TextFile.read(arguments));
+        } catch (IOException e) {
+            throw Failure.usage(
+                    "--args-file: %s can’t be used: %s.".formatted(arguments, e.getMessage()));
+        }
+    }
+
+    private Program read(Output out) throws Failure {
+        List<String> names = List.of();
+        try {
+            Release release = Release.read(files);
+            release.unused().forEach(finding -> out.note(finding.text()));
+            names = release.programs().stream().map(Program::name).toList();
+            return program == null ? release.programOf(name) : release.named(program);
+        } catch (ReleaseException e) {
+            out.document().put("detail", e.code().name());
+            throw new Failure(
+                    Failure.Code.BAD_RELEASE,
+                    e.why()
+                            + (names.isEmpty() || program != null
+                                    ? ""
+                                    : " --program takes: " + Plurals.some(names) + "."));
+        }
+    }
+
+    private void check(NewVersion rules, VersionForm form) throws Failure {
+        if (form.version().isBlank()) {
+            throw Failure.usage(
+                    "The files don’t tell the version. Add --version, such as --version v1.2.0.");
+        }
+        if (!image.isEmpty() && !rules.takesImage()) {
+            throw Failure.usage("--image: this server can’t register a container image.");
+        }
+        Optional<String> problem = rules.problem(form);
+        if (problem.isPresent()) {
+            throw Failure.usage(problem.get());
+        }
+    }
+
+    private static void describe(Program found, NewVersion rules, VersionForm form, Output out) {
+        out.say("Program: " + found.name() + ", " + found.description());
+        out.say("sha256: " + found.sha256());
+        out.say("File on the servers: " + form.command());
+        ArrayNode findings =
+                out.document()
+                        .putObject("program")
+                        .put("name", found.name())
+                        .put("version", form.listedVersion())
+                        .put("sha256", found.sha256())
+                        .put("command", form.command())
+                        .putArray("findings");
+        for (Finding finding : rules.findings(found)) {
+            out.say(
+                    finding.warns() ? Tone.WARNING : Tone.PLAIN,
+                    "  " + finding.text() + " [" + finding.code() + "]");
+            findings.addObject()
+                    .put("code", finding.code().name())
+                    .put("warns", finding.warns())
+                    .put("text", finding.text());
+        }
+        form.inheritance().lines().forEach(out::say);
+    }
+
+    private void save(Program found, VersionForm form, Output out) throws Failure {
+        if (folder != null && !approval.dryRun) {
+            Path file = folder.resolve(Path.of(form.command().strip()).getFileName());
+            try {
+                found.save(file, false);
+                out.say("Saved " + file);
+            } catch (ReleaseException e) {
+                throw new Failure(Failure.Code.FILE, e.why());
+            }
+        }
+    }
+
+    /// Prints the block for the servers' configuration, because a request would keep them from becoming active.
+    private int declare(Declaration declaration, Program found, VersionForm form, Output out)
+            throws Failure {
+        String label = form.entry().label();
+        out.document().put("state", declaration.state().name()).putNull("block");
+        out.say(
+                declaration.usable() ? Tone.GOOD : Tone.WARNING,
+                switch (declaration.state()) {
+                    case MISSING ->
+                            "Nothing was sent, because the servers’ configuration declares this plugin. Add this block on every node, and send each a SIGHUP:";
+                    case DECLARED, LISTED -> label + " is in the catalog already.";
+                    case REGISTERED ->
+                            label
+                                    + " was registered by a request. Don’t declare it too, because no node could become active.";
+                    case OTHER_FILE -> "The catalog has " + label + " with another sha256.";
+                });
+        if (declaration.state() == Declaration.State.MISSING) {
+            String block = withoutValues(declaration.block()).text();
+            block.lines().forEach(out::say);
+            out.document().put("block", block);
+            if (!block.equals(declaration.block().text())) {
+                out.note(
+                        "Replace each VALUE. Reseat doesn’t print arguments and variables, because they can be secrets.");
+            }
+            save(found, form, out);
+        }
+        return out.end(
+                "reseat-declaration/1", declaration.usable() ? ExitCode.DONE : ExitCode.ATTENTION);
+    }
+
+    private static PluginBlock withoutValues(PluginBlock block) {
+        return new PluginBlock(
+                block.type(),
+                block.name(),
+                block.build(),
+                block.file(),
+                block.image(),
+                block.arguments().stream().map(_ -> "VALUE").toList(),
+                block.variables().stream().map(v -> v.split("=", 2)[0] + "=VALUE").toList());
+    }
+}

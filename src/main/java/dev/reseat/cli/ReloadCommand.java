@@ -1,0 +1,321 @@
+package dev.reseat.cli;
+
+import dev.reseat.reload.NextStep;
+import dev.reseat.reload.Pace;
+import dev.reseat.reload.Plurals;
+import dev.reseat.reload.ReloadChoice;
+import dev.reseat.reload.ReloadTarget;
+import dev.reseat.session.Choices;
+import dev.reseat.session.Due;
+import dev.reseat.session.Health;
+import dev.reseat.session.Scope;
+import dev.reseat.vault.Assessment;
+import dev.reseat.vault.ClusterSnapshot;
+import dev.reseat.vault.MountPath;
+import dev.reseat.vault.Node;
+import dev.reseat.vault.NodeAddress;
+import dev.reseat.vault.PluginType;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+@Command(
+        name = "reload",
+        description = "Reload a plugin or mounts, or move them to a version, and check every node.",
+        footer = {
+            "  reseat reload --plugin corp-sso --scope global",
+            "  reseat reload --mount billing/ --mount crm/ --to v1.2.0 --rehearse --ticket CHG-42 --yes",
+            "  reseat reload --due --dry-run",
+            "  reseat reload --due --practice"
+        })
+final class ReloadCommand extends Subcommand {
+    @Option(
+            names = "--plugin",
+            order = 1,
+            paramLabel = "NAME",
+            description =
+                    "Reload a plugin in one request. With --to or --pace, its mounts are named instead. A database plugin needs --to, and moves its connections.")
+    @Nullable String plugin;
+
+    @Option(
+            names = "--mount",
+            order = 2,
+            paramLabel = "PATH",
+            description = "Reload a mount, such as billing/ or auth/corp/. Repeat for more.")
+    List<String> mounts = new ArrayList<>();
+
+    @Option(
+            names = "--due",
+            order = 3,
+            description = "Reload the mounts that don't run what they are set to.")
+    boolean due;
+
+    @Option(
+            names = "--continue",
+            order = 4,
+            paramLabel = "RUN",
+            description = "Reload what a run didn't get to.")
+    @Nullable String continued;
+
+    @Option(
+            names = "--retry",
+            order = 5,
+            paramLabel = "RUN",
+            description = "Reload again what failed in a run.")
+    @Nullable String retried;
+
+    @Option(
+            names = "--step-down",
+            order = 6,
+            description = "Make another node active, for mounts that can't save.")
+    boolean stepDown;
+
+    @Option(
+            names = "--type",
+            order = 10,
+            paramLabel = "TYPE",
+            completionCandidates = Types.class,
+            description = "Type of --plugin, if several have its name (${COMPLETION-CANDIDATES}).")
+    @Nullable String type;
+
+    @Option(
+            names = "--to",
+            order = 11,
+            paramLabel = "VERSION",
+            description =
+                    "Set this version of the catalog first. If the plugin is pinned, the pin moves.")
+    @Nullable String version;
+
+    @Option(
+            names = "--scope",
+            order = 12,
+            paramLabel = "SCOPE",
+            completionCandidates = Scopes.class,
+            description = "${COMPLETION-CANDIDATES}. Global if the server can do that.")
+    @Nullable String scope;
+
+    @Option(
+            names = "--node",
+            order = 13,
+            paramLabel = "NAME",
+            description = "Reload only this node. Repeat for more, one after the other.")
+    List<String> nodes = new ArrayList<>();
+
+    @Option(
+            names = "--pace",
+            order = 14,
+            paramLabel = "PACE",
+            completionCandidates = Paces.class,
+            description = "${COMPLETION-CANDIDATES}. Careful, the default, begins with one mount.")
+    @Nullable String pace;
+
+    @Option(
+            names = "--rehearse",
+            order = 15,
+            description =
+                    "Try new versions at a temporary mount first, and reload only if they start on every node.")
+    boolean rehearse;
+
+    @Mixin ApprovalOptions approval = new ApprovalOptions();
+    @Mixin ClusterOptions where = new ClusterOptions();
+
+    static final class Types extends Words {
+        Types() {
+            super(PluginType.values());
+        }
+    }
+
+    static final class Scopes extends Words {
+        Scopes() {
+            super(Scope.values());
+        }
+    }
+
+    static final class Paces extends Words {
+        Paces() {
+            super(Pace.values());
+        }
+    }
+
+    @Override
+    int run(Invocation call) throws Failure {
+        check();
+        // The servers' own word for it is local.
+        Optional<Scope> wanted =
+                Words.parse("scope", "local".equals(scope) ? "this-node" : scope, Scope.values());
+        Pace speed = Words.parse("pace", pace, Pace.values()).orElse(Choices.USUAL_PACE);
+        Optional<PluginType> kind = Words.parse("plugin type", type, PluginType.values());
+        Change change = Change.connect(call, where, approval).rehearsing(rehearse);
+        if (stepDown) {
+            return change.make(Choices.of(new ReloadTarget.ActiveNode()));
+        }
+        String earlier = continued == null ? retried : continued;
+        if (earlier != null) {
+            return change.make(following(change, earlier, speed));
+        }
+        Names names = new Names(change.now());
+        if (plugin != null) {
+            ReloadTarget.OfPlugin named = names.plugin(plugin, kind);
+            if (named.type() == PluginType.DATABASE) {
+                return moveConnections(change, names, named);
+            }
+            boolean byName = version == null && pace == null;
+            return reload(
+                    change,
+                    byName ? named : new ReloadTarget.OfMounts(names.mountsOf(named)),
+                    wanted,
+                    speed);
+        }
+        if (!due) {
+            return reload(change, new ReloadTarget.OfMounts(names.mounts(mounts)), wanted, speed);
+        }
+        return reloadDue(call, change, wanted, speed);
+    }
+
+    private void check() throws Failure {
+        boolean follows = continued != null || retried != null;
+        if (Stream.of(
+                                plugin != null,
+                                !mounts.isEmpty(),
+                                due,
+                                continued != null,
+                                retried != null,
+                                stepDown)
+                        .filter(given -> given)
+                        .count()
+                != 1) {
+            throw Failure.usage(
+                    "Say what to reload with one of --plugin, --mount, --due, --continue, --retry and --step-down.");
+        }
+        if (version != null && plugin == null && mounts.isEmpty()) {
+            throw Failure.usage("--to needs --plugin or --mount.");
+        }
+        if (type != null && plugin == null) {
+            throw Failure.usage("--type needs --plugin.");
+        }
+        if (follows && scope != null) {
+            throw Failure.usage("--continue and --retry keep the scope of their run.");
+        }
+        if (stepDown && (shapesReload() || rehearse)) {
+            throw Failure.usage(
+                    "--step-down reloads nothing, so it takes no --scope, --node, --pace or --rehearse.");
+        }
+        if (scope != null
+                && !nodes.isEmpty()
+                && !scope.equals("node-by-node")
+                && (scope.equals("global") || nodes.size() > 1)) {
+            throw Failure.usage("--scope " + scope + " contradicts --node. Leave --scope out.");
+        }
+    }
+
+    private boolean shapesReload() {
+        return scope != null || pace != null || !nodes.isEmpty();
+    }
+
+    private ReloadChoice following(Change change, String run, Pace speed) throws Failure {
+        List<ReloadChoice> steps =
+                change.following(
+                        run,
+                        continued == null ? NextStep.Kind.RETRY : NextStep.Kind.CONTINUE,
+                        speed);
+        List<NodeAddress> at = new Names(change.now()).nodes(nodes);
+        return steps.stream()
+                .filter(step -> step.nodes().containsAll(at))
+                .findFirst()
+                .orElseThrow(() ->
+                        new Failure(
+                                Failure.Code.NO_SUCH_STEP,
+                                "This run has nothing to "
+                                        + (continued == null ? "retry" : "continue")
+                                        + (at.isEmpty() ? "." : " on these nodes.")));
+    }
+
+    private int reloadDue(Invocation call, Change change, Optional<Scope> wanted, Pace speed)
+            throws Failure {
+        Assessment now = change.now();
+        List<MountPath> found = Due.mounts(now);
+        List<String> unknown = new Health(now).unknownDue();
+        unknown.forEach(call.output()::note);
+        if (now.down() > 0) {
+            call.output()
+                    .note(
+                            "--due leaves out %s that reseat status shows as down."
+                                    .formatted(Plurals.of(now.down(), "mount")));
+        }
+        if (found.isEmpty() && !unknown.isEmpty()) {
+            throw new Failure(
+                    Failure.Code.UNREAD, "Reseat can’t tell whether a mount needs a reload.");
+        }
+        if (found.isEmpty()) {
+            return change.nothing("Nothing needs a reload.");
+        }
+        change.doubtDue();
+        return reload(
+                change, new ReloadTarget.OfMounts(found.stream().sorted().toList()), wanted, speed);
+    }
+
+    private int moveConnections(Change change, Names names, ReloadTarget.OfPlugin named)
+            throws Failure {
+        if (version == null || shapesReload() || rehearse) {
+            throw Failure.usage(
+                    "%s is a database plugin. Move its connections with --to alone, or reload their engine with --mount."
+                            .formatted(named.name()));
+        }
+        ReloadTarget.Connections move =
+                Choices.move(
+                        names.version(named, version),
+                        names.connectionsOf(named),
+                        names.pin(named));
+        return move.connections().isEmpty()
+                ? change.nothing(
+                        "No connection of %s uses another version than %s."
+                                .formatted(named.name(), move.label()))
+                : change.make(Choices.of(move));
+    }
+
+    private int reload(Change change, ReloadTarget target, Optional<Scope> wanted, Pace speed)
+            throws Failure {
+        Names names = new Names(change.now());
+        ClusterSnapshot snapshot = change.now().snapshot();
+        List<NodeAddress> at = names.nodes(nodes);
+        Scope chosen =
+                wanted.orElse(
+                        at.isEmpty()
+                                ? Scope.usual(snapshot.traits())
+                                : at.size() == 1 ? Scope.THIS_NODE : Scope.NODE_BY_NODE);
+        Optional<String> objection = chosen.objection(snapshot.traits());
+        if (objection.isPresent()) {
+            throw new Failure(
+                    Failure.Code.SCOPE_NOT_OFFERED,
+                    "%s isn’t possible: %s Use --scope %s."
+                            .formatted(
+                                    chosen.label(0),
+                                    objection.get(),
+                                    Words.of(
+                                            Scope.NODE_BY_NODE.offeredBy(snapshot.traits())
+                                                    ? Scope.NODE_BY_NODE
+                                                    : Scope.usual(snapshot.traits()))));
+        }
+        if (chosen == Scope.NODE_BY_NODE && at.isEmpty()) {
+            at = Scope.inService(snapshot).stream().map(Node::asked).toList();
+        }
+        String to =
+                version != null && target instanceof ReloadTarget.OfMounts(var paths)
+                        ? names.version(names.onlyPlugin(paths), version).build().version()
+                        : null;
+        return change.make(
+                new ReloadChoice(
+                        target,
+                        chosen.field(),
+                        speed,
+                        at,
+                        to,
+                        to != null,
+                        ReloadChoice.Pinning.KEEP));
+    }
+}

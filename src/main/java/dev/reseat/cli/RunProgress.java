@@ -1,0 +1,165 @@
+package dev.reseat.cli;
+
+import dev.reseat.cli.Output.Line;
+import dev.reseat.cli.Output.Tone;
+import dev.reseat.reload.Cells;
+import dev.reseat.reload.EventWords;
+import dev.reseat.reload.Progress;
+import dev.reseat.reload.ReloadEvent;
+import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.ReloadRun;
+import dev.reseat.session.Started;
+import dev.reseat.vault.Answer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Shows a run as it goes: a line for each request, and one for each node. A terminal redraws those of the nodes.
+final class RunProgress {
+    private static final int BAR = 20;
+
+    /// Limits the lines that are redrawn, because a terminal can't go back above its first row.
+    private static final int DRAWN = 15;
+
+    private static final long PAUSE_MILLIS = 50;
+
+    private final Output out;
+    private final BlockingQueue<Progress> changes = new LinkedBlockingQueue<>();
+    private final List<ReloadEvent> events = new ArrayList<>();
+    private List<Line> shown = List.of();
+
+    RunProgress(Output out) {
+        this.out = out;
+    }
+
+    /// Takes a change without blocking, so that a stalled pipe never delays the run.
+    void add(Progress progress) {
+        changes.add(progress);
+    }
+
+    /// Prints until the run has ended, and returns its events.
+    List<ReloadEvent> follow(Started.Begun run) {
+        out.say("Run " + id(run) + " has begun. Ctrl+C stops it after the current step.");
+        while (!run.ended() || !changes.isEmpty()) {
+            try {
+                Progress next = changes.poll(PAUSE_MILLIS, TimeUnit.MILLISECONDS);
+                if (next != null) {
+                    show(next.run());
+                }
+            } catch (InterruptedException _) {
+                run.stopAfterThisStep();
+            }
+        }
+        out.keepDrawn();
+        return events;
+    }
+
+    private static String id(Started.Begun run) {
+        return RunText.id(run.progress().run().plan().id());
+    }
+
+    private void show(ReloadRun run) {
+        Optional<ReloadEvent> event = run.newest().filter(e -> e.number() > events.size());
+        event.ifPresent(events::add);
+        Optional<Line> news = event.flatMap(e -> line(e, run));
+        news.ifPresent(line -> out.say(line.tone(), line.text()));
+        if (out.redraws()) {
+            List<Line> nodes = nodes(run, true).stream().limit(DRAWN).toList();
+            if (!nodes.isEmpty()
+                    && (news.isPresent() || !nodes.equals(shown) || run.verdict().isPresent())) {
+                out.draw(nodes);
+            }
+            shown = nodes;
+        } else {
+            log(run);
+        }
+    }
+
+    /// Prints a node once it has finished a step.
+    private void log(ReloadRun run) {
+        List<Line> nodes = new ArrayList<>(nodes(run, false));
+        for (int n = 0; n < nodes.size(); n++) {
+            if (!shown.isEmpty()
+                    && run.cells().countsOf(n).reloading() > 0
+                    && run.verdict().isEmpty()) {
+                nodes.set(n, shown.get(n));
+            } else if (!shown.isEmpty() && !nodes.get(n).equals(shown.get(n))) {
+                out.say(nodes.get(n).text());
+            }
+        }
+        shown = nodes;
+    }
+
+    private static Optional<Line> line(ReloadEvent event, ReloadRun run) {
+        ReloadPlan plan = run.plan();
+        return switch (event) {
+            case ReloadEvent.Sent e ->
+                    Optional.of(
+                            new Line(
+                                    Tone.PLAIN,
+                                    "Step %d of %d: %s"
+                                            .formatted(
+                                                    e.step() + 1,
+                                                    plan.steps().size(),
+                                                    PlanText.step(
+                                                            plan, plan.steps().get(e.step())))));
+            case ReloadEvent.Answered e when e.answer() instanceof Answer.Done ->
+                    Optional.of(new Line(Tone.PLAIN, "  " + EventWords.of(e, run)));
+            case ReloadEvent.Answered _,
+                    ReloadEvent.Stopped _,
+                    ReloadEvent.TakenOver _,
+                    ReloadEvent.Reported _ ->
+                    Optional.of(new Line(Tone.WARNING, "  " + EventWords.of(event, run)));
+            default -> Optional.empty();
+        };
+    }
+
+    /// Returns a line for each node. Empty if the run reloads no mounts.
+    static List<Line> nodes(ReloadRun run, boolean bars) {
+        int width = run.nodes().stream().mapToInt(n -> n.name().length()).max().orElse(0);
+        List<Line> lines = new ArrayList<>();
+        for (int n = 0; n < run.nodes().size() && !run.plan().mounts().isEmpty(); n++) {
+            Cells.Counts counts = run.cells().countsOf(n);
+            String name = run.nodes().get(n).name();
+            int full = BAR * (counts.all() - counts.waiting() - counts.reloading()) / counts.all();
+            String bar = bars ? "[" + "#".repeat(full) + ".".repeat(BAR - full) + "]  " : "";
+            Tone tone =
+                    counts.down() + counts.failed() > 0
+                            ? Tone.BAD
+                            : counts.unseen() > 0
+                                    ? Tone.WARNING
+                                    : counts.proved() + counts.done() == counts.all()
+                                            ? Tone.GOOD
+                                            : Tone.PLAIN;
+            lines.add(
+                    new Line(
+                            tone,
+                            "  "
+                                    + name
+                                    + " ".repeat(width - name.length() + 2)
+                                    + bar
+                                    + words(counts, run.verdict().isPresent())));
+        }
+        return lines;
+    }
+
+    private static String words(Cells.Counts counts, boolean over) {
+        return Stream.of(
+                        Map.entry("down", counts.down()),
+                        Map.entry("failed", counts.failed()),
+                        Map.entry("verified", counts.proved()),
+                        Map.entry("unverified", counts.done()),
+                        Map.entry("unknown", counts.unseen()),
+                        Map.entry("reloading", counts.reloading()),
+                        Map.entry(over ? "not reloaded" : "waiting", counts.waiting()))
+                .filter(count -> count.getValue() > 0)
+                .map(count -> count.getValue() + " " + count.getKey())
+                .collect(Collectors.joining(", "));
+    }
+}

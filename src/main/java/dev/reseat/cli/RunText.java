@@ -1,0 +1,101 @@
+package dev.reseat.cli;
+
+import dev.reseat.cli.Output.Tone;
+import dev.reseat.reload.AttentionNeeded;
+import dev.reseat.reload.CellState;
+import dev.reseat.reload.ConnectionResults;
+import dev.reseat.reload.Damage;
+import dev.reseat.reload.Plurals;
+import dev.reseat.reload.ReloadRun;
+import dev.reseat.reload.RunId;
+import dev.reseat.reload.Verdict;
+import dev.reseat.vault.PluginErrorGuide;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/// Prints how a run has ended.
+final class RunText {
+    private static final int ID_LENGTH = 8;
+
+    /// Limits the messages of servers. The report has all.
+    private static final int QUOTED = 5;
+
+    private RunText() {}
+
+    /// Returns the beginning of an ID, which commands accept.
+    static String id(RunId run) {
+        return run.value().substring(0, Math.min(ID_LENGTH, run.value().length()));
+    }
+
+    /// @param fresh true if the run has ended just now, and its progress is on the screen
+    static void print(ReloadRun run, boolean fresh, Output out) {
+        if (!fresh) {
+            RunProgress.nodes(run, false).forEach(line -> out.say(line.tone(), line.text()));
+        }
+        out.say("");
+        Optional<Verdict> verdict = run.verdict();
+        if (verdict.isEmpty()) {
+            out.say(Tone.WARNING, "Run %s has no verdict yet.".formatted(id(run.plan().id())));
+            return;
+        }
+        Tone tone =
+                verdict.get().confirmed()
+                        ? Tone.GOOD
+                        : AttentionNeeded.after(run) ? Tone.BAD : Tone.WARNING;
+        out.say(
+                tone,
+                "Run %s: %s. %s"
+                        .formatted(
+                                id(run.plan().id()),
+                                verdict.get().shown(),
+                                verdict.get().sentence()));
+        verdict.get().beside().lines().forEach(out::say);
+        run.plan()
+                .leftOut()
+                .forEach(l -> out.say(Tone.WARNING, "Left out: " + l.path() + ". " + l.why()));
+        messages(run).entrySet().stream()
+                .limit(QUOTED)
+                .forEach(message -> {
+                    out.say("  " + Plurals.some(message.getValue()) + ": " + message.getKey());
+                    PluginErrorGuide.explain(
+                                    message.getKey(),
+                                    run.plan().traits().product(),
+                                    run.plan().nodes().getFirst().asked())
+                            .ifPresent(advice -> out.say("    " + advice.sentences()));
+                });
+    }
+
+    /// Returns the places that have failed or are down, by the server's message.
+    private static Map<String, Set<String>> messages(ReloadRun run) {
+        Map<String, Set<String>> places = new LinkedHashMap<>();
+        Function<String, Set<String>> with =
+                words ->
+                        places.computeIfAbsent(
+                                words.strip().replaceAll("\\s+", " "), _ -> new LinkedHashSet<>());
+        if (run.cells().counts().failed() > 0) {
+            run.placedCells()
+                    .filter(p -> p.cell().state() instanceof CellState.Failed)
+                    .forEach(p ->
+                            with.apply(p.cell().state().detail())
+                                    .add(p.mount().path() + " on " + p.node().name()));
+        }
+        Damage.atEnd(run)
+                .places()
+                .forEach(p ->
+                        with.apply(p.words())
+                                .add(
+                                        p.mount().seenFrom(run.plan().origin().namespace())
+                                                + " on "
+                                                + p.node()));
+        ConnectionResults.of(run)
+                .down()
+                .forEach(d ->
+                        with.apply(d.result().words())
+                                .add(d.result().connection() + " on " + d.node()));
+        return places;
+    }
+}

@@ -1,0 +1,59 @@
+package dev.reseat.cli;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Builds a command that the user can paste: into a POSIX shell, or into PowerShell on Windows.
+final class ShellCommand {
+    private final boolean windows;
+    private final List<String> last;
+    private final List<String> words = new ArrayList<>();
+
+    /// @param data the folder that follows all other options; null for none
+    ShellCommand(boolean windows, @Nullable Path data, String... first) {
+        this.windows = windows;
+        this.last = data == null ? List.of() : List.of("--data", data.toAbsolutePath().toString());
+
+        words.addAll(List.of(first));
+    }
+
+    /// Adds nothing for null.
+    ShellCommand option(String name, @Nullable Object value) {
+        if (value != null) {
+            String text = value.toString();
+            words.addAll(text.startsWith("-") ? List.of(name + "=" + text) : List.of(name, text));
+        }
+        return this;
+    }
+
+    ShellCommand flag(String name, boolean given) {
+        if (given) {
+            words.add(name);
+        }
+        return this;
+    }
+
+    List<String> arguments() {
+        return Stream.concat(words.stream(), last.stream()).toList();
+    }
+
+    String text() {
+        return arguments().stream()
+                .map(w -> quoted(w, windows))
+                .collect(Collectors.joining(" ", windows ? "reseat-console " : "reseat ", ""));
+    }
+
+    static String quoted(String word, boolean windows) {
+        if (word.matches("(--)?[\\w/][\\w./:+-]*")) {
+            return word;
+        }
+        // PowerShell also ends a text at a typographic quote.
+        return "'"
+                + (windows ? word.replaceAll("['‘’‚‛]", "$0$0") : word.replace("'", "'\\''"))
+                + "'";
+    }
+}

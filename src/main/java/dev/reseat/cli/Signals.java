@@ -1,0 +1,58 @@
+package dev.reseat.cli;
+
+import dev.reseat.session.Started;
+import java.util.Optional;
+
+/// Turns Ctrl+C and SIGTERM into *Stop after this step*, and the second one into *Stop checking*. None cuts a request. Thread-safe.
+final class Signals {
+    private final Output output;
+    private final Runnable abort;
+    private int received;
+    private boolean changing;
+    private Optional<Started.Begun> run = Optional.empty();
+
+    /// @param abort ends the process, while no change has begun
+    Signals(Output output, Runnable abort) {
+        this.output = output;
+        this.abort = abort;
+    }
+
+    void received() {
+        if (!stop()) {
+            abort.run();
+        }
+    }
+
+    private synchronized boolean stop() {
+        received++;
+        if (changing) {
+            tellRun();
+            output.say(
+                    Output.Tone.WARNING,
+                    received == 1
+                            ? "Stopping after this step. The current request will finish."
+                            : "No longer checking the nodes. Reseat still waits for the answer, because a dropped request can leave mounts down.");
+        }
+        return changing;
+    }
+
+    /// Lets the command go on to its end after a signal, because a change is about to begin.
+    ///
+    /// @return false if a signal has come already, so that nothing may begin
+    synchronized boolean beginChange() {
+        changing |= received == 0;
+        return received == 0;
+    }
+
+    synchronized void follow(Started.Begun begun) {
+        run = Optional.of(begun);
+        tellRun();
+    }
+
+    private void tellRun() {
+        if (received > 0) {
+            run.ifPresent(
+                    received == 1 ? Started.Begun::stopAfterThisStep : Started.Begun::stopWatching);
+        }
+    }
+}

@@ -1,0 +1,163 @@
+package dev.reseat.cli;
+
+import dev.reseat.cli.Output.Tone;
+import dev.reseat.reload.Plurals;
+import dev.reseat.session.ExitCode;
+import dev.reseat.session.Health;
+import dev.reseat.session.Session;
+import dev.reseat.vault.Assessment;
+import dev.reseat.vault.PluginBuild;
+import dev.reseat.vault.PluginType;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+@Command(
+        name = "status",
+        description = "Show nodes, external plugins, and what is down or needs a reload.",
+        footer = {
+            "  reseat status",
+            "  reseat status --connection prod-eu --check",
+            "  reseat status --json | jq '.mounts[] | select(.state == \"DOWN\")'"
+        })
+final class StatusCommand extends Subcommand {
+    /// Limits the mounts that are listed for people. The document has all.
+    private static final int LISTED = 50;
+
+    @Option(
+            names = "--check",
+            order = 1,
+            description = "Exit with 3 if anything is down or due, or if Reseat can't tell.")
+    boolean check;
+
+    @Mixin ClusterOptions where = new ClusterOptions();
+
+    @Override
+    int run(Invocation call) throws Failure {
+        Session session = call.connect(where, false);
+        Assessment now = call.read(session);
+        Health health = new Health(now);
+        Output out = call.output();
+        ObjectNode status = StatusDocument.of(health);
+        out.document().setAll(status);
+        if (!out.json()) {
+            print(status, out);
+        }
+        health.gaps().forEach(out::note);
+        List<Health.Concern> concerns = health.concerns();
+        out.say(concerns.isEmpty() ? Tone.GOOD : Tone.WARNING, summary(now, concerns));
+        return out.end(
+                "reseat-status/1",
+                check && !concerns.isEmpty() ? ExitCode.ATTENTION : ExitCode.DONE);
+    }
+
+    private static String summary(Assessment now, List<Health.Concern> concerns) {
+        return concerns.isEmpty()
+                ? "Nothing is down, and nothing needs a reload."
+                : concerns.stream()
+                        .map(concern ->
+                                switch (concern) {
+                                    case DOWN ->
+                                            "Down: "
+                                                    + Plurals.of(now.downEverywhere(), "mount")
+                                                    + ".";
+                                    case DUE ->
+                                            "Needs reload: " + Plurals.of(now.due(), "mount") + ".";
+                                    case CANNOT_SAVE ->
+                                            "Can’t save: "
+                                                    + Plurals.of(now.unsaved(), "mount")
+                                                    + ".";
+                                    case NOT_IN_CATALOG ->
+                                            "The catalog lacks a version that mounts are set to.";
+                                    case NODE_DOWN -> "A node is sealed or gone.";
+                                    case UNREAD -> "Not everything could be checked.";
+                                })
+                        .collect(Collectors.joining(" "));
+    }
+
+    private static void print(JsonNode status, Output out) {
+        section(out, "Nodes", status.path("nodes").valueStream().map(StatusCommand::node).toList());
+        section(
+                out,
+                "External plugins",
+                status.path("plugins").valueStream().map(StatusCommand::plugin).toList());
+        List<JsonNode> troubled =
+                status.path("mounts")
+                        .valueStream()
+                        .filter(m -> !text(m, "state").equals("OK"))
+                        .sorted(Comparator.comparing(m -> !text(m, "state").equals("DOWN")))
+                        .toList();
+        section(
+                out,
+                "Mounts that need attention",
+                troubled.stream().limit(LISTED).map(StatusCommand::mount).toList());
+        if (troubled.size() > LISTED) {
+            out.say("  and " + (troubled.size() - LISTED) + " more, which --json lists");
+        }
+        out.say("");
+    }
+
+    private static void section(
+            Output out, String title, List<Map.Entry<Tone, List<String>>> rows) {
+        if (!rows.isEmpty()) {
+            out.say("");
+            out.say(Tone.STRONG, title);
+            out.table(rows);
+        }
+    }
+
+    private static Map.Entry<Tone, List<String>> node(JsonNode node) {
+        List<String> down = node.path("down").valueStream().map(JsonNode::asString).toList();
+        String state = text(node, "state");
+        String trouble = down.isEmpty() ? text(node, "why") : "down there: " + Plurals.some(down);
+        return Map.entry(
+                !down.isEmpty() || state.equals("DOWN")
+                        ? Tone.BAD
+                        : state.equals("OK") ? Tone.PLAIN : Tone.WARNING,
+                List.of(
+                        text(node, "name"),
+                        words(text(node, "role")),
+                        text(node, "version"),
+                        trouble.isEmpty() ? "responds" : trouble));
+    }
+
+    private static Map.Entry<Tone, List<String>> plugin(JsonNode plugin) {
+        String noun =
+                text(plugin, "type").equals(PluginType.DATABASE.word()) ? "connection" : "mount";
+        int users = plugin.path("usedBy").asInt();
+        return Map.entry(
+                Tone.PLAIN,
+                List.of(
+                        text(plugin, "name"),
+                        text(plugin, "type"),
+                        new PluginBuild(text(plugin, "version"), "").label(),
+                        (users == 0 ? "-" : Plurals.of(users, noun))
+                                + (plugin.path("pinned").asBoolean() ? ", pinned" : "")));
+    }
+
+    private static Map.Entry<Tone, List<String>> mount(JsonNode mount) {
+        String state = text(mount, "state");
+        return Map.entry(
+                state.equals("NEEDS_RELOAD") ? Tone.WARNING : Tone.BAD,
+                List.of(
+                        text(mount, "path"),
+                        text(mount, "plugin"),
+                        words(state),
+                        text(mount, "why")));
+    }
+
+    private static String text(JsonNode node, String field) {
+        return node.path(field).asString("");
+    }
+
+    private static String words(String code) {
+        return code.toLowerCase(Locale.ROOT).replace('_', ' ');
+    }
+}

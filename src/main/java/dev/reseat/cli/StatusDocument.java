@@ -1,0 +1,137 @@
+package dev.reseat.cli;
+
+import dev.reseat.session.Choices;
+import dev.reseat.session.Health;
+import dev.reseat.vault.Assessment;
+import dev.reseat.vault.Assessment.Assessed;
+import dev.reseat.vault.Catalog;
+import dev.reseat.vault.ClusterSnapshot;
+import dev.reseat.vault.DatabaseConnection;
+import dev.reseat.vault.Databases;
+import dev.reseat.vault.Mount;
+import dev.reseat.vault.MountState;
+import dev.reseat.vault.NextStart;
+import dev.reseat.vault.Node;
+import dev.reseat.vault.Plugin;
+import dev.reseat.vault.PluginBuild;
+import dev.reseat.vault.PluginType;
+import dev.reseat.vault.VaultFailure;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/// Writes the fields of `reseat-status/1`. Scripts read them: add, never rename.
+final class StatusDocument {
+    private StatusDocument() {}
+
+    static ObjectNode of(Health health) {
+        Assessment now = health.now();
+        ClusterSnapshot snapshot = now.snapshot();
+        ObjectNode status = JsonNodeFactory.instance.objectNode();
+        ArrayNode concerns = status.putArray("concerns");
+        health.concerns().forEach(c -> concerns.add(c.name()));
+        status.putObject("counts")
+                .put("mounts", now.reloadable())
+                .put("down", now.downEverywhere())
+                .put("due", now.due());
+        ArrayNode nodes = status.putArray("nodes");
+        snapshot.nodes().known().orElse(List.of()).forEach(n -> node(nodes.addObject(), n, now));
+        plugins(status.putArray("plugins"), now);
+        ArrayNode mounts = status.putArray("mounts");
+        now.mounts().stream()
+                .filter(a -> !a.mount().singleton())
+                .filter(a -> !a.mount().builtin() || !(a.state() instanceof MountState.InOrder))
+                .forEach(a -> mount(mounts.addObject(), a));
+        return status;
+    }
+
+    private static void node(ObjectNode to, Node node, Assessment now) {
+        to.put("name", node.name())
+                .put("address", node.asked().value())
+                .put("role", node.role().name())
+                .put("version", node.version())
+                .put(
+                        "state",
+                        node.absent() ? "DOWN" : node.troubled().isPresent() ? "UNREAD" : "OK")
+                .put(
+                        "why",
+                        node.seal().closed()
+                                ? node.seal().label()
+                                : node.troubled().map(VaultFailure::brief).orElse(""));
+        now.at(node).down().forEach(to.putArray("down")::add);
+    }
+
+    private static void plugins(ArrayNode to, Assessment now) {
+        Optional<Catalog> catalog = now.snapshot().catalog().known();
+        Map<List<Object>, Integer> users = new HashMap<>();
+        for (Assessed a : now.mounts()) {
+            PluginBuild running = a.mount().running();
+            if (running != null && !running.builtin()) {
+                users.merge(
+                        List.of(a.mount().path().type(), a.mount().plugin(), running.version()),
+                        1,
+                        Integer::sum);
+            }
+        }
+        for (DatabaseConnection c :
+                now.snapshot().databases().known().orElse(Databases.NONE).connections()) {
+            Optional<String> pin =
+                    catalog.flatMap(all -> all.pin(PluginType.DATABASE, c.plugin()))
+                            .map(Catalog.Pin::version);
+            users.merge(
+                    List.of(PluginType.DATABASE, c.plugin(), Choices.uses(c, pin)),
+                    1,
+                    Integer::sum);
+        }
+        for (Plugin p : catalog.map(Catalog::plugins).orElse(List.of())) {
+            String version = p.build().version();
+            if (!p.builtin()) {
+                to.addObject()
+                        .put("name", p.name())
+                        .put("type", p.type().word())
+                        .put("version", version)
+                        .put("sha256", p.build().sha256())
+                        .put(
+                                "pinned",
+                                catalog.flatMap(c -> c.pin(p.type(), p.name()))
+                                        .filter(pin -> pin.version().equals(version))
+                                        .isPresent())
+                        .put("usedBy", users.getOrDefault(List.of(p.type(), p.name(), version), 0));
+            }
+        }
+    }
+
+    private static void mount(ObjectNode to, Assessed assessed) {
+        Mount mount = assessed.mount();
+        PluginBuild running = mount.running();
+        Map.Entry<String, String> state =
+                switch (assessed.state()) {
+                    case MountState.InOrder _ -> Map.entry("OK", "");
+                    case MountState.NeedsReload s -> Map.entry("NEEDS_RELOAD", s.why());
+                    case MountState.LastReloadFailed s -> Map.entry("LAST_RELOAD_FAILED", s.why());
+                    case MountState.NoCatalogRow s -> Map.entry("NOT_IN_CATALOG", s.why());
+                    case MountState.Down s -> Map.entry("DOWN", s.why());
+                    case MountState.CannotSave s -> Map.entry("CANNOT_SAVE", s.why());
+                    case MountState.Differs s -> Map.entry("DIFFERS", s.why());
+                    case MountState.Unknown s -> Map.entry("UNKNOWN", s.why());
+                };
+        to.put("path", mount.path().value())
+                .put("plugin", mount.plugin())
+                .put("type", mount.path().type().word())
+                .put("running", running == null ? null : running.version())
+                .put("sha256", running == null ? null : running.sha256())
+                .put("setTo", mount.configuredVersion())
+                .put(
+                        "next",
+                        assessed.next() instanceof NextStart.Row(var row, _)
+                                ? row.build().version()
+                                : null)
+                .put("state", state.getKey())
+                .put("due", assessed.due())
+                .put("why", state.getValue());
+    }
+}

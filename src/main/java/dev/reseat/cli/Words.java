@@ -1,0 +1,36 @@
+package dev.reseat.cli;
+
+import java.util.Iterator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// The constants of an enum as options spell them, such as `node-by-node`.
+class Words implements Iterable<String> {
+    private final List<String> all;
+
+    Words(Enum<?>[] constants) {
+        all = Stream.of(constants).map(Words::of).toList();
+    }
+
+    static String of(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /// Returns empty if the option isn't given.
+    static <E extends Enum<E>> Optional<E> parse(String kind, @Nullable String typed, E[] constants)
+            throws Failure {
+        List<String> words = new Words(constants).all;
+        if (typed != null && !words.contains(typed)) {
+            throw Failure.unknown(kind, typed, words);
+        }
+        return Optional.ofNullable(typed).map(word -> constants[words.indexOf(word)]);
+    }
+
+    @Override
+    public Iterator<String> iterator() {
+        return all.iterator();
+    }
+}

@@ -1,0 +1,63 @@
+package dev.reseat.session;
+
+import dev.reseat.reload.NextStep;
+import dev.reseat.reload.Pace;
+import dev.reseat.reload.PlannedNode;
+import dev.reseat.reload.ReloadChoice;
+import dev.reseat.reload.ReloadScope;
+import dev.reseat.reload.ReloadTarget;
+import dev.reseat.reload.ReloadTarget.Connections;
+import dev.reseat.vault.DatabaseConnection;
+import dev.reseat.vault.Plugin;
+import java.util.List;
+import java.util.Optional;
+
+/// Completes what the user has asked for to the input of a plan. Pure.
+public final class Choices {
+    public static final Pace USUAL_PACE = Pace.CAREFUL;
+
+    private Choices() {}
+
+    /// Returns the choice for a change that reloads no mounts.
+    public static ReloadChoice of(ReloadTarget change) {
+        return new ReloadChoice(change, ReloadScope.LOCAL, USUAL_PACE);
+    }
+
+    /// Returns the choice that takes a step after a run.
+    public static ReloadChoice of(NextStep step, Pace pace) {
+        return step.kind() == NextStep.Kind.STEP_DOWN
+                ? of(new ReloadTarget.ActiveNode())
+                : new ReloadChoice(
+                        new ReloadTarget.OfMounts(step.mounts().stream().sorted().toList()),
+                        step.scope(),
+                        step.together() ? Pace.TOGETHER : pace,
+                        step.nodes().stream().map(PlannedNode::asked).toList(),
+                        step.version(),
+                        step.byBatch(),
+                        step.pinning(),
+                        step.earlier());
+    }
+
+    /// Returns the move of those connections that don't use a version yet.
+    ///
+    /// @param pin the version that their plugin is pinned to
+    public static Connections move(
+            Plugin to, List<DatabaseConnection> connections, Optional<String> pin) {
+        String version = to.build().version();
+        return new Connections(
+                to.name(),
+                version,
+                connections.stream()
+                        .filter(c -> c.read() && !uses(c, pin).equals(version))
+                        // The plugin of the server needs no version, and no pin can name it.
+                        .filter(c -> !to.builtin() || (pin.isEmpty() && !c.version().isEmpty()))
+                        .map(c -> new Connections.Config(c.engine(), c.name()))
+                        .toList());
+    }
+
+    /// Returns the version that a connection runs, or else the one that it would start.
+    public static String uses(DatabaseConnection connection, Optional<String> pin) {
+        String running = connection.running();
+        return running == null || running.isEmpty() ? pin.orElse(connection.version()) : running;
+    }
+}

@@ -1,0 +1,126 @@
+package dev.reseat.session;
+
+import dev.reseat.reload.AttentionNeeded;
+import dev.reseat.reload.Expectation;
+import dev.reseat.reload.Journal;
+import dev.reseat.reload.JournalException;
+import dev.reseat.reload.PlannedMount;
+import dev.reseat.reload.Plurals;
+import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.ReloadRun;
+import dev.reseat.reload.StepState;
+import dev.reseat.reload.Verdict;
+import dev.reseat.vault.Assessment;
+import dev.reseat.vault.Assessment.Assessed;
+import dev.reseat.vault.MountPath;
+import dev.reseat.vault.NextStart;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Finds the mounts that need a reload, and those among them whose version may not start.
+public final class Due {
+    /// Limits the runs that are searched.
+    private static final int SEARCHED = 1000;
+
+    private Due() {}
+
+    /// Returns the mounts that respond everywhere, but don't run what they should.
+    public static List<MountPath> mounts(Assessment now) {
+        return now.due() == 0 ? List.of() : due(now).map(a -> a.mount().path()).toList();
+    }
+
+    private static Stream<Assessed> due(Assessment now) {
+        return now.mounts().stream().filter(a -> a.due() && !a.mount().singleton());
+    }
+
+    /// Returns a doubt for each failed or interrupted run that has left mounts due. The newest run about a mount decides. Blocks.
+    public static List<Doubt> doubts(Assessment now, Connection on, RunHistory history)
+            throws JournalException {
+        List<Journal.Summary> rows =
+                history.recent(SEARCHED).stream()
+                        .filter(row -> row.where().namespace().equals(now.snapshot().namespace()))
+                        .toList()
+                        .reversed()
+                        .stream()
+                        .dropWhile(Due::good)
+                        .toList()
+                        .reversed();
+        List<Assessed> open = new ArrayList<>(due(now).toList());
+        List<Doubt> doubts = new ArrayList<>();
+        for (int i = 0; i < rows.size() && !open.isEmpty(); i++) {
+            history.runs(List.of(rows.get(i)))
+                    .forEach(run -> decide(run, now, on, open).ifPresent(doubts::add));
+        }
+        return doubts;
+    }
+
+    private static boolean good(Journal.Summary row) {
+        return row.detail() != Verdict.Detail.UNCONFIRMED
+                && List.of(Verdict.Word.VERIFIED.label(), Verdict.Word.ACCEPTED.label())
+                        .contains(row.verdict());
+    }
+
+    /// Removes the mounts about which a run decides from the open ones.
+    private static Optional<Doubt> decide(
+            ReloadRun run, Assessment now, Connection on, List<Assessed> open) {
+        boolean bad = AttentionNeeded.after(run);
+        // Neither a stopped run nor one on a restored copy makes up for an earlier failure.
+        boolean counts = bad ? mayBeHere(run.plan(), on) : run.finished() && on.reaches(run.plan());
+        if (!counts || run.steps().stream().noneMatch(StepState::touched)) {
+            return Optional.empty();
+        }
+        Map<MountPath, PlannedMount> planned = new HashMap<>();
+        Map<String, PlannedMount> pinned = new HashMap<>();
+        for (PlannedMount m : run.plan().mounts()) {
+            if (now.mount(m.path())
+                    .filter(a -> a.mount().accessor().equals(m.accessor()))
+                    .isPresent()) {
+                planned.put(m.path(), m);
+                if (run.plan().choice().changesPin(m.pinned())) {
+                    pinned.put(m.path().type() + m.plugin(), m);
+                }
+            }
+        }
+        List<String> left = new ArrayList<>();
+        open.removeIf(a -> {
+            MountPath path = a.mount().path();
+            PlannedMount then =
+                    planned.getOrDefault(path, pinned.get(path.type() + a.mount().plugin()));
+            if (then != null && bad && startsAsPlanned(a, then)) {
+                left.add(path.value());
+            }
+            return then != null;
+        });
+        return left.isEmpty() ? Optional.empty() : Optional.of(doubt(run, left));
+    }
+
+    /// Returns true also for another address of the cluster. A practice cluster has no identity, and all have the same name.
+    private static boolean mayBeHere(ReloadPlan plan, Connection on) {
+        return on.reaches(plan)
+                || (on.identity().known() && plan.origin().cluster().equals(on.cluster().name()));
+    }
+
+    private static boolean startsAsPlanned(Assessed mount, PlannedMount planned) {
+        return !(mount.next() instanceof NextStart.Row(var row, _))
+                || switch (planned.expectation()) {
+                    case Expectation.Changes(var to) -> to.equals(row.build());
+                    case Expectation.SameBinary(var same) -> same.equals(row.build());
+                    case Expectation.Builtin _ -> false;
+                    case Expectation.Unknown _ -> true;
+                };
+    }
+
+    private static Doubt doubt(ReloadRun run, List<String> mounts) {
+        return new Doubt(
+                Doubt.Code.LEFT_SET,
+                "The reload %s (%s) has left %s set to a version that may not start."
+                        .formatted(
+                                run.plan().id(),
+                                run.verdict().map(Verdict::shown).orElse("still running"),
+                                Plurals.some(mounts)));
+    }
+}

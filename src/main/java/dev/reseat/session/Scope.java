@@ -1,0 +1,76 @@
+package dev.reseat.session;
+
+import dev.reseat.reload.Plurals;
+import dev.reseat.reload.ReloadChoice;
+import dev.reseat.reload.ReloadScope;
+import dev.reseat.vault.ClusterSnapshot;
+import dev.reseat.vault.Node;
+import dev.reseat.vault.ServerTraits;
+import java.util.List;
+import java.util.Optional;
+
+/// The nodes that a reload is sent to, as the user chooses them.
+public enum Scope {
+    THIS_NODE,
+    GLOBAL,
+    NODE_BY_NODE;
+
+    /// Returns the scope for a user who names none.
+    public static Scope usual(ServerTraits traits) {
+        return GLOBAL.offeredBy(traits) ? GLOBAL : THIS_NODE;
+    }
+
+    public static Scope of(ReloadChoice choice) {
+        if (choice.scope() == ReloadScope.GLOBAL) {
+            return GLOBAL;
+        }
+        return choice.nodeByNode() ? NODE_BY_NODE : THIS_NODE;
+    }
+
+    /// Returns the nodes that can be reloaded now.
+    public static List<Node> inService(ClusterSnapshot snapshot) {
+        return snapshot.nodes().known().orElse(List.of()).stream()
+                .filter(n -> n.troubled().isEmpty() && !n.seal().closed())
+                .toList();
+    }
+
+    public boolean offeredBy(ServerTraits traits) {
+        return switch (this) {
+            case THIS_NODE -> true;
+            case GLOBAL -> traits.offersGlobal();
+            case NODE_BY_NODE -> traits.offersNodeByNode();
+        };
+    }
+
+    /// Returns why a server can't reload in this scope, as a sentence. Empty if it can.
+    public Optional<String> objection(ServerTraits traits) {
+        if (offeredBy(traits)) {
+            return Optional.empty();
+        }
+        String why;
+        if (!traits.othersRunPlugins()) {
+            why = "runs plugins on the active node only.";
+        } else if (traits.hazards().localSpreads()) {
+            why = "has no scopes, and reloads its standbys with the active node.";
+        } else if (this == GLOBAL) {
+            why = "ignores the global scope, and reloads only the node that gets the request.";
+        } else {
+            why = "doesn’t reload a standby by itself.";
+        }
+        return Optional.of(traits.label() + " " + why);
+    }
+
+    /// Returns the server's field for it.
+    public ReloadScope field() {
+        return this == GLOBAL ? ReloadScope.GLOBAL : ReloadScope.LOCAL;
+    }
+
+    /// Formats `This node`, `Global (all 5 nodes)` or `Node by node`.
+    public String label(int nodes) {
+        return switch (this) {
+            case THIS_NODE -> "This node";
+            case GLOBAL -> nodes > 1 ? "Global (all " + Plurals.of(nodes, "node") + ")" : "Global";
+            case NODE_BY_NODE -> "Node by node";
+        };
+    }
+}
