@@ -48,6 +48,14 @@ class KubectlRealTest {
         return tunnels.open(api.tunnel(), Prompts.NONE);
     }
 
+    private static InetSocketAddress port(PodForwards forwards) {
+        try {
+            return forwards.shared("vault-0");
+        } catch (TunnelFailure e) {
+            throw new AssertionError(e);
+        }
+    }
+
     @Test
     void findsContextsNamespacesAndPods() throws IOException {
         assertEquals(List.of(CONTEXT, "lab"), tunnels.contexts());
@@ -100,8 +108,7 @@ class KubectlRealTest {
 
             api.put("vault-0", Product.OPENBAO, "http", second.port());
             assertEquals("cut", Echo.askOnce(before));
-            Await.until(
-                    "kubectl ends", () -> api.user().running("kubectl", "pod/vault-0").isEmpty());
+            Await.until("a new forward starts", () -> !port(forwards).equals(before));
 
             assertEquals("second here", Echo.askOnce(forwards.shared("vault-0")));
         }
