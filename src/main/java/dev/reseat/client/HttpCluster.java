@@ -10,6 +10,7 @@ import dev.reseat.vault.ClusterSnapshot;
 import dev.reseat.vault.DatabaseConnection;
 import dev.reseat.vault.ExternalMounts;
 import dev.reseat.vault.FailedRequest;
+import dev.reseat.vault.LogStream;
 import dev.reseat.vault.MountLocation;
 import dev.reseat.vault.MountPath;
 import dev.reseat.vault.MountReading;
@@ -42,7 +43,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -59,7 +59,7 @@ final class HttpCluster implements Cluster {
     private final Nodes nodes;
     private final RevivedMounts revived;
     private final Holders holders;
-    private final AtomicBoolean logs;
+    private final LogStreams logs;
     private volatile Caches caches;
 
     /// @param traits the traits known before sign-in
@@ -75,7 +75,7 @@ final class HttpCluster implements Cluster {
                         connection.clusterName(),
                         this::standbysPassOn);
         this.revived = new RevivedMounts(connection.client(), this.traits::get);
-        this.logs = new AtomicBoolean();
+        this.logs = new LogStreams(connection.client(), connection.http(), LogStream.LONGEST);
         this.holders = new Holders(connection::close);
         this.caches = new Caches(clock);
     }
@@ -304,6 +304,9 @@ final class HttpCluster implements Cluster {
 
     @Override
     public Answer send(NodeAddress node, PlannedRequest request) {
+        if (request.path().endsWith("sys/step-down")) {
+            LogStreams.beforeStepDown();
+        }
         return connection.readOnly()
                 ? new Answer.Refused(0, "this connection is read-only", "nothing was sent")
                 : connection.reloads().send(node, request, () -> nodes.health().doubt(node));
@@ -340,12 +343,24 @@ final class HttpCluster implements Cluster {
 
     @Override
     public void allowLogs(boolean allowed) {
-        logs.set(allowed);
+        logs.allow(allowed);
     }
 
     @Override
     public boolean logsAllowed() {
-        return logs.get();
+        return logs.allowed();
+    }
+
+    @Override
+    public Part<LogStream> openLog(NodeAddress node, LogStream.Listener listener) {
+        return part(() -> {
+            ReadRequest monitor = ReadRequest.get(node, "sys/monitor");
+            if (!nodes.leadsToOne(node)) {
+                throw new RequestFailedException(new VaultFailure.AddressShared(monitor.tried()));
+            }
+            nodes.health().requireAnswering(node);
+            return logs.open(monitor, listener);
+        });
     }
 
     @Override
@@ -415,6 +430,7 @@ final class HttpCluster implements Cluster {
 
     @Override
     public void close() {
+        logs.close();
         holders.leave();
     }
 }

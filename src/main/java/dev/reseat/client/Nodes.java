@@ -65,6 +65,15 @@ final class Nodes {
         }
     }
 
+    /// Returns true if an address led to one node and no other when the nodes were last read.
+    synchronized boolean leadsToOne(NodeAddress at) {
+        List<Node> there =
+                newest.known().orElse(List.of()).stream()
+                        .filter(n -> n.asked().equals(at))
+                        .toList();
+        return there.size() == 1 && there.getFirst().way() == Node.Way.OWN;
+    }
+
     synchronized void onRead(Consumer<Part<List<Node>>> other) {
         listener = other;
     }

@@ -181,7 +181,7 @@ final class ReadClient {
         return call(question, client, request, response -> whole(question, response));
     }
 
-    private ReadResponse whole(ReadRequest question, Response response) throws IOException {
+    ReadResponse whole(ReadRequest question, Response response) throws IOException {
         InputStream in = response.body().byteStream();
         return new ReadResponse(
                 question,
@@ -245,7 +245,7 @@ final class ReadClient {
         return ConnectionErrors.of(tried, trouble, limit, redactor, clients.network());
     }
 
-    private Request.Builder signed(ReadRequest question) throws RequestFailedException {
+    Request.Builder signed(ReadRequest question) throws RequestFailedException {
         Request.Builder request = question.request();
         if (addresses.relays(question.at())) {
             // Only the active node runs plugins there, so a forwarded answer is its own.

@@ -43,6 +43,8 @@ final class JsonTypeNames {
                     new NamedType(ReloadEvent.Tried.class, "tried"),
                     new NamedType(ReloadEvent.Listed.class, "listed"),
                     new NamedType(ReloadEvent.ConnectionsChecked.class, "connections-checked"),
+                    new NamedType(ReloadEvent.Logged.class, "logged"),
+                    new NamedType(ReloadEvent.LogMissed.class, "log-missed"),
                     new NamedType(ReloadEvent.Stopped.class, STOPPED),
                     new NamedType(ReloadEvent.Closed.class, CLOSED),
                     new NamedType(Answer.Done.class, "done"),

@@ -80,6 +80,7 @@ final class MarkdownReport {
         report.connections(stored.events());
         report.outside();
         report.leftovers();
+        report.logs(stored.events());
         report.explained();
         report.requests();
         report.participants();
@@ -306,6 +307,26 @@ final class MarkdownReport {
                                             + part(d.part())
                                             + ": "
                                             + words(d.words())));
+        }
+    }
+
+    private void logs(List<ReloadEvent> events) {
+        List<ReloadEvent> lines =
+                events.stream()
+                        .filter(e ->
+                                e instanceof ReloadEvent.Logged
+                                        || e instanceof ReloadEvent.LogMissed)
+                        .toList();
+        if (!lines.isEmpty()) {
+            out.heading(2, "From the nodes’ logs");
+            lines.forEach(e ->
+                    out.item(
+                            "Event "
+                                    + e.number()
+                                    + ", "
+                                    + time.format(e.at())
+                                    + ": "
+                                    + words(EventWords.of(e, run))));
         }
     }
 

@@ -29,9 +29,10 @@ final class Backend {
     }
 
     /// Creates a mount that runs a build, also if the catalog has another one.
-    static Backend started(Running build) {
+    static Backend started(Mount mount, Running build) {
         return new Backend(
-                build, build.version().contains("+builtin") ? null : new PluginProcess(false));
+                build,
+                build.version().contains("+builtin") ? null : new PluginProcess(mount, false));
     }
 
     /// Creates a mount whose plugin didn't start when its node was unsealed.

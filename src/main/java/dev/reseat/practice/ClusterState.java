@@ -83,6 +83,7 @@ record ClusterState(
 
     /// Makes the active node step down. It and its successor then restart all plugins with the configured versions.
     void stepDown() {
+        leading().ifPresent(node -> node.log().stepsDown());
         handOver(nodes.get((nodes.indexOf(active()) + 1) % nodes.size()), Leadership.ELECTION);
     }
 

@@ -25,6 +25,7 @@ final class Node {
     private final Map<String, PluginFile> files;
     private final Map<String, Backend> backends = new ConcurrentHashMap<>();
     private final PluginStarter starter = new PluginStarter(this);
+    private final NodeLog log = new NodeLog();
     private final String participant = UUID.randomUUID().toString();
     private final AtomicBoolean coreRestarts = new AtomicBoolean();
     private final Set<Fault> faults = ConcurrentHashMap.newKeySet();
@@ -77,6 +78,10 @@ final class Node {
         files.values().removeIf(file -> lost.test(file.sha256()));
     }
 
+    NodeLog log() {
+        return log;
+    }
+
     PluginStarter starter() {
         return starter;
     }
@@ -118,7 +123,7 @@ final class Node {
                             mount.full(),
                             build == null
                                     ? starter.unsealed(mount, cluster.versionToStart(mount))
-                                    : Backend.started(build));
+                                    : Backend.started(mount, build));
                 });
     }
 

@@ -7,16 +7,22 @@ final class PluginProcess {
     private static final AtomicInteger NEXT = new AtomicInteger(1000);
 
     private final int pid = NEXT.incrementAndGet();
+    private final Mount starter;
     private final boolean hangs;
     private volatile boolean alive = true;
 
-    PluginProcess(boolean hangs) {
+    PluginProcess(Mount starter, boolean hangs) {
+        this.starter = starter;
         this.hangs = hangs;
     }
 
     /// Returns true if it answers no request.
     boolean hangs() {
         return hangs;
+    }
+
+    Mount starter() {
+        return starter;
     }
 
     int pid() {

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Starts plugins at one node. Mounts of a multiplexed plugin share one process.
 final class PluginStarter {
-    private static final String FOLDER = "/opt/plugins/";
+    static final String FOLDER = "/opt/plugins/";
 
     final ReentrantReadWriteLock catalogLock = new ReentrantReadWriteLock(true);
 
@@ -39,7 +39,7 @@ final class PluginStarter {
     Backend unsealed(Mount mount, String version) {
         try {
             var row = row(mount, version);
-            return new Backend(runningOf(row), row.builtin() ? null : join(row, check(row)));
+            return new Backend(runningOf(row), row.builtin() ? null : join(mount, row, check(row)));
         } catch (StartFailed _) {
             return Backend.deadFromStart(shownWhenDead(mount, version));
         }
@@ -70,8 +70,8 @@ final class PluginStarter {
         return new Backend.Running(row.id().version(), row.sha256());
     }
 
-    private PluginProcess join(CatalogRow row, PluginFile file) {
-        var fresh = new PluginProcess(file.trouble() instanceof PluginFile.Trouble.Hangs);
+    private PluginProcess join(Mount mount, CatalogRow row, PluginFile file) {
+        var fresh = new PluginProcess(mount, file.trouble() instanceof PluginFile.Trouble.Hangs);
         return file.shared()
                 ? shared.compute(row, (key, old) -> old != null && old.alive() ? old : fresh)
                 : fresh;
@@ -90,7 +90,7 @@ final class PluginStarter {
                 file.trouble() instanceof PluginFile.Trouble.InitialisingFails(var text)
                         ? text
                         : "";
-        return new Started(runningOf(row), process(row, file, line), error);
+        return new Started(runningOf(row), process(mount, row, file, line), error);
     }
 
     PluginFile.Trouble trouble(Mount mount, String version) {
@@ -127,7 +127,7 @@ final class PluginStarter {
         };
     }
 
-    private PluginProcess process(CatalogRow row, PluginFile file, Line line)
+    private PluginProcess process(Mount mount, CatalogRow row, PluginFile file, Line line)
             throws StartFailed, InterruptedException {
         catalogLock.writeLock().lockInterruptibly();
         try {
@@ -136,7 +136,7 @@ final class PluginStarter {
             if (line.cutWithin(joins ? Duration.ZERO : file.start())) {
                 throw StartFailed.because("rpc error: code = Canceled desc = context canceled");
             }
-            return join(row, file);
+            return join(mount, row, file);
         } finally {
             catalogLock.writeLock().unlock();
         }

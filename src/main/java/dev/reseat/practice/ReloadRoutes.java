@@ -88,7 +88,7 @@ final class ReloadRoutes {
     /// @param line closing it makes the reload fail
     private static Optional<String> run(ApiCall call, Node node, Line line)
             throws InterruptedException {
-        var reloader = new Reloader(node, call.namespace(), line);
+        var reloader = new Reloader(node, call.namespace(), line, !node.equals(call.node()));
         var plugin = call.text("plugin");
         return plugin.isEmpty() ? reloader.byMounts(call.texts("mounts")) : reloader.byName(plugin);
     }

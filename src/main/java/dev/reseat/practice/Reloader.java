@@ -14,10 +14,13 @@ final class Reloader {
     private final ServerBehaviour behaviour;
     private final Line line;
     private final Lock lock;
+    private final boolean following;
 
     /// @param namespace the namespace of the request
     /// @param line the client's connection; closing it makes the current reload fail
-    Reloader(Node node, String namespace, Line line) {
+    /// @param following true at a standby that follows another node's reload
+    Reloader(Node node, String namespace, Line line, boolean following) {
+        this.following = following;
         this.node = node;
         this.namespace = namespace;
         this.mounts = node.cluster().namespaces().mounts(namespace);
@@ -39,7 +42,7 @@ final class Reloader {
                 if (mount.outsideCatalog()) {
                     continue;
                 }
-                var failed = reload(mount);
+                var failed = reload(mount, plugin);
                 if (failed.isPresent()) {
                     return behaviour.vault() ? failed.map(ErrorEnvelope::around) : failed;
                 }
@@ -93,7 +96,7 @@ final class Reloader {
 
     private Optional<String> reloadUnlessSingleton(Mount mount) throws InterruptedException {
         if (!mount.singleton()) {
-            return reload(mount);
+            return reload(mount, mount.accessor());
         }
         return behaviour.has(Trait.REFUSES_ODD_NAMES)
                 ? Optional.of("singleton plugin cannot be reloaded: \"" + mount.type() + "\"")
@@ -101,13 +104,28 @@ final class Reloader {
     }
 
     /// Stops the old process before starting the new one, so a failure leaves nothing running.
-    private Optional<String> reload(Mount mount) throws InterruptedException {
+    ///
+    /// @param named names the mount in the log
+    private Optional<String> reload(Mount mount, String named) throws InterruptedException {
+        var failed = restart(mount);
+        if (!following && failed.isEmpty()) {
+            node.log().reloaded(mount, named, node.backend(mount).running().version());
+        } else if (following && behaviour.has(Trait.STANDBY_RESTARTS_AFTER_FAILURE)) {
+            failed.ifPresent(cause -> node.log().coreRestarts(mount, cause));
+        }
+        return failed;
+    }
+
+    private Optional<String> restart(Mount mount) throws InterruptedException {
         if (node.isActive()) {
             node.cluster().databases().close(mount);
         }
         var backend = node.backend(mount);
         backend.route.writeLock().lockInterruptibly();
         try {
+            Optional.ofNullable(backend.process())
+                    .filter(PluginProcess::alive)
+                    .ifPresent(node.log()::exited);
             backend.stop();
             var started = node.starter().start(mount, node.cluster().versionToStart(mount), line);
             backend.shows(started.running());

@@ -27,7 +27,8 @@ public record Cell(
         TestComparison tests,
         @Nullable NotRead unread,
         long evidence,
-        @Nullable Instant at) {
+        @Nullable Instant at,
+        CellLog log) {
     static final Cell WAITING =
             new Cell(
                     new CellState.Waiting(),
@@ -38,14 +39,15 @@ public record Cell(
                     TestComparison.NONE,
                     null,
                     0,
-                    null);
+                    null,
+                    CellLog.NONE);
 
     static Cell unseen(String why) {
         return WAITING.as(new CellState.NotSeen(why));
     }
 
     Cell as(CellState next) {
-        return new Cell(next, before, probeBefore, seen, probe, tests, unread, evidence, at);
+        return new Cell(next, before, probeBefore, seen, probe, tests, unread, evidence, at, log);
     }
 
     /// Returns this cell if the state is unchanged, because an event that changes nothing is no evidence.
@@ -55,19 +57,28 @@ public record Cell(
 
     Cell by(ReloadEvent event) {
         return new Cell(
-                state, before, probeBefore, seen, probe, tests, unread, event.number(), event.at());
+                state,
+                before,
+                probeBefore,
+                seen,
+                probe,
+                tests,
+                unread,
+                event.number(),
+                event.at(),
+                log);
     }
 
     Cell withBefore(PluginBuild build) {
-        return new Cell(state, build, probeBefore, seen, probe, tests, null, evidence, at);
+        return new Cell(state, build, probeBefore, seen, probe, tests, null, evidence, at, log);
     }
 
     Cell withSeen(PluginBuild build) {
-        return new Cell(state, before, probeBefore, build, probe, tests, null, evidence, at);
+        return new Cell(state, before, probeBefore, build, probe, tests, null, evidence, at, log);
     }
 
     Cell withProbeBefore(Probe answer) {
-        return new Cell(state, before, answer, seen, probe, tests, unread, evidence, at);
+        return new Cell(state, before, answer, seen, probe, tests, unread, evidence, at, log);
     }
 
     /// An inconclusive probe doesn't overwrite an earlier result.
@@ -75,28 +86,64 @@ public record Cell(
         if (answer instanceof Probe.CannotTell && probe != null) {
             return this;
         }
-        return new Cell(state, before, probeBefore, seen, answer, tests, unread, evidence, at);
+        return new Cell(
+                state,
+                before,
+                probeBefore,
+                seen,
+                answer,
+                tests,
+                unread,
+                evidence,
+                at,
+                log.after(answer));
     }
 
     /// Drops what was found before the answer, because it says nothing about the state afterwards.
     Cell answered() {
         return probe == null && seen == null
                 ? this
-                : new Cell(state, before, probeBefore, null, null, tests, unread, evidence, at);
+                : new Cell(
+                        state,
+                        before,
+                        probeBefore,
+                        null,
+                        null,
+                        tests,
+                        unread,
+                        evidence,
+                        at,
+                        log.unprobed());
     }
 
     /// Drops everything found since the step began.
     Cell forgotten() {
         TestComparison first = new TestComparison(tests.before(), null);
-        return new Cell(state, before, probeBefore, null, null, first, null, evidence, at);
+        return new Cell(
+                state, before, probeBefore, null, null, first, null, evidence, at, CellLog.NONE);
     }
 
     Cell withTests(TestComparison results) {
-        return new Cell(state, before, probeBefore, seen, probe, results, unread, evidence, at);
+        return new Cell(
+                state, before, probeBefore, seen, probe, results, unread, evidence, at, log);
+    }
+
+    Cell withLine(ReloadEvent.Logged line) {
+        return new Cell(
+                state,
+                before,
+                probeBefore,
+                seen,
+                probe,
+                tests,
+                unread,
+                evidence,
+                at,
+                log.after(line));
     }
 
     Cell withTrouble(NotRead reading) {
-        return new Cell(state, before, probeBefore, seen, probe, tests, reading, evidence, at);
+        return new Cell(state, before, probeBefore, seen, probe, tests, reading, evidence, at, log);
     }
 
     /// Says why the newest reading failed. Empty if it succeeded.

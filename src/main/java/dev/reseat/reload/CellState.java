@@ -10,7 +10,7 @@ public sealed interface CellState {
     record Reloading() implements CellState {}
 
     /// The node's own reading shows the expected build, with no evidence against it. It changed, or the mount was down and
-    /// answers again.
+    /// answers again, or the node's log names the restart.
     record Proved(PluginBuild now) implements CellState {}
 
     /// The server reported success, but this node can't show a difference.

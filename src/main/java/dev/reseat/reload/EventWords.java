@@ -65,10 +65,23 @@ public final class EventWords {
                             : "The catalog has it with sha256 " + e.sha256();
             case ReloadEvent.Inspected e -> inspected(e);
             case ReloadEvent.ConnectionsChecked e -> connections(e);
+            case ReloadEvent.Logged e -> logged(e, plan);
+            case ReloadEvent.LogMissed e ->
+                    NodeLogs.missed(plan.nodes().get(e.node()).name(), e.why());
             case ReloadEvent.Stopped e -> e.why();
             case ReloadEvent.Closed e ->
                     "Verdict: " + e.verdict().shown() + ". " + e.verdict().sentence();
         };
+    }
+
+    private static String logged(ReloadEvent.Logged e, ReloadPlan plan) {
+        return plan.nodes().get(e.node()).name()
+                + (e.says() == ReloadEvent.Says.CORE_RESTART
+                        ? " restarts all plugins, and logs"
+                        : " logs")
+                + (e.mount() < 0 ? "" : " about " + plan.mounts().get(e.mount()).path())
+                + ": "
+                + e.text();
     }
 
     private static String connections(ReloadEvent.ConnectionsChecked e) {
@@ -254,6 +267,14 @@ public final class EventWords {
                                                     .noneMatch(ConnectionResult::open)
                                     ? Weight.PLAIN
                                     : Weight.UNKNOWN;
+            case ReloadEvent.Logged e ->
+                    switch (e.says()) {
+                        case RESTART -> Weight.GOOD;
+                        case CORE_RESTART, ERROR -> Weight.BAD;
+                        case WARNING -> Weight.NOTABLE;
+                        case OTHER -> Weight.PLAIN;
+                    };
+            case ReloadEvent.LogMissed _ -> Weight.UNKNOWN;
             case ReloadEvent.Stopped _ -> Weight.NOTABLE;
             case ReloadEvent.Closed e ->
                     switch (e.verdict().word()) {

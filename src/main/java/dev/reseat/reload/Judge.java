@@ -42,12 +42,29 @@ final class Judge {
         boolean asked = !activeChanged && node == plan.askedNode(step);
         if (cell.probe() instanceof Probe.Down d
                 && !(d.silent() && mayStillReload(planned, cell, how, asked))) {
-            return new CellState.Down(
+            String words =
                     (asked && d.noBackend() ? cause(planned, how) : Optional.<String>empty())
-                            .orElse(d.words()));
+                            .orElse(
+                                    d.noBackend() && !cell.log().cause().isEmpty()
+                                            ? ""
+                                            : d.words());
+            return new CellState.Down(quoting(words, node, cell));
         }
         CellState state = byAnswer(planned, node, cell, step, how);
+        if (state instanceof CellState.Failed(String words)) {
+            return new CellState.Failed(quoting(words, node, cell));
+        }
         return state.bad() ? state : cell.tests().failure(planned).orElse(state);
+    }
+
+    /// Adds the cause from the node's own log.
+    private String quoting(String words, int node, Cell cell) {
+        String cause = cell.log().cause();
+        if (words.contains(cause)) {
+            return words;
+        }
+        String quote = plan.nodes().get(node).name() + " logged: " + cause;
+        return words.isEmpty() ? quote : words + " (" + quote + ")";
     }
 
     /// Returns true if a probe may have waited for the reload. No answer tells when that ends at a standby, but the build does.
@@ -91,7 +108,9 @@ final class Judge {
                     : new CellState.Failed(CANNOT_SAVE);
         }
         CellState state = byReading(planned, cell);
-        if (state instanceof CellState.DoneWithoutProof && cell.seen() != null && revived(cell)) {
+        if (state instanceof CellState.DoneWithoutProof
+                && cell.seen() != null
+                && (revived(cell) || (cell.log().proves() && cell.responds()))) {
             return new CellState.Proved(cell.seen());
         }
         // A mount that is dead or hangs can show the new build too, and a node that hasn't received

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// @param listed the newest reading of a catalog entry
 /// @param inspected the newest reading of what the mounts are set to
 /// @param connections each check of database connections, oldest first
+/// @param logs the warnings and errors of the nodes' logs, and the gaps in them, oldest first
 /// @param newest the newest event of any kind
 record LatestEvents(
         Outside outside,
@@ -25,11 +26,12 @@ record LatestEvents(
         ReloadEvent.@Nullable Listed listed,
         ReloadEvent.@Nullable Inspected inspected,
         List<ReloadEvent.ConnectionsChecked> connections,
+        List<ReloadEvent> logs,
         @Nullable ReloadEvent newest) {
     static LatestEvents none(ReloadPlan plan) {
         Outside outside = new Outside(null, null, plan.followsActive());
         return new LatestEvents(
-                outside, null, null, List.of(), null, null, null, null, List.of(), null);
+                outside, null, null, List.of(), null, null, null, null, List.of(), List.of(), null);
     }
 
     /// @param sent true once a request was sent
@@ -48,6 +50,9 @@ record LatestEvents(
                 event instanceof ReloadEvent.ConnectionsChecked e
                         ? Stream.concat(connections.stream(), Stream.of(e)).toList()
                         : connections,
+                NodeLogs.notable(event)
+                        ? Stream.concat(logs.stream(), Stream.of(event)).toList()
+                        : logs,
                 event);
     }
 }

@@ -222,6 +222,29 @@ public sealed interface ReloadEvent {
     /// @param node index into [ReloadPlan#nodes()]
     record Tried(long number, Instant at, int node, Probe result) implements ReloadEvent {}
 
+    /// A line of a node's own log about this run. It arrived after the request of its step had left.
+    ///
+    /// @param node index into [ReloadPlan#nodes()]
+    /// @param mount index into [ReloadPlan#mounts()]; -1 if the line names none of them
+    record Logged(long number, Instant at, int step, int node, int mount, Says says, String text)
+            implements ReloadEvent {}
+
+    /// The meaning of a logged line. Journals and exports contain these names: never change them.
+    enum Says {
+        /// The server has reloaded the mount, or ended the process that it started.
+        RESTART,
+        /// The node restarts all its plugins. The text is the cause.
+        CORE_RESTART,
+        ERROR,
+        WARNING,
+        OTHER
+    }
+
+    /// A node's log couldn't be read, or not to the end of a step.
+    ///
+    /// @param why a clause for the user
+    record LogMissed(long number, Instant at, int node, String why) implements ReloadEvent {}
+
     /// No further step will be sent.
     ///
     /// @param why a sentence for the user

@@ -203,6 +203,10 @@ public final class ReloadRun {
         return latest.connections();
     }
 
+    public NodeLogs logs() {
+        return new NodeLogs(plan, latest.logs());
+    }
+
     /// The checks of the plan that still hold. A new active node has already started what was left for later.
     public List<Check> lasting() {
         return plan.lasting().stream()

@@ -18,6 +18,8 @@ public record Remark(Topic topic, String text) {
         DOWN,
         /// See [ConnectionResults].
         CONNECTIONS,
+        /// See [NodeLogs].
+        LOGS,
         /// Repeats a check of the plan. See [Check#lasts()].
         LASTING
     }

@@ -39,6 +39,7 @@ public final class RunExecution {
     private final RunClock clock;
     private final Executor threads;
     private final DamageSurvey survey;
+    private final LogWatch logs;
     private final SecretValues secrets;
     private final Map<Integer, Patience> patience = new ConcurrentHashMap<>();
     private final CountDownLatch ended = new CountDownLatch(1);
@@ -58,6 +59,7 @@ public final class RunExecution {
         this.recorder = recorder;
         this.clock = clock;
         this.threads = threads;
+        this.logs = new LogWatch(cluster, recorder);
         this.survey = new DamageSurvey(cluster, recorder, clock, threads);
     }
 
@@ -75,11 +77,13 @@ public final class RunExecution {
     public void stopWatching() {
         stopAsked = true;
         watching = false;
+        logs.leave();
     }
 
     /// Goes on though no window shows the run any more. If the end needs attention, it stays open until somebody is told.
     public void goOnUnseen() {
         seen = false;
+        logs.leave();
     }
 
     /// Stops before the next request, because no window shows the run any more.
@@ -111,10 +115,14 @@ public final class RunExecution {
     void carryOut() {
         try {
             for (Step step : recorder.run().plan().steps()) {
-                if (!mayGoOn(step)) {
-                    break;
+                try {
+                    if (!mayGoOn(step)) {
+                        break;
+                    }
+                    send(step);
+                } finally {
+                    logs.endStep();
                 }
-                send(step);
             }
             new FinalLook(cluster, recorder, clock, threads, survey).take(() -> watching);
         } catch (RuntimeException | Error e) {
@@ -160,6 +168,7 @@ public final class RunExecution {
         if (step.number() == 0) {
             survey.neighbours(plan().nodes());
         }
+        logs.open(step, threads);
         // Reading before a large step takes time, so check again if the user stopped the run.
         return !stopAsked || stopByPerson(step);
     }
@@ -213,10 +222,18 @@ public final class RunExecution {
             return;
         }
         recorder.record((n, at) -> new ReloadEvent.Sent(n, at, number));
+        logs.sent(step);
         List<Runnable> tasks = new ArrayList<>();
         AtomicReference<Duration> answered = new AtomicReference<>(clock.elapsed());
         tasks.add(() -> reload(step, answered));
-        NodeTask follow = (watcher, _) -> watcher.follow(() -> watching, answered::get);
+        NodeTask follow =
+                (watcher, node) -> {
+                    try {
+                        watcher.follow(() -> watching, answered::get, () -> logs.reads(node));
+                    } finally {
+                        logs.close(node);
+                    }
+                };
         tasks.addAll(atEachNode(step, NOBODY, follow));
         recorder.perform(threads, tasks);
         int asked = plan().askedNode(step);

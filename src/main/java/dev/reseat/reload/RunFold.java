@@ -5,6 +5,7 @@ import dev.reseat.vault.PluginBuild;
 import dev.reseat.vault.Probe;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.List;
 
 /// Applies one event to a run.
 final class RunFold {
@@ -53,7 +54,9 @@ final class RunFold {
                         run.steps(),
                         e);
             }
+            case ReloadEvent.Logged e -> logged(e);
             case ReloadEvent.Surveyed _,
+                    ReloadEvent.LogMissed _,
                     ReloadEvent.Reported _,
                     ReloadEvent.CheckedAgain _,
                     ReloadEvent.Requested _,
@@ -68,6 +71,35 @@ final class RunFold {
                     (e.cause() == ReloadEvent.Cause.CRASH ? withoutOut(e) : run).unchangedBy(e);
             case ReloadEvent.Closed e -> run.with(ended(e), run.steps(), e);
         };
+    }
+
+    /// Adds a line to the cells that it concerns. It changes no state by itself, only the words of a bad one.
+    private ReloadRun logged(ReloadEvent.Logged line) {
+        Step step = plan.steps().get(line.step());
+        StepState how = run.steps().get(line.step());
+        if (!how.touched() || run.activeChanged()) {
+            return run.unchangedBy(line);
+        }
+        List<Integer> mounts =
+                line.says() == ReloadEvent.Says.CORE_RESTART
+                        ? step.mounts()
+                        : step.mounts().contains(line.mount()) ? List.of(line.mount()) : List.of();
+        Judge judge = new Judge(run);
+        Cells cells =
+                run.cells()
+                        .withAll(
+                                mounts,
+                                (m, n, cell) -> {
+                                    if (n != line.node()) {
+                                        return cell;
+                                    }
+                                    Cell told = cell.withLine(line);
+                                    CellState state = judge.of(m, n, told, step, how);
+                                    return cell.state().bad() && state.bad()
+                                            ? told.as(state)
+                                            : told;
+                                });
+        return run.with(cells, run.steps(), line);
     }
 
     /// Drops what the former active node showed, because the new one has started every mount by itself.

@@ -282,6 +282,18 @@ final class VerdictSentences {
         if (others.isEmpty()) {
             return running(sure);
         }
+        List<CellRef> logged =
+                others.stream().filter(p -> proved(p) && run.cells().at(p).log().proves()).toList();
+        if (!logged.isEmpty()) {
+            List<String> silent =
+                    others.stream()
+                            .filter(p -> !proved(p))
+                            .map(p -> run.nodes().get(p.node()).name())
+                            .distinct()
+                            .toList();
+            return "%s No log line shows the restart of %s on %s."
+                    .formatted(respond(all), mounts(others), Plurals.some(silent));
+        }
         if (sure.isEmpty()) {
             return respond(others) + noTrace(others, one ? " It" : " They", one).orElse("");
         }
@@ -335,6 +347,12 @@ final class VerdictSentences {
     }
 
     private String running(List<CellRef> places) {
+        if (places.stream().map(run.cells()::at).allMatch(c -> c.log().proves() && !c.changed())
+                && !places.isEmpty()) {
+            boolean one = places.stream().map(CellRef::mount).distinct().count() == 1;
+            return "%s restarted and %s on %s."
+                    .formatted(mounts(places), one ? "responds" : "respond", nodes(places));
+        }
         return builds(places) + " on " + nodes(places) + ".";
     }
 
@@ -369,6 +387,7 @@ final class VerdictSentences {
         }
         TestSentences.of(run).forEach(other);
         downMounts(word).ifPresent(text -> lines.add(new Remark(Topic.DOWN, text)));
+        lines.add(run.logs().remark());
         failedBeside().ifPresent(other);
         unmounted().ifPresent(other);
         Optional.ofNullable(run.outside().now())

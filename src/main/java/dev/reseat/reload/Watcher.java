@@ -16,6 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +32,11 @@ final class Watcher {
     /// Time after the answer by which other nodes have received the reload. The longest measured was 138 ms (OpenBao
     /// 2.7.2). A later probe waits for the reload, so its answer counts.
     static final Duration HEARD = Duration.ofSeconds(2);
+
+    /// Time for which a log line is awaited that should come with an answer. It takes another connection, and a few milliseconds.
+    private static final Duration LINE = Duration.ofSeconds(1);
+
+    private static final Duration MOMENT = Duration.ofMillis(5);
 
     static final String UNWATCHED = "no longer watched";
 
@@ -229,6 +235,13 @@ final class Watcher {
     ///
     /// @param answered when the step had its answer, by [RunClock#elapsed()]
     void follow(BooleanSupplier watching, Supplier<Duration> answered) {
+        follow(watching, answered, () -> false);
+    }
+
+    /// Watches a step whose log lines are recorded meanwhile.
+    ///
+    /// @param logging true while lines of this node may still arrive
+    void follow(BooleanSupplier watching, Supplier<Duration> answered, BooleanSupplier logging) {
         List<Integer> open = new ArrayList<>(step.mounts());
         Duration pause = SHORTEST;
         while (!open.isEmpty()) {
@@ -242,6 +255,13 @@ final class Watcher {
             }
             reader.nextRound();
             if (how instanceof StepState.Ended ended) {
+                if (asked() && ended.answer() instanceof Answer.Done) {
+                    // A probe only proves a restart that was logged before it.
+                    awaitLines(
+                            answered.get(),
+                            logging,
+                            m -> planned(m).changes() || cell(m).log().namesRestart());
+                }
                 Set<Integer> decided = ConcurrentHashMap.newKeySet();
                 sweep.each(
                         open,
@@ -264,6 +284,29 @@ final class Watcher {
                 pause = pause.compareTo(LONGEST) > 0 ? LONGEST : pause;
             }
         }
+        if (!asked()) {
+            // Only its log tells why a mount failed at another node.
+            awaitLines(
+                    clock.elapsed(),
+                    logging,
+                    m -> !cell(m).state().bad() || !cell(m).log().cause().isEmpty());
+        }
+    }
+
+    private void awaitLines(Duration since, BooleanSupplier logging, Predicate<Integer> arrived) {
+        while (logging.getAsBoolean()
+                && clock.elapsed().minus(since).compareTo(LINE) < 0
+                && !step.mounts().stream().allMatch(arrived)) {
+            clock.pause(MOMENT);
+        }
+    }
+
+    private boolean asked() {
+        return node == recorder.run().plan().askedNode(step);
+    }
+
+    private Cell cell(int mount) {
+        return recorder.run().cells().at(mount, node);
     }
 
     /// Reads one mount, and probes it if that can decide it. Returns true once nothing more is awaited for it here.
@@ -317,10 +360,12 @@ final class Watcher {
         return recorder.run().cells().at(mount, node).state().settled();
     }
 
-    /// Returns false while another node may not have received the reload and shows no change that would prove otherwise.
+    /// Returns false while another node may not have received the reload and shows no change that would prove otherwise. A
+    /// logged restart proves that only in a step of one mount: in a list, an earlier mount can have ended a shared process.
     private boolean heard(int mount, Duration sinceTheAnswer) {
-        return node == recorder.run().plan().askedNode(step)
-                || recorder.run().cells().at(mount, node).changed()
+        return asked()
+                || cell(mount).changed()
+                || (step.mounts().size() == 1 && cell(mount).log().namesRestart())
                 || sinceTheAnswer.compareTo(HEARD) >= 0;
     }
 

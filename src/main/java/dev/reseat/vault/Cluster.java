@@ -151,6 +151,11 @@ public interface Cluster extends AutoCloseable {
 
     boolean logsAllowed();
 
+    /// Opens a node's own log, if that is allowed and the address leads to this node alone. Needs `read` on `sys/monitor` in the
+    /// root namespace. The stream closes itself after [LogStream#LONGEST], at any sign of a handover, before any step-down that this
+    /// program sends, and on [#close()].
+    Part<LogStream> openLog(NodeAddress node, LogStream.Listener listener);
+
     /// Reads the reports on a cluster-wide reload so far, if the server has the status route.
     Part<ReloadStatus> readStatus(String reloadId);
 

@@ -104,6 +104,7 @@ class LeakTest {
         assertTrue(left.getOrDefault("reseat.log", "").contains("/v1/sys/mounts 200"));
         assertTrue(left.getOrDefault("reseat.log", "").contains("token-helper"));
         assertTrue(left.getOrDefault("journal.db", "").contains("auth/corp/"));
+        assertTrue(left.getOrDefault("journal.db", "").contains("echo of ***"));
         assertTrue(left.getOrDefault("journal.db", "").contains("DB_PASSWORD"));
         assertTrue(left.getOrDefault("refused registration", "").contains("invalid"));
         assertTrue(left.getOrDefault("connections.json", "").contains("alex"));

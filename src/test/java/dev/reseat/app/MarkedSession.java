@@ -34,8 +34,9 @@ final class MarkedSession {
     static final String PASSPHRASE = "marked-passphrase-4716";
     static final String HEADER = "marked-header-4717";
     static final String VARIABLE = "marked-variable-4718";
+    static final String LOGGED = "marked-secret-in-a-log";
     static final List<String> SECRETS =
-            List.of(PASSWORD, SECRET_ID, JWT, CODE, WRAPPED, PASSPHRASE, HEADER, VARIABLE);
+            List.of(PASSWORD, SECRET_ID, JWT, CODE, WRAPPED, PASSPHRASE, HEADER, VARIABLE, LOGGED);
 
     private final App app;
     private final Window window;
@@ -167,6 +168,7 @@ final class MarkedSession {
                                     .map(a -> a.mount().path())
                                     .toList());
         });
+        stage.press("plan-logs-switch");
         stage.press("reload-steps-and-requests");
         stage.press("reload-review");
         stage.await(

@@ -63,6 +63,9 @@ final class RepeatingServer implements AutoCloseable {
         String path = request.getUrl().encodedPath();
         ByteString body = request.getBody() == null ? ByteString.EMPTY : request.getBody();
         String sent = body.utf8().replace("\\", "").replace("\"", "'");
+        if (path.endsWith("/sys/monitor")) {
+            return log();
+        }
         if (path.endsWith("/wrapping/lookup")) {
             return new MockResponse.Builder()
                     .body(
@@ -90,6 +93,20 @@ final class RepeatingServer implements AutoCloseable {
                     .build();
         }
         return forwarded(request, body);
+    }
+
+    /// Repeats a line of the reloaded plugin with secrets in its text and beside it, and a line about somebody else's mount.
+    private MockResponse log() {
+        String lines =
+                """
+                {"@level":"error","@message":"echo of %s","@module":"auth.corp-sso.a.corp-sso","err":"%s","config":"%s"}
+                {"@level":"error","@message":"%3$s","@module":"secrets.kv.kv_1"}
+                """
+                        .formatted(practice.token(), MarkedSession.HEADER, MarkedSession.LOGGED);
+        return new MockResponse.Builder()
+                .body(lines.repeat(500))
+                .throttleBody(lines.length(), 10, TimeUnit.MILLISECONDS)
+                .build();
     }
 
     private MockResponse login(String path, String sent) {

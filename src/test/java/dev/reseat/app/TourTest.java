@@ -88,13 +88,13 @@ class TourTest {
         for (String node : List.of("bao-0", "bao-1", "bao-2", "bao-3", "bao-4")) {
             assertEquals(
                     List.of(
-                            "auth/corp-ci/ done without proof",
+                            "auth/corp-ci/ proved",
                             "auth/corp-partners/ proved",
                             "auth/corp/ proved"),
                     states(cells, node));
         }
-        // One of the three mounts already ran the new binary, which no reading can prove.
-        assertEquals("accepted", cells.path("verdict").asString(""));
+        // One of the three mounts already ran the new binary, which only the logs can prove.
+        assertEquals("verified", cells.path("verdict").asString(""));
         assertTrue(
                 lines.stream().anyMatch(l -> l.matches(" +bao-4 +auth/corp/ +verified.*")),
                 () -> String.join("\n", lines));

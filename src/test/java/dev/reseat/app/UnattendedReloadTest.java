@@ -54,9 +54,9 @@ class UnattendedReloadTest {
     @Test
     void aReloadThatWorksEndsWithZeroAndLeavesItsCells() throws Exception {
         assertEquals(ExitCode.DONE, run(), this::all);
-        assertTrue(all().contains("verdict: done, partly verified."), this::all);
+        assertTrue(all().contains("verdict: verified."), this::all);
         assertFalse(all().contains("A reload is out"), this::all);
-        assertTrue(Files.readString(folder.resolve("cells.json")).contains("\"accepted\""));
+        assertTrue(Files.readString(folder.resolve("cells.json")).contains("\"verified\""));
     }
 
     @Test

@@ -5,6 +5,8 @@ import dev.reseat.vault.Answer;
 import dev.reseat.vault.Catalog;
 import dev.reseat.vault.Cluster;
 import dev.reseat.vault.DatabaseConnection;
+import dev.reseat.vault.LogLine;
+import dev.reseat.vault.LogStream;
 import dev.reseat.vault.MountPath;
 import dev.reseat.vault.Namespace;
 import dev.reseat.vault.NamespaceTree;
@@ -43,6 +45,8 @@ import org.jspecify.annotations.Nullable;
 abstract class PartialCluster implements Cluster {
     private String name = "";
     private volatile boolean logs;
+    private final Map<NodeAddress, LogStream.Listener> streams = new ConcurrentHashMap<>();
+    private volatile Runnable opening = () -> {};
     private Set<NodeAddress> named = Set.of();
     private final Map<String, NodeAddress> routes = new ConcurrentHashMap<>();
     private volatile @Nullable Tunnel tunnel;
@@ -291,5 +295,36 @@ abstract class PartialCluster implements Cluster {
     @Override
     public boolean logsAllowed() {
         return logs;
+    }
+
+    @Override
+    public Part<LogStream> openLog(NodeAddress node, LogStream.Listener listener) {
+        streams.put(node, listener);
+        opening.run();
+        return Example.known(
+                new LogStream() {
+                    @Override
+                    public boolean open() {
+                        return streams.containsKey(node);
+                    }
+
+                    @Override
+                    public void close() {
+                        streams.remove(node);
+                    }
+                });
+    }
+
+    /// Sends a line to the stream of a node, if that is open.
+    public void log(String node, LogLine line) {
+        Optional.ofNullable(streams.get(Example.address(node))).ifPresent(s -> s.line(line));
+    }
+
+    public void whenLogOpens(Runnable then) {
+        opening = then;
+    }
+
+    public int openLogs() {
+        return streams.size();
     }
 }

@@ -212,7 +212,10 @@ final class Samples {
                                         "v1.0.0",
                                         ConnectionResult.State.CANNOT_START,
                                         "no such file")),
-                        ""));
+                        ""),
+                new ReloadEvent.Logged(
+                        28, AT, 0, 1, 0, ReloadEvent.Says.ERROR, "config: unknown key region"),
+                new ReloadEvent.LogMissed(29, AT, 1, "the token lacks read on sys/monitor"));
     }
 
     private static final ReloadTarget.Connections.Config LEDGER =

@@ -3,8 +3,11 @@ package dev.reseat.real;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.MemoryThrowAwayMounts;
+import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.Verdict;
 import dev.reseat.reload.rehearsal.RehearsalResult;
 import dev.reseat.servers.Await;
@@ -96,6 +99,23 @@ abstract class ThroughPods {
             Await.until(
                     "only the first forwards run",
                     () -> user.running("kubectl", "port-forward").equals(shared));
+        }
+    }
+
+    @Test
+    void aLogStreamEndsAtTheServerAndEndsNoForward() {
+        pods.raft().setUp().mountBuiltin("logged", "kv");
+        try (Operator operator = signIn()) {
+            operator.cluster().allowLogs(true);
+            ReloadPlan plan = operator.plan(Operator.mounts("logged/"), ReloadScope.LOCAL);
+            List<ProcessHandle> shared = user.running("kubectl", "port-forward");
+
+            new Findings(operator.run(plan)).is(Verdict.Word.VERIFIED);
+
+            ReadingLogs.awaitNoStream(pods.raft());
+            assertTrue(shared.stream().allMatch(ProcessHandle::isAlive));
+        } finally {
+            pods.raft().api().delete("sys/mounts/logged").ok();
         }
     }
 

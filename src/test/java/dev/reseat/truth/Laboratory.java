@@ -37,11 +37,13 @@ final class Laboratory implements AutoCloseable {
     private final ServerBinary binary;
     private final Set<PluginFile> changed = new HashSet<>();
     private final boolean forwards;
+    private final boolean logs;
     private RaftCluster cluster;
     private @Nullable PodCluster pods;
     private boolean worn;
 
-    private Laboratory(ServerBinary binary, boolean forwards) {
+    private Laboratory(ServerBinary binary, boolean forwards, boolean logs) {
+        this.logs = logs;
         this.binary = binary;
         this.forwards = forwards;
         this.cluster = fresh();
@@ -51,12 +53,14 @@ final class Laboratory implements AutoCloseable {
     ///
     /// @param version of OpenBao, or of Vault with its name: `2.7.2`, `vault-2.0.1`
     /// @param forwards true for pods that Reseat reaches through the real kubectl
-    static Laboratory start(String version, boolean forwards) {
+    /// @param logs true if Reseat reads the nodes' logs
+    static Laboratory start(String version, boolean forwards, boolean logs) {
         return new Laboratory(
                 version.startsWith(VAULT)
                         ? VaultBinary.version(version.substring(VAULT.length()))
                         : BaoBinary.version(version),
-                forwards);
+                forwards,
+                logs);
     }
 
     Product product() {
@@ -90,6 +94,12 @@ final class Laboratory implements AutoCloseable {
 
     /// Signs in at a node, or through forwards to all of them.
     Operator signIn(ServerNode node, Namespace namespace, String token) {
+        Operator operator = connect(node, namespace, token);
+        operator.cluster().allowLogs(logs);
+        return operator;
+    }
+
+    private Operator connect(ServerNode node, Namespace namespace, String token) {
         if (pods == null) {
             return Operator.at(
                     new ServerAddress(new NodeAddress(asked(node)), namespace, null), token);

@@ -1,6 +1,8 @@
 package dev.reseat.truth;
 
+import java.util.List;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /// Plays seeded scenarios on a real cluster and prints how far Reseat's words hold.
 ///
@@ -12,31 +14,37 @@ public final class Proof {
 
     /// Plays and prints; ends normally whatever the figures are.
     ///
-    /// @param args version, first seed, last seed, and `forwards` to go through kubectl; all may come as one argument
+    /// @param args version, first seed, last seed, `forwards` to go through kubectl, and `logs` for restarts that only
+    ///     logs can verify; all may come as one argument
     public static void main(String[] args) {
         String[] words = String.join(" ", args).strip().split("\\s+", -1);
-        boolean forwards = words.length == 4 && words[3].equals("forwards");
-        if (words.length != 3 && !forwards) {
+        List<String> options = Stream.of(words).skip(3).toList();
+        if (words.length < 3 || !List.of("forwards", "logs").containsAll(options)) {
             throw new IllegalArgumentException(
-                    "say version, first seed, last seed: 2.7.2 1 100 [forwards]");
+                    "say version, first seed, last seed: 2.7.2 1 100 [forwards] [logs]");
         }
         Report.writeAgain();
         long[] seeds =
                 LongStream.rangeClosed(Long.parseLong(words[1]), Long.parseLong(words[2]))
                         .toArray();
-        System.out.println(play(words[0], forwards, seeds));
+        System.out.println(
+                play(words[0], options.contains("forwards"), options.contains("logs"), seeds));
     }
 
     /// Plays seeds one after the other, on one cluster as far as that stays whole.
     static Summary play(String version, long... seeds) {
-        return play(version, false, seeds);
+        return play(version, false, false, seeds);
     }
 
-    private static Summary play(String version, boolean forwards, long... seeds) {
+    private static Summary play(String version, boolean forwards, boolean logs, long... seeds) {
         Summary summary = new Summary();
-        try (Laboratory laboratory = Laboratory.start(version, forwards)) {
+        try (Laboratory laboratory = Laboratory.start(version, forwards, logs)) {
             for (long seed : seeds) {
-                play(laboratory, Scenario.of(seed, laboratory.product()), summary);
+                Scenario scenario = Scenario.of(seed, laboratory.product());
+                play(laboratory, logs ? scenario.unchanged() : scenario, summary);
+                if (logs) {
+                    BuiltinRound.play(laboratory, seed, summary);
+                }
             }
         }
         return summary;

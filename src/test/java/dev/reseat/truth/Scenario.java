@@ -206,6 +206,31 @@ record Scenario(
         return values[random.nextInt(values.length)];
     }
 
+    /// The same with mounts that start the binary that they run. Faults that need a new version are left out.
+    Scenario unchanged() {
+        return new Scenario(
+                seed,
+                mounts.stream()
+                        .map(m ->
+                                new LabMount(
+                                        m.namespace(),
+                                        m.name(),
+                                        m.plugin(),
+                                        m.running(),
+                                        m.running()))
+                        .toList(),
+                -1,
+                chosen,
+                byPlugin,
+                scope,
+                pace,
+                fault instanceof Fault.CutOff || fault instanceof Fault.Pinned
+                        ? new Fault.None()
+                        : fault,
+                nodeByNode,
+                false);
+    }
+
     /// The mount that the plan is about first.
     LabMount first() {
         return mounts.get(chosen.getFirst());

@@ -1,14 +1,23 @@
 package dev.reseat.truth;
 
+import dev.reseat.reload.CellState;
+import dev.reseat.reload.ReloadRun;
+import dev.reseat.reload.Step;
 import dev.reseat.reload.Verdict;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The two figures over many runs, and those that keep them honest.
 final class Summary {
     private final List<Report> reports = new ArrayList<>();
+    private final List<ReloadRun> builtins = new ArrayList<>();
     private final List<String> broken = new ArrayList<>();
+
+    void addBuiltin(ReloadRun run) {
+        builtins.add(run);
+    }
 
     void add(Report report) {
         reports.add(report);
@@ -48,17 +57,54 @@ final class Summary {
         without faults: %s verified, %.1f s median
         cells left "not seen": %s; wrong though no server interface shows it: %d\
         """
+                        .formatted(
+                                reports.size(),
+                                broken.size(),
+                                share(
+                                        judgements.stream()
+                                                .filter(j -> j.prediction().isEmpty())
+                                                .count()),
+                                share(
+                                        judgements.stream()
+                                                .filter(j -> j.verdict().isEmpty())
+                                                .count()),
+                                share(verified, calm.size()),
+                                seconds.isEmpty() ? 0 : seconds.get(seconds.size() / 2),
+                                share(
+                                        judgements.stream().mapToLong(Judgement::unseen).sum(),
+                                        judgements.stream().mapToLong(Judgement::cells).sum()),
+                                judgements.stream().mapToLong(j -> j.hidden().size()).sum())
+                + (builtins.isEmpty()
+                        ? ""
+                        : verified("same binary", calm.stream().map(Played::run).toList())
+                                + verified("builtin", builtins))
+                + broken.stream().map(why -> "\n" + why).collect(Collectors.joining());
+    }
+
+    /// Tells how many runs are verified, and how many cells at the node that was asked and at the others.
+    private static String verified(String kind, List<ReloadRun> runs) {
+        long[] cells = new long[2];
+        long[] proved = new long[2];
+        for (ReloadRun run : runs) {
+            run.placedCells()
+                    .forEach(p -> {
+                        Step step = run.plan().steps().get(run.stepOf(p.place()));
+                        int where = run.plan().askedNode(step) == p.place().node() ? 0 : 1;
+                        cells[where]++;
+                        proved[where] += p.cell().state() instanceof CellState.Proved ? 1 : 0;
+                    });
+        }
+        long whole =
+                runs.stream()
+                        .flatMap(r -> r.verdict().stream())
+                        .filter(v -> v.word() == Verdict.Word.VERIFIED)
+                        .count();
+        return "%n%s without faults: runs %s, cells at the asked node %s, at other nodes %s"
                 .formatted(
-                        reports.size(),
-                        broken.size(),
-                        share(judgements.stream().filter(j -> j.prediction().isEmpty()).count()),
-                        share(judgements.stream().filter(j -> j.verdict().isEmpty()).count()),
-                        share(verified, calm.size()),
-                        seconds.isEmpty() ? 0 : seconds.get(seconds.size() / 2),
-                        share(
-                                judgements.stream().mapToLong(Judgement::unseen).sum(),
-                                judgements.stream().mapToLong(Judgement::cells).sum()),
-                        judgements.stream().mapToLong(j -> j.hidden().size()).sum());
+                        kind,
+                        share(whole, runs.size()),
+                        share(proved[0], cells[0]),
+                        share(proved[1], cells[1]));
     }
 
     private String share(long part) {

@@ -64,7 +64,7 @@ public final class Loopback implements AutoCloseable {
     private void answer(Socket guest, Handler handler) {
         try (guest) {
             var in = new BufferedInputStream(guest.getInputStream());
-            var line = new Line();
+            var line = new Line(guest.getOutputStream());
             var request = Request.read(in, line);
             threads.execute(() -> watch(in, line));
             guest.getOutputStream().write(handler.answer(request).bytes());

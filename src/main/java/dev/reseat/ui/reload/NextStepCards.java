@@ -180,7 +180,11 @@ final class NextStepCards {
                                         .stream())
                         .findFirst();
         if (!usual && advice.isEmpty()) {
-            return Line.step(Messages.text("run.log", RunFacts.named(nodes)));
+            boolean quoted =
+                    run.placedCells()
+                            .anyMatch(p ->
+                                    p.cell().state().bad() && !p.cell().log().cause().isEmpty());
+            return Line.step(Messages.text(quoted ? "logs.fix" : "run.log", RunFacts.named(nodes)));
         }
         Set<String> programs = new LinkedHashSet<>();
         mount.ifPresent(m -> programs.add(m.plugin() + " " + m.expectation().label()));

@@ -42,6 +42,7 @@ final class PlanView extends VBox {
     private final VersionOptionsView version;
     private final PlanOptionsView how;
     private final CardStack risks = stack();
+    private final CardStack logs = stack();
     private final CardStack passedCards = stack();
     private final Fold passed = fold("reload-checks", passedCards);
     private final CardStack stepCards = stack();
@@ -70,10 +71,20 @@ final class PlanView extends VBox {
         this.how = new PlanOptionsView(model, version);
         this.body =
                 PanelWidgets.column(
-                        "reload-body", first, mounts, skipped, how, risks, passed, steps, practise);
+                        "reload-body",
+                        first,
+                        mounts,
+                        skipped,
+                        how,
+                        risks,
+                        logs,
+                        passed,
+                        steps,
+                        practise);
         this.scroll = PanelWidgets.scroll(body);
         this.footer = PanelWidgets.column("reload-footer", reason, rehearse, send);
         model.rehearsal().newestProperty().addListener((_, _, _) -> onRehearsal.run());
+        model.logsProperty().subscribe(() -> onRehearsal.run());
         tokenRefused.subscribe(_ -> onRehearsal.run());
         steps.title(Messages.text("reload.evidence.steps"), "");
         scroll.setId("reload-scroll");
@@ -151,6 +162,10 @@ final class PlanView extends VBox {
         first.show(news);
         risks.show(
                 Stream.concat(PlanCards.risks(plan, said).stream(), PlanCards.beside(plan).stream())
+                        .toList());
+        logs.show(
+                Stream.of(LogCards.inPlan(plan, model.logsProperty().get(), model::readLogs))
+                        .filter(c -> !c.empty())
                         .toList());
         Card evidence = PlanCards.passed(plan, said);
         passed.fill(() -> passedCards.show(List.of(evidence)));

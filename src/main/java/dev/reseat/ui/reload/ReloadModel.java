@@ -1,5 +1,6 @@
 package dev.reseat.ui.reload;
 
+import dev.reseat.profile.Remembered;
 import dev.reseat.reload.Check;
 import dev.reseat.reload.NextStep;
 import dev.reseat.reload.PlannedMount;
@@ -57,6 +58,8 @@ public final class ReloadModel {
     private Optional<Refusal> refusal = Optional.empty();
     private Optional<RunFeed> feed = Optional.empty();
     private final ReadOnlyBooleanWrapper held = new ReadOnlyBooleanWrapper();
+    private final ReadOnlyBooleanWrapper logs = new ReadOnlyBooleanWrapper();
+    private final Remembered remembered;
     private final BooleanProperty unseenAccepted = new SimpleBooleanProperty();
     private final StringProperty note = new SimpleStringProperty("");
     private Optional<PlanInput.Planned> offered = Optional.empty();
@@ -75,6 +78,9 @@ public final class ReloadModel {
         this.threads = host.threads();
         this.clock = host.clock();
         this.session = session;
+        this.remembered = host.remembered();
+        connection.subscribe(
+                now -> logs.set(now.filter(c -> c.cluster().logsAllowed()).isPresent()));
         this.report = new ReportModel(host);
         this.later = new LaterCheck(session, threads);
         this.rehearsal = new RehearsalModel(session, threads, this::plan);
@@ -246,6 +252,20 @@ public final class ReloadModel {
     /// True if the user accepts that the confirmed plan reaches nodes that can't be seen. Each confirmation asks anew.
     public BooleanProperty unseenAcceptedProperty() {
         return unseenAccepted;
+    }
+
+    /// True if reloads on this connection read the nodes' logs.
+    ReadOnlyBooleanProperty logsProperty() {
+        return logs.getReadOnlyProperty();
+    }
+
+    void readLogs(boolean allowed) {
+        connection
+                .get()
+                .ifPresent(on -> {
+                    on.readLogs(allowed, remembered);
+                    logs.set(allowed);
+                });
     }
 
     /// The ticket or reason that reports name. Stays for the next reload, which often belongs to the same change.

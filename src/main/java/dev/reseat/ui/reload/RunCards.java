@@ -64,6 +64,7 @@ final class RunCards {
                                 cards.headline(),
                                 cards.elsewhere(),
                                 cards.notRecorded(),
+                                LogCards.said(now.run()),
                                 cards.leftovers(cards.damage.none())),
                         next.cards(),
                         cards.connections.cards(),
@@ -139,7 +140,7 @@ final class RunCards {
                                     run.checkedAgain().isEmpty()
                                             ? !leftovers.isEmpty()
                                             : r.text().equals(leftovers);
-                            case DOWN, LASTING, CONNECTIONS -> true;
+                            case DOWN, LASTING, CONNECTIONS, LOGS -> true;
                             case OTHER -> false;
                         });
         return ((untold ? withoutDamage(verdict) : rest) + " " + beside).strip();

@@ -226,6 +226,9 @@ public final class RunFacts {
             return Messages.text("reload.reading.failed");
         }
         PluginBuild before = cell.before();
+        if (cell.log().proves() && !cell.changed() && cell.state() instanceof CellState.Proved) {
+            return Messages.text("logs.reading", seen.label());
+        }
         return before == null || seen.equals(before)
                 ? Messages.text("reload.reading.same", seen.label())
                 : Messages.text("reload.reading.changed", before.label(), seen.label());

@@ -6,6 +6,7 @@ import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.StepState;
+import dev.reseat.ui.kit.Card;
 import dev.reseat.ui.kit.CardStack;
 import dev.reseat.ui.kit.Fold;
 import dev.reseat.ui.kit.PairPane;
@@ -21,6 +22,7 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import javafx.animation.Animation;
 import javafx.animation.KeyFrame;
 import javafx.animation.Timeline;
@@ -116,6 +118,7 @@ final class RunPage extends VBox {
                         model.report(), () -> Optional.ofNullable(now).map(RunSituation::view));
         done = PanelWidgets.button("reload-done", Messages.text("reload.done"), this::close);
         getChildren().setAll(scroll, footer());
+        model.logsProperty().subscribe(() -> show());
         tick.setCycleCount(Animation.INDEFINITE);
     }
 
@@ -168,7 +171,11 @@ final class RunPage extends VBox {
         big.setText(RunCount.of(run).number());
         bar.show(StatusCounts.of(run, run.cells().counts()));
         showTime();
-        cards.show(RunCards.of(shown, allDown, zone, actions));
+        Card logs = LogCards.afterRun(shown, model.logsProperty().get(), model::readLogs);
+        cards.show(
+                Stream.concat(RunCards.of(shown, allDown, zone, actions).stream(), Stream.of(logs))
+                        .filter(c -> !c.empty())
+                        .toList());
         showEvidence(shown);
         showButtons(shown, cards.lookup("#" + check.getId()) != null);
         if (shown.running()) {

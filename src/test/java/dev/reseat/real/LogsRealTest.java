@@ -1,0 +1,63 @@
+package dev.reseat.real;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.reseat.reload.Damage;
+import dev.reseat.reload.ReloadRun;
+import dev.reseat.reload.ReloadScope;
+import dev.reseat.reload.Verdict;
+import dev.reseat.servers.LabPlugins;
+import dev.reseat.servers.PluginFile;
+import dev.reseat.servers.RaftCluster;
+import dev.reseat.servers.ServerNode;
+import dev.reseat.servers.SharedCluster;
+import dev.reseat.servers.Steering;
+import org.junit.jupiter.api.Test;
+
+@SharedCluster
+class LogsRealTest extends ReadingLogs {
+    @Test
+    void aStandbyVerifiesOnlyTheMountThatStartedTheEndedProcess(RaftCluster cluster) {
+        PluginFile shared = LabPlugins.engine("v1.0.0");
+        cluster.mount("starter", shared);
+        cluster.mount("joiner", shared);
+        try (Operator operator = reading(cluster)) {
+            ReloadRun joined =
+                    operator.run(operator.plan(Operator.mounts("joiner/"), ReloadScope.GLOBAL));
+            assertEquals(1, joined.cells().counts().proved(), joined.verdict()::toString);
+            assertEquals(2, joined.cells().counts().done());
+
+            // That reload has started the present process.
+            new Findings(
+                            operator.run(
+                                    operator.plan(Operator.mounts("joiner/"), ReloadScope.GLOBAL)))
+                    .is(Verdict.Word.VERIFIED);
+        } finally {
+            cluster.api().delete("sys/mounts/starter").ok();
+            cluster.api().delete("sys/mounts/joiner").ok();
+        }
+    }
+
+    @Test
+    void aPluginThatFailsOnOneStandbyIsQuoted(RaftCluster cluster) {
+        cluster.mount("regional", ALONE);
+        ServerNode standby = cluster.standbys().getFirst();
+        ALONE.steer(
+                standby.pluginDirectory(),
+                Steering.asBuilt().failsToSetUp("config: unknown key region"));
+        try (Operator operator = reading(cluster)) {
+            ReloadRun run =
+                    operator.run(operator.plan(Operator.mounts("regional/"), ReloadScope.GLOBAL));
+
+            new Findings(run).is(Verdict.Word.PARTIAL);
+            String words = Damage.of(run).places().getFirst().words();
+            assertTrue(words.endsWith(" logged: config: unknown key region"), words);
+            assertTrue(run.verdict().orElseThrow().beside().contains("unknown key region"));
+        } finally {
+            ALONE.unsteer(standby.pluginDirectory());
+            cluster.api().delete("sys/mounts/regional").ok();
+            cluster.revive();
+        }
+    }
+}

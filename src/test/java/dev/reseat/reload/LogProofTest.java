@@ -1,0 +1,273 @@
+package dev.reseat.reload;
+
+import static dev.reseat.fakes.Example.BAO_2_7;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.reseat.fakes.Example;
+import dev.reseat.fakes.Plans;
+import dev.reseat.fakes.ScriptedCluster;
+import dev.reseat.reload.Verdict.Word;
+import dev.reseat.vault.Answer;
+import dev.reseat.vault.LogLine;
+import dev.reseat.vault.LogLine.Kind;
+import dev.reseat.vault.LogLine.Level;
+import dev.reseat.vault.MountReading;
+import dev.reseat.vault.Namespace;
+import dev.reseat.vault.PluginType;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/// The lines that verify a restart, and those that don't.
+class LogProofTest {
+    private static final List<String> NODES = List.of("bao-0", "bao-1", "bao-2");
+
+    private final SimulatedRun stage = new SimulatedRun();
+
+    /// Plans `docs-0/`, ... with the same binary and the accessors `docs_0`, ...
+    private static ReloadPlan plan(ReloadScope scope, int mounts) {
+        return named(Plans.sameBinary(BAO_2_7, scope, Pace.TOGETHER, mounts));
+    }
+
+    private static ReloadPlan named(ReloadPlan p) {
+        List<PlannedMount> mounts =
+                p.mounts().stream()
+                        .map(m ->
+                                new PlannedMount(
+                                        m.path(),
+                                        m.plugin(),
+                                        m.before(),
+                                        m.configuredVersion(),
+                                        m.expectation(),
+                                        "docs_" + p.mounts().indexOf(m),
+                                        null))
+                        .toList();
+        return new ReloadPlan(
+                p.id(),
+                p.origin(),
+                p.choice(),
+                mounts,
+                p.nodes(),
+                p.steps(),
+                p.leftOut(),
+                p.interrupted(),
+                p.checks());
+    }
+
+    private ScriptedCluster cluster(ReloadPlan plan) {
+        MountReading same =
+                new MountReading.Own(Plans.OLD, plan.mounts().getFirst().configuredVersion(), "");
+        ScriptedCluster cluster = stage.cluster(plan).reads((_, _, _) -> same);
+        cluster.allowLogs(true);
+        return cluster;
+    }
+
+    private static LogLine reloaded(String plugin, String path, @Nullable Namespace namespace) {
+        return new LogLine(
+                Kind.RELOADED,
+                Level.INFO,
+                List.of("core"),
+                plugin,
+                path,
+                namespace,
+                "reloaded",
+                "");
+    }
+
+    private static LogLine of(String accessor, Kind kind, Level level, String message) {
+        return new LogLine(
+                kind,
+                level,
+                List.of("secrets", accessor.split("_", 2)[0], accessor),
+                "",
+                "",
+                null,
+                message,
+                "");
+    }
+
+    private static LogLine exited(String accessor) {
+        return of(accessor, Kind.EXITED, Level.INFO, "exited");
+    }
+
+    private ReloadRun run(ReloadPlan plan, Consumer<ScriptedCluster> during) throws Exception {
+        ScriptedCluster cluster = cluster(plan);
+        cluster.whenReloadArrives(() -> during.accept(cluster));
+        ReloadRun run = stage.run(cluster, plan);
+        assertEquals(0, cluster.openLogs());
+        return run;
+    }
+
+    private static void restartEverywhere(ScriptedCluster cluster) {
+        cluster.log("bao-0", reloaded("docs_0", "docs-0/", null));
+        NODES.forEach(node -> cluster.log(node, exited("docs_0")));
+    }
+
+    @Test
+    void aLineAndAProbeVerifyAndSpareTheWaitForStandbys() throws Exception {
+        ReloadRun run = run(plan(ReloadScope.GLOBAL, 1), LogProofTest::restartEverywhere);
+
+        assertEquals(Word.VERIFIED, SimulatedRun.word(run));
+        assertEquals(
+                "docs-0/ restarted and responds on 3 nodes.",
+                run.verdict().orElseThrow().sentence());
+        assertTrue(stage.clock.elapsed().compareTo(Watcher.HEARD) < 0);
+    }
+
+    @Test
+    void withoutAnyNodesLineOrLaterProbeItIsNotVerified() throws Exception {
+        ReloadPlan plan = plan(ReloadScope.GLOBAL, 1);
+        run(plan, LogProofTest::restartEverywhere);
+        List<ReloadEvent> events =
+                stage.journal.events().stream()
+                        .filter(e -> !(e instanceof ReloadEvent.Closed))
+                        .toList();
+
+        for (int n = 0; n < NODES.size(); n++) {
+            int node = n;
+            Predicate<ReloadEvent> line =
+                    e -> e instanceof ReloadEvent.Logged l && l.node() == node;
+            Predicate<ReloadEvent> probe =
+                    e -> e instanceof ReloadEvent.Probed p && p.place().node() == node;
+            for (Stream<ReloadEvent> less :
+                    List.of(
+                            events.stream().filter(line.negate()),
+                            events.stream().filter(probe.negate()),
+                            Stream.concat(
+                                    events.stream().filter(line.negate()),
+                                    events.stream().filter(line)))) {
+                assertNotEquals(
+                        Word.VERIFIED, Verdicts.of(ReloadRun.of(plan, less.toList())).word());
+            }
+        }
+    }
+
+    @Test
+    void aSharedProcessVerifiesOnlyTheMountThatStartedIt() throws Exception {
+        ReloadRun run =
+                run(
+                        plan(ReloadScope.GLOBAL, 2),
+                        c -> {
+                            restartEverywhere(c);
+                            c.log("bao-0", reloaded("docs_1", "docs-1/", null));
+                        });
+
+        assertEquals(
+                "2 mounts respond on 3 nodes. No log line shows the restart of docs-1/ on bao-1, bao-2.",
+                run.verdict().orElseThrow().sentence());
+    }
+
+    @Test
+    void aLineFromBeforeTheRequestProvesNothing() throws Exception {
+        ReloadPlan plan = plan(ReloadScope.LOCAL, 1);
+        ScriptedCluster cluster = cluster(plan);
+        cluster.whenLogOpens(() -> restartEverywhere(cluster));
+
+        assertEquals(Word.ACCEPTED, SimulatedRun.word(stage.run(cluster, plan)));
+    }
+
+    @Test
+    void linesOfOtherPeoplesReloadsAreDropped() throws Exception {
+        ReloadRun run =
+                run(
+                        plan(ReloadScope.LOCAL, 1),
+                        c -> {
+                            c.log("bao-0", reloaded("auth_docs_0", "docs-0/", null));
+                            c.log("bao-0", reloaded("docs", "docs-0/", null));
+                            c.log("bao-0", of("kv_7", Kind.OTHER, Level.ERROR, "a secret"));
+                        });
+
+        assertEquals(Word.ACCEPTED, SimulatedRun.word(run));
+        assertEquals(List.of(), stage.journal.events(ReloadEvent.Logged.class));
+    }
+
+    @Test
+    void byNameALineMustFitPluginPathAndNamespace() {
+        ReloadPlan plan =
+                Plans.ofPlugin(
+                        Example.snapshot(
+                                BAO_2_7,
+                                List.of(Example.mount("docs-0/", "docs", Plans.OLD)),
+                                Plans.ROWS),
+                        ReloadScope.LOCAL,
+                        PluginType.SECRET,
+                        "docs");
+        LogFilter filter = new LogFilter(plan, plan.steps().getFirst());
+
+        assertTrue(filter.keep(reloaded("docs", "docs-0/", Namespace.ROOT)).isPresent());
+        assertTrue(filter.keep(reloaded("docs", "docs-0/", new Namespace("team"))).isEmpty());
+        assertTrue(filter.keep(reloaded("docs", "docs-1/", null)).isEmpty());
+        assertTrue(filter.keep(reloaded("wiki", "docs-0/", null)).isEmpty());
+    }
+
+    @Test
+    void aLineVerifiesNothingIfTheAnswerIsLost() throws Exception {
+        ReloadRun run =
+                run(
+                        plan(ReloadScope.LOCAL, 1),
+                        c -> restartEverywhere(c.answers(new Answer.Lost("the line broke"))));
+
+        assertEquals(0, run.cells().counts().proved());
+    }
+
+    @Test
+    void aFloodIsBoundedAndHidesNoProof() throws Exception {
+        ReloadRun run =
+                run(
+                        plan(ReloadScope.LOCAL, 1),
+                        c -> {
+                            IntStream.range(0, 150_000)
+                                    .forEach(i ->
+                                            c.log(
+                                                    "bao-0",
+                                                    of(
+                                                            "docs_0",
+                                                            Kind.OTHER,
+                                                            Level.ERROR,
+                                                            "error " + i)));
+                            restartEverywhere(c);
+                        });
+
+        assertEquals(Word.VERIFIED, SimulatedRun.word(run));
+        assertEquals(LogWatch.MOST + 2, stage.journal.events(ReloadEvent.Logged.class).size());
+        assertEquals(1, run.logs().gaps().size());
+        assertTrue(
+                run.verdict()
+                        .orElseThrow()
+                        .beside()
+                        .contains("bao-0 logged an error about docs-0/: “error 0”."));
+    }
+
+    @Test
+    void leavingARunClosesItsStreamsWhileTheRequestIsOut() throws Exception {
+        ReloadPlan plan = plan(ReloadScope.GLOBAL, 1);
+        ScriptedCluster cluster = cluster(plan);
+        CountDownLatch door = cluster.holdReload();
+        RunExecution running = stage.start(cluster, plan);
+        cluster.awaitReload();
+        assertEquals(3, cluster.openLogs());
+
+        running.leave();
+
+        assertEquals(0, cluster.openLogs());
+        door.countDown();
+        running.awaitEnd();
+    }
+
+    @Test
+    void noLogIsOpenedUnlessTheUserAllowsIt() throws Exception {
+        ReloadPlan plan = plan(ReloadScope.GLOBAL, 1);
+        ScriptedCluster cluster = cluster(plan);
+        cluster.allowLogs(false);
+        cluster.whenReloadArrives(() -> restartEverywhere(cluster));
+
+        assertEquals(0, stage.run(cluster, plan).cells().counts().proved());
+    }
+}
