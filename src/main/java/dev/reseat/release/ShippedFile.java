@@ -6,6 +6,7 @@ import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
@@ -13,8 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Enumeration;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.zip.CRC32;
 import java.util.zip.CheckedInputStream;
 import java.util.zip.GZIPInputStream;
@@ -32,7 +31,14 @@ record ShippedFile(Path path, FileKind kind) {
     /// In bytes: the end records of a zip archive with the longest comment.
     private static final int ZIP_END = 66_000;
 
-    private static final Pattern ZIP64_END = Pattern.compile("(?s)PK\\x06\\x06.{52}PK\\x06\\x07");
+    /// In bytes: a zip archive's list of files, with 1 kB for each.
+    private static final int LARGEST_DIRECTORY = 1_000 * MOST_ENTRIES;
+
+    /// Signatures of the ordinary end record, the zip64 one, and the locator that points to the latter.
+    private static final int END = 0x06054b50;
+
+    private static final int END64 = 0x06064b50;
+    private static final int LOCATOR = 0x07064b50;
 
     /// Receives each file of an archive, or the file itself if it is no archive.
     interface Visitor {
@@ -111,7 +117,7 @@ record ShippedFile(Path path, FileKind kind) {
     }
 
     private void zip(Visitor visitor) throws IOException, ReleaseException {
-        count(statedEntries());
+        checkEndRecords();
         // Names that aren't marked as UTF-8 can be any bytes.
         try (ZipFile zip = new ZipFile(path.toFile(), StandardCharsets.ISO_8859_1)) {
             count(zip.size());
@@ -137,18 +143,37 @@ record ShippedFile(Path path, FileKind kind) {
         }
     }
 
-    /// Reads the number of entries from the end of a zip64 archive, because [ZipFile] loads them all at once. Returns 0 for
-    /// an ordinary zip, which can't have more than 65,535.
-    private long statedEntries() throws IOException {
-        try (InputStream in = TextFile.open(path)) {
-            in.skipNBytes(Math.max(0, Files.size(path) - ZIP_END));
-            byte[] end = in.readNBytes(ZIP_END);
-            Matcher zip64 = ZIP64_END.matcher(new String(end, StandardCharsets.ISO_8859_1));
-            return zip64.find()
-                    ? ByteBuffer.wrap(end)
-                            .order(ByteOrder.LITTLE_ENDIAN)
-                            .getLong(zip64.start() + 32)
-                    : 0;
+    /// Bounds what the end records of a zip archive state, because [ZipFile] allocates that much at once. Checks every record that it
+    /// could choose.
+    private void checkEndRecords() throws IOException, ReleaseException {
+        long size = Files.size(path);
+        ByteBuffer tail = bytes(Math.max(0, size - ZIP_END), ZIP_END);
+        for (int at = 0; at + 16 <= tail.limit(); at++) {
+            if (tail.getInt(at) == END) {
+                directory(Integer.toUnsignedLong(tail.getInt(at + 12)), size);
+            } else if (tail.getInt(at) == LOCATOR) {
+                ByteBuffer end = bytes(Math.clamp(tail.getLong(at + 8), 0, size), 48);
+                if (end.limit() == 48 && end.getInt(0) == END64) {
+                    count(end.getLong(32) < 0 ? Long.MAX_VALUE : end.getLong(32));
+                    directory(end.getLong(40), size);
+                }
+            }
+        }
+    }
+
+    /// [ZipFile] itself refuses a directory that is larger than its file.
+    private void directory(long stated, long size) throws ReleaseException {
+        if (stated > LARGEST_DIRECTORY && stated <= size) {
+            throw tooLarge("states a list of files larger than 10 MB");
+        }
+    }
+
+    private ByteBuffer bytes(long from, int most) throws IOException {
+        try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "r")) {
+            byte[] read = new byte[Math.clamp(file.length() - from, 0, most)];
+            file.seek(from);
+            file.readFully(read);
+            return ByteBuffer.wrap(read).order(ByteOrder.LITTLE_ENDIAN);
         }
     }
 

@@ -343,8 +343,26 @@ class ReleaseTest {
     @Test
     void aHugeDirectoryOfAZipIsNotLoaded() {
         ByteBuffer zip64 = ByteBuffer.allocate(100).order(ByteOrder.LITTLE_ENDIAN);
-        zip64.put(bytes("PK\3\4PK\6\6")).putLong(36, 9_000_000).put(60, bytes("PK\6\7"));
+        zip64.put(bytes("PK\3\4PK\6\6"))
+                .putLong(36, 9_000_000)
+                .put(60, bytes("PK\6\7"))
+                .putLong(68, 4);
         assertRefused(Code.TOO_LARGE, "10,000 files", file("a.zip", zip64.array()));
+    }
+
+    /// A zip64 record needn't be near the end.
+    @Test
+    void bothKindsOfEndRecordAreBoundedInTheSizeThatTheyState() {
+        int end = 12_000_000;
+        ByteBuffer plain = ByteBuffer.allocate(end + 22).order(ByteOrder.LITTLE_ENDIAN);
+        plain.put(bytes("PK\3\4")).put(end, bytes("PK\5\6")).putInt(end + 12, 11_000_000);
+        assertRefused(Code.TOO_LARGE, "list of files", file("a.zip", plain.array()));
+
+        ByteBuffer zip64 = ByteBuffer.allocate(end + 22).order(ByteOrder.LITTLE_ENDIAN);
+        zip64.put(bytes("PK\3\4")).put(11_500_000, bytes("PK\6\6")).putLong(11_500_040, 11_000_000);
+        zip64.put(end - 20, bytes("PK\6\7")).putLong(end - 12, 11_500_000);
+        zip64.put(end, bytes("PK\5\6")).putInt(end + 12, -1);
+        assertRefused(Code.TOO_LARGE, "list of files", file("b.zip", zip64.array()));
     }
 
     @Test
