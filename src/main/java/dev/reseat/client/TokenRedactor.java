@@ -26,6 +26,13 @@ final class TokenRedactor {
                             + "|\\b[sr]\\.[A-Za-z0-9]{24}(?:\\.[A-Za-z0-9]{4,8})?(?![A-Za-z0-9])"
                             + "|\\bb\\.[A-Za-z0-9_-]{60,}");
 
+    /// Matches user and password of a URL. Drivers quote a URL that they can't parse, often because of `/` or `@` in the password.
+    private static final Pattern USER_INFO =
+            Pattern.compile("(?<=://)[^\\s/:\"]{0,256}+:(?!\\d{1,5}/)[^\\s\"]{1,256}(?=@)");
+
+    private static final Pattern PASSWORD =
+            Pattern.compile("(?i)(password=|pwd=)(?:'[^']{0,256}'|\"[^\"\\s]{1,256}\"|[^\\s\"`]+)");
+
     /// Shortest own secret to look for in names, in characters.
     private static final int SHORTEST = 12;
 
@@ -51,9 +58,11 @@ final class TokenRedactor {
         return new TokenRedactor(Stream.concat(secrets.stream(), Stream.of(secret.strip())));
     }
 
-    /// Redacts tokens, and shows hidden characters.
+    /// Redacts tokens and the passwords in connection strings, and shows hidden characters.
     String out(String text) {
-        return HiddenCharacters.inText(TOKENS.matcher(without(text, 1)).replaceAll(STARS));
+        String safe = TOKENS.matcher(without(text, 1)).replaceAll(STARS);
+        safe = USER_INFO.matcher(safe).replaceAll(STARS);
+        return HiddenCharacters.inText(PASSWORD.matcher(safe).replaceAll("$1" + STARS));
     }
 
     /// Redacts tokens in a name. A secret that is as short as a word stays, because names need their words.

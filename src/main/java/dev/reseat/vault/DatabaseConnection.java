@@ -3,8 +3,8 @@ package dev.reseat.vault;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// A connection of a database engine. Plugins of type database run here, one level below the mounts. Its address, user and
-/// password are never stored.
+/// A connection of a database engine. Plugins of type database run here, one level below the mounts. Reseat keeps no address, user
+/// or password of its configuration. A driver's error text can name the first two, and is stored with passwords redacted.
 ///
 /// Only Vault from 1.16 reports the running version. Others return the configured `plugin_version` (OpenBao 2.7.2, recorded
 /// as "db-config-read").

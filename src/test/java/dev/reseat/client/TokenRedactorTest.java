@@ -33,6 +33,8 @@ class TokenRedactorTest {
                 "open /opt/plugins/s.so: no such file",
                 "dial tcp s.production-cluster-eu-west.example.com:8200",
                 "sha256 c3d41f0a0123456789abcdef0123456789abcdef",
+                "GET https://vault.example.com:8200/v1/auth/ldap/users/ann@example.com",
+                "password authentication failed for user \"ann\"",
                 "no handler for route \"lab/a/\""
             })
     void ordinaryWordsStay(String words) {
@@ -48,5 +50,15 @@ class TokenRedactorTest {
 
             assertEquals("<h1>X-Vault-Token: ***</h1>", ((Part.Unreadable<?>) facts).why().words());
         }
+    }
+
+    @Test
+    void passwordsInTheErrorsOfDatabaseDriversAreBlanked() {
+        assertEquals(
+                "parse \"postgres://***@db:5432/app\": invalid",
+                redactor.out("parse \"postgres://ann:p@s/s@db:5432/app\": invalid"));
+        assertEquals(
+                "`host=db password=*** user=ann Password=*** PWD=***`",
+                redactor.out("`host=db password='two words' user=ann Password=a;b PWD=c`"));
     }
 }
