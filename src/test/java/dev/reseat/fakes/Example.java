@@ -143,11 +143,20 @@ public final class Example {
     /// A complete snapshot of three nodes, read with a token that may reload.
     public static ClusterSnapshot snapshot(
             ServerTraits traits, List<Mount> mounts, List<Plugin> rows) {
+        NodeRole standby =
+                traits.product() == Product.VAULT_ENTERPRISE
+                        ? NodeRole.PERFORMANCE_STANDBY
+                        : NodeRole.STANDBY;
         return ClusterSnapshot.awaited(traits, "vault-cluster-1", Namespace.ROOT, START)
                 .withCatalog(known(new Catalog(rows, List.of())))
                 .withSecrets(known(mounts.stream().filter(m -> !m.path().isAuth()).toList()))
                 .withAuths(known(mounts.stream().filter(m -> m.path().isAuth()).toList()))
-                .withNodes(known(threeNodes()))
+                .withNodes(
+                        known(
+                                List.of(
+                                        node("bao-0", NodeRole.ACTIVE),
+                                        node("bao-1", standby),
+                                        node("bao-2", standby))))
                 .withToken(known(token()))
                 .withRights(known(new Rights(Map.of(Rights.RELOAD, Set.of("update")))))
                 .withRaft(denied("read on sys/storage/raft/configuration"))

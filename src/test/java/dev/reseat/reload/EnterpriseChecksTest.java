@@ -5,6 +5,7 @@ import static dev.reseat.reload.Check.Level.NOTE;
 import static dev.reseat.reload.Check.Level.WARNING;
 import static dev.reseat.reload.CheckedPlans.assertSays;
 import static dev.reseat.reload.CheckedPlans.assertSilent;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.Plans;
@@ -32,6 +33,10 @@ class EnterpriseChecksTest {
                                         Example.node("v-2", NodeRole.STANDBY))));
         assertSays(CheckedPlans.global(mixed), NOTE, Code.NEEDS_FILE, "v-2");
         assertSilent(CheckedPlans.global(mixed), Code.NEEDS_FILE, "v-1");
+        assertEquals(
+                List.of("v-0", "v-1"),
+                CheckedPlans.global(mixed).nodes().stream().map(PlannedNode::name).toList());
+        assertSilent(CheckedPlans.global(mixed), Code.UNSEEN_NODES, "v-2");
         assertSays(Plans.stepDown(mixed), WARNING, Code.SUCCESSOR_NEEDS_FILES, "docs v2.0.0");
     }
 

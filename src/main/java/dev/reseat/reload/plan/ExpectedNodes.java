@@ -48,7 +48,7 @@ final class ExpectedNodes {
         }
         String unseen = unseen(traits);
         for (Node n : nodes) {
-            if (first.is(n) || absent(snapshot, n)) {
+            if (first.is(n) || absent(snapshot, n) || runsNoPlugins(traits, n)) {
                 continue;
             }
             String why = unseen == null ? n.troubled().map(_ -> why(n)).orElse(null) : unseen;
@@ -60,6 +60,13 @@ final class ExpectedNodes {
                         && isUnnamedStandby(snapshot)
                 ? withUnnamed(columns, connected)
                 : columns;
+    }
+
+    /// On Vault Enterprise, only performance standbys run plugins. A node that doesn't answer may be one.
+    private static boolean runsNoPlugins(ServerTraits traits, Node node) {
+        return traits.standbys() == ServerTraits.Standbys.SHOW_REPLICATED_STATE
+                && node.role() == NodeRole.STANDBY
+                && node.troubled().isEmpty();
     }
 
     /// Returns true if the cluster is read through a standby that answers for itself, but doesn't tell which one it is.
