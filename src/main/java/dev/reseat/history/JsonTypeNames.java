@@ -39,6 +39,7 @@ final class JsonTypeNames {
                     new NamedType(ReloadEvent.TakenOver.class, TAKEN_OVER),
                     new NamedType(ReloadEvent.CheckedAgain.class, CHECKED_AGAIN),
                     new NamedType(ReloadEvent.Inspected.class, "inspected"),
+                    new NamedType(ReloadEvent.Requesting.class, "requesting"),
                     new NamedType(ReloadEvent.Requested.class, "requested"),
                     new NamedType(ReloadEvent.Tried.class, "tried"),
                     new NamedType(ReloadEvent.Listed.class, "listed"),

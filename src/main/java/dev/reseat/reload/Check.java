@@ -161,6 +161,8 @@ public record Check(
         SUCCESSOR_UNCHECKED,
         SUCCESSOR_CANNOT_START,
         SUCCESSOR_NEEDS_FILES,
+        /// Database connections may use external plugins, and nothing shows that the next active node starts them.
+        SUCCESSOR_OPENS_CONNECTIONS,
 
         // Changes of the catalog
         /// See [CatalogGuard].
@@ -168,6 +170,8 @@ public record Check(
         /// The server's configuration must not declare this version later.
         NEVER_DECLARE,
         DECLARATIONS_UNREAD,
+        /// The registration may overwrite an entry.
+        CATALOG_UNREAD,
         REPLACES_BUILTIN,
         ALREADY_REGISTERED,
         REPLACES_FILE,

@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /// Checks the connections of reloaded database engines.
 ///
@@ -65,7 +66,9 @@ final class ConnectionWatcher {
     }
 
     /// Checks the engines of a step that has ended.
-    void after(Step step) {
+    ///
+    /// @param stopped true once the run must change nothing more
+    void after(Step step, BooleanSupplier stopped) {
         ReloadRun run = recorder.run();
         // After any other answer, connections may still be open, and a reset could take them down.
         boolean closed =
@@ -79,7 +82,7 @@ final class ConnectionWatcher {
                     step.nodes().stream()
                             .anyMatch(n -> run.cells().at(m, n).probe() instanceof Probe.Serves);
             if (mount.hasConnections() && responds && run.steps().get(step.number()).touched()) {
-                engine(mount.path(), nodes, closed, Map.of());
+                engine(mount.path(), nodes, () -> closed && !stopped.getAsBoolean(), Map.of());
             }
         }
     }
@@ -94,7 +97,8 @@ final class ConnectionWatcher {
                 check.results().forEach(r -> earlier.put(r.connection(), r));
             }
         }
-        ConnectionResults.engines(recorder.run()).forEach(e -> engine(e, nodes, false, earlier));
+        ConnectionResults.engines(recorder.run())
+                .forEach(e -> engine(e, nodes, () -> false, earlier));
     }
 
     private boolean opens(PlannedNode node) {
@@ -106,7 +110,7 @@ final class ConnectionWatcher {
     private void engine(
             MountPath engine,
             List<PlannedNode> nodes,
-            boolean closed,
+            BooleanSupplier mayReset,
             Map<Config, ConnectionResult> earlier) {
         if (nodes.isEmpty() || !watching.getAsBoolean()) {
             return;
@@ -156,7 +160,7 @@ final class ConnectionWatcher {
                 bySetting.values().stream()
                         .flatMap(same ->
                                 (opens(node)
-                                                ? atActive(same, node, closed, earlier)
+                                                ? atActive(same, node, mayReset, earlier)
                                                 : atStandby(same, node))
                                         .stream())
                         .forEach(r -> results.put(r.connection(), r));
@@ -193,25 +197,18 @@ final class ConnectionWatcher {
     private List<ConnectionResult> atActive(
             List<DatabaseConnection> same,
             PlannedNode node,
-            boolean closed,
+            BooleanSupplier mayReset,
             Map<Config, ConnectionResult> earlier) {
         if (builtin(same.getFirst())) {
             return same.stream().map(c -> result(c, State.BUILTIN, "")).toList();
         }
-        Map<DatabaseConnection, ConnectionResult> opened = closed ? open(same, node) : Map.of();
-        Optional<ConnectionResult> shown =
-                opened.values().stream()
-                        .reduce((_, last) -> last)
-                        .filter(r -> r.state() != State.UNKNOWN);
+        Map<DatabaseConnection, ConnectionResult> opened = open(same, node, mayReset);
+        Optional<ConnectionResult> last = opened.values().stream().reduce((_, later) -> later);
+        Optional<ConnectionResult> shown = last.filter(r -> r.state() != State.UNKNOWN);
         Optional<String> missing =
                 shown.isEmpty() && !same.stream().allMatch(ConnectionWatcher::runs)
                         ? missing(program(same.getFirst(), node))
                         : Optional.empty();
-        String untried =
-                opened.values().stream()
-                        .map(ConnectionResult::words)
-                        .findFirst()
-                        .orElse("the server doesn’t report whether its plugin runs");
         List<ConnectionResult> results = new ArrayList<>();
         for (DatabaseConnection c : same) {
             ConnectionResult own = opened.get(c);
@@ -220,11 +217,11 @@ final class ConnectionWatcher {
                     was != null && was.version().equals(version(c)) && was.state() != State.UNKNOWN;
             if (own != null && own.state() != State.UNKNOWN) {
                 results.add(own);
+            } else if (runs(c) && was != null && stays && was.state() != State.CANNOT_START) {
+                results.add(was);
             } else if (runs(c)) {
-                results.add(
-                        was != null && stays && was.state() != State.CANNOT_START
-                                ? was
-                                : started(c));
+                // A new version can run and still fail to connect. Only a reset shows that.
+                results.add(shown.isPresent() || !changes(c) ? started(c) : untried(c, last, was));
             } else if (shown.isPresent()) {
                 results.add(
                         shown.get().state() == State.CANNOT_START
@@ -237,15 +234,26 @@ final class ConnectionWatcher {
                                 State.CANNOT_START,
                                 missing.orElse(was != null && was.down() ? was.words() : "")));
             } else {
-                results.add(was != null && stays ? was : result(c, State.UNKNOWN, untried));
+                results.add(was != null && stays ? was : untried(c, last, was));
             }
         }
         return results;
     }
 
+    private ConnectionResult untried(
+            DatabaseConnection c,
+            Optional<ConnectionResult> reset,
+            @Nullable ConnectionResult was) {
+        String why =
+                reset.or(() -> Optional.ofNullable(was).filter(r -> r.state() == State.UNKNOWN))
+                        .map(ConnectionResult::words)
+                        .orElse("Reseat didn’t open it, and a reading doesn’t show that it works");
+        return result(c, State.UNKNOWN, why);
+    }
+
     /// Opens one of these connections, and another one if only its database fails. Skips those that are seen to run as before.
     private Map<DatabaseConnection, ConnectionResult> open(
-            List<DatabaseConnection> same, PlannedNode node) {
+            List<DatabaseConnection> same, PlannedNode node, BooleanSupplier mayReset) {
         Map<DatabaseConnection, ConnectionResult> opened = new LinkedHashMap<>();
         List<DatabaseConnection> doubtful =
                 same.stream()
@@ -254,14 +262,18 @@ final class ConnectionWatcher {
                         .limit(TRIES)
                         .toList();
         for (DatabaseConnection c : doubtful) {
-            if (!watching.getAsBoolean()) {
+            if (!mayReset.getAsBoolean()) {
                 break;
             }
             PlannedRequest wire = PlannedRequests.ofReset(config(c), plan.origin().namespace());
+            String request = wire.method() + " " + wire.path();
+            recorder.record((n, at) -> new ReloadEvent.Requesting(n, at, node.asked(), request));
+            if (!recorder.recorded()) {
+                break;
+            }
             Answer answer = cluster.send(node.asked(), wire);
-            recorder.record((n, at) ->
-                    new ReloadEvent.Requested(
-                            n, at, node.asked(), wire.method() + " " + wire.path(), answer));
+            recorder.record(
+                    (n, at) -> new ReloadEvent.Requested(n, at, node.asked(), request, answer));
             ConnectionResult result =
                     switch (answer) {
                         case Answer.Done _ ->
@@ -291,14 +303,19 @@ final class ConnectionWatcher {
     /// A standby passes requests for credentials on, also without the program (OpenBao 2.7.2). It needs that once it is active, and
     /// OpenBao from 2.7 tells whether it is there.
     private List<ConnectionResult> atStandby(List<DatabaseConnection> same, PlannedNode node) {
-        Optional<String> missing =
-                builtin(same.getFirst())
-                        ? Optional.empty()
-                        : missing(program(same.getFirst(), node));
-        return missing.stream()
-                .flatMap(
-                        words -> same.stream().map(c -> result(c, State.STANDBY_LACKS_FILE, words)))
-                .toList();
+        if (builtin(same.getFirst())
+                || !(program(same.getFirst(), node) instanceof Part.Unreadable<PluginProgram> row)
+                // Without the right there was nothing to read from the start.
+                || row.why() instanceof VaultFailure.Denied) {
+            return List.of();
+        }
+        Optional<String> missing = missing(row);
+        State state = missing.isPresent() ? State.STANDBY_LACKS_FILE : State.UNKNOWN;
+        String words =
+                missing.orElse(
+                        "%s doesn’t tell whether it has the program: %s"
+                                .formatted(node.name(), why(row)));
+        return same.stream().map(c -> result(c, state, words)).toList();
     }
 
     private Part<PluginProgram> program(DatabaseConnection c, PlannedNode node) {
@@ -324,9 +341,10 @@ final class ConnectionWatcher {
         return then != null && !then.running().isEmpty() && !version(c).isEmpty();
     }
 
+    /// Returns true unless the plan has seen it with the same version.
     private boolean changes(DatabaseConnection c) {
         PlannedConnection then = planned.get(config(c));
-        return then != null && then.read() && !then.before().equals(version(c));
+        return then == null || !then.read() || !then.before().equals(version(c));
     }
 
     private boolean builtin(DatabaseConnection c) {

@@ -93,15 +93,18 @@ final class CureVerdict {
         return right.capability() + (sudo ? " and sudo on " : " on ") + right.path();
     }
 
-    /// Decides a lost answer too by what the catalog has now.
+    /// Decides a lost answer too by what the catalog has now, unless it had the same before.
     private Verdict catalog(ReloadTarget.CatalogEntry entry) {
         boolean adds = !entry.removes();
         String label = entry.label();
         String done = label + (adds ? " is in the catalog" : " is no longer in the catalog");
+        boolean again = plan.says(Check.Code.ALREADY_REGISTERED);
+        String maybe = again ? label + " has its new arguments and environment" : done;
         String not = label + (adds ? " wasn’t registered" : " wasn’t removed");
         Optional<Verdict> trouble =
-                trouble(plan.steps().getFirst(), not, "It’s unknown whether " + done);
-        if (run.listed().isEmpty() || trouble.filter(t -> t.word() != UNKNOWN).isPresent()) {
+                trouble(plan.steps().getFirst(), not, "It’s unknown whether " + maybe);
+        if (run.listed().isEmpty()
+                || trouble.filter(t -> again || t.word() != UNKNOWN).isPresent()) {
             return trouble.orElse(
                     new Verdict(
                             ACCEPTED,
@@ -271,13 +274,18 @@ final class CureVerdict {
                     new VerdictSentences(run, List.of()).beside(PARTIAL, Detail.NONE),
                     List.of());
         }
-        return outside.now() != null && outside.now().untold().isEmpty()
+        String open =
+                joined(
+                        List.of(
+                                outside.now() != null && outside.now().untold().isEmpty()
+                                        ? ""
+                                        : "Not all plugins could be checked.",
+                                plan.says(Check.Code.SUCCESSOR_OPENS_CONNECTIONS)
+                                        ? "Database connections weren’t checked. Request credentials to see whether they open there."
+                                        : ""));
+        return open.isEmpty()
                 ? new Verdict(VERIFIED, active + ", and all external plugins answer.", "")
-                : new Verdict(
-                        ACCEPTED,
-                        Detail.UNCONFIRMED,
-                        active + ".",
-                        "Not all plugins could be checked.");
+                : new Verdict(ACCEPTED, Detail.UNCONFIRMED, active + ".", open);
     }
 
     private Optional<Verdict> notReloaded() {

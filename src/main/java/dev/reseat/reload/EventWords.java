@@ -56,6 +56,7 @@ public final class EventWords {
             case ReloadEvent.TakenOver e ->
                     e.node().isEmpty() ? "No node took over" : e.node() + " is active now";
             case ReloadEvent.CheckedAgain e -> "Checked again: " + checkedAgain(e, plan);
+            case ReloadEvent.Requesting e -> e.request() + " saved, not sent yet";
             case ReloadEvent.Requested e ->
                     e.request() + ": " + answer(name(e.asked(), plan), e.answer());
             case ReloadEvent.Tried e -> tried(e, plan);
@@ -238,6 +239,7 @@ public final class EventWords {
         return switch (event) {
             case ReloadEvent.Intended _, ReloadEvent.Sent _, ReloadEvent.Listed _ -> Weight.PLAIN;
             case ReloadEvent.Answered e -> weight(e.answer());
+            case ReloadEvent.Requesting _ -> Weight.PLAIN;
             case ReloadEvent.Requested e -> weight(e.answer());
             case ReloadEvent.Tried e ->
                     e.result() instanceof Probe.Serves ? Weight.GOOD : weight(e.result());

@@ -49,14 +49,26 @@ record MoveWatcher(Cluster cluster, Recorder recorder, RateLimit limit) {
     private Optional<Stop> pin(Connections move) {
         AtomicReference<Optional<Catalog>> catalog = new AtomicReference<>(Optional.empty());
         cluster.read(s -> catalog.set(s.catalog().known()));
-        return catalog.get()
-                .filter(c -> c.pinUnread(PluginType.DATABASE, move.plugin()).isEmpty())
-                .map(c ->
-                        c.pin(PluginType.DATABASE, move.plugin())
-                                .map(Catalog.Pin::version)
-                                .orElse(""))
-                .filter(now -> plan().connections().stream().anyMatch(c -> !c.pinned().equals(now)))
-                .map(now ->
+        Catalog read =
+                catalog.get()
+                        .filter(c -> c.pinUnread(PluginType.DATABASE, move.plugin()).isEmpty())
+                        .orElse(null);
+        if (read == null) {
+            // A plan without a pin needs no answer: the server refuses a version beside a pin.
+            boolean pinned =
+                    plan().steps().getFirst() instanceof Step.PinConnections
+                            || plan().connections().stream().anyMatch(c -> !c.pinned().isEmpty());
+            return pinned
+                    ? Stop.checkFailed(
+                            "Not sent, because the final check couldn’t read the pin of %s. Try again."
+                                    .formatted(move.plugin()))
+                    : Optional.empty();
+        }
+        String now =
+                read.pin(PluginType.DATABASE, move.plugin()).map(Catalog.Pin::version).orElse("");
+        return plan().connections().stream().allMatch(c -> c.pinned().equals(now))
+                ? Optional.empty()
+                : Optional.of(
                         DriftCheck.changed(
                                 move.plugin()
                                         + (now.isEmpty()

@@ -88,6 +88,7 @@ public final class Recorder {
     /// Returns true for what must survive a power cut: that a request is about to leave, and how it and the run ended.
     private static boolean durable(ReloadEvent event) {
         return event instanceof ReloadEvent.Intended
+                || event instanceof ReloadEvent.Requesting
                 || event instanceof ReloadEvent.Answered
                 || event instanceof ReloadEvent.Closed;
     }

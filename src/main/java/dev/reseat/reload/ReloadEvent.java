@@ -210,6 +210,12 @@ public sealed interface ReloadEvent {
         }
     }
 
+    /// A request that opens a database connection is about to be sent. It is on disk before the request leaves.
+    ///
+    /// @param request method and path
+    record Requesting(long number, Instant at, NodeAddress asked, String request)
+            implements ReloadEvent {}
+
     /// A request of a rehearsal, or one that opens a database connection, with its answer. Its body isn't recorded, because a
     /// plugin's arguments can be secret.
     ///

@@ -214,6 +214,10 @@ public record ReloadPlan(
         return checks.stream().filter(c -> c.code() == Check.Code.UNSEEN_NODES).toList();
     }
 
+    boolean says(Check.Code code) {
+        return checks.stream().anyMatch(c -> c.code() == code);
+    }
+
     /// The checks that still hold after a good reload.
     public List<Check> lasting() {
         return checks.stream().filter(Check::lasts).toList();

@@ -266,7 +266,8 @@ public final class RunExecution {
             new Succession(cluster, recorder, clock).follow(threads, () -> watching);
         }
         if (watching) {
-            new ConnectionWatcher(cluster, recorder, clock, () -> watching).after(step);
+            new ConnectionWatcher(cluster, recorder, clock, () -> watching)
+                    .after(step, () -> stopAsked);
             survey.after(step);
         } else {
             giveUpRest(step);
@@ -285,6 +286,8 @@ public final class RunExecution {
         boolean none = row instanceof Part.Unreadable<PluginProgram>(VaultFailure.NotFound _);
         row.known()
                 .map(PluginProgram::sha256)
+                // The event can't tell an entry without a sum from none.
+                .filter(sha256 -> !sha256.isEmpty())
                 .or(() -> none ? Optional.of("") : Optional.empty())
                 .ifPresent(sha256 ->
                         recorder.record((n, at) -> new ReloadEvent.Listed(n, at, sha256)));

@@ -61,6 +61,7 @@ final class RunFold {
                     ReloadEvent.CheckedAgain _,
                     ReloadEvent.Requested _,
                     ReloadEvent.Listed _,
+                    ReloadEvent.Requesting _,
                     ReloadEvent.ConnectionsChecked _,
                     ReloadEvent.Inspected _,
                     ReloadEvent.Tried _ ->

@@ -19,7 +19,7 @@ final class StopConditions {
                                 Code.UNCONFIRMED,
                                 first(run, number, place -> unconfirmed(run, place))))
                 .or(() -> stop(Code.UNCONFIRMED, silent(run)))
-                .or(() -> stop(Code.UNCONFIRMED, unreadMove(run)));
+                .or(() -> stop(Code.UNCONFIRMED, uncheckedConnection(run)));
     }
 
     /// Returns the first bad sign of a step. Empty if there is none.
@@ -51,14 +51,22 @@ final class StopConditions {
                 .map(node -> "other mounts no longer answer on " + node + ".");
     }
 
-    /// The user has accepted the connections that the server doesn't test, but not one that can't be read after its move.
-    private static Optional<String> unreadMove(ReloadRun run) {
-        return run.connectionChecks().reversed().stream()
-                .limit(run.plan().changesSettings() ? 1 : 0)
-                .flatMap(check -> check.results().stream())
-                .filter(r -> r.state() == ConnectionResult.State.UNKNOWN)
-                .findFirst()
-                .map(r -> r.connection() + " couldn’t be checked.");
+    /// The user has accepted the connections that the server doesn't test, and unread ones if the plan warned of them.
+    private static Optional<String> uncheckedConnection(ReloadRun run) {
+        for (ReloadEvent.ConnectionsChecked check : run.connectionChecks()) {
+            boolean accepted = run.plan().says(Check.Code.CONNECTIONS_UNREAD);
+            for (ConnectionResult r : check.results()) {
+                if (r.state() == ConnectionResult.State.UNKNOWN
+                        && !(accepted && r.plugin().isEmpty())) {
+                    return Optional.of(r.connection() + " couldn’t be checked.");
+                }
+            }
+            if (!accepted && !check.untold().isEmpty()) {
+                return Optional.of(
+                        "not all connections of " + check.engine() + " could be checked.");
+            }
+        }
+        return Optional.empty();
     }
 
     private static Optional<String> reported(ReloadRun run) {

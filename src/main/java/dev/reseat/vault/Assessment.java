@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// State of every mount in a snapshot, derived from what its next start would run. Computed once per snapshot, on a
 /// background thread.
@@ -221,6 +222,18 @@ public final class Assessment {
 
     public Optional<Assessed> mount(MountPath path) {
         return Optional.ofNullable(byPath.get(path));
+    }
+
+    /// Adds the mounts that only the reading of all namespaces has to [ClusterSnapshot#mayRun].
+    public List<MountLocation> mayRun(Plugin row) {
+        if (row.builtin() || !row.build().version().isEmpty()) {
+            return List.of();
+        }
+        Stream<MountLocation> listed =
+                mounts.stream()
+                        .filter(a -> row.mayRunAt(a.mount().path(), a.mount().plugin()))
+                        .map(Assessed::location);
+        return Stream.concat(snapshot.mayRun(row).stream(), listed).distinct().sorted().toList();
     }
 
     /// The mounts that a node doesn't run as it should.

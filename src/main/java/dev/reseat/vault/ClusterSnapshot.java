@@ -2,6 +2,7 @@ package dev.reseat.vault;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -82,6 +83,24 @@ public record ClusterSnapshot(
             }
         }
         return programs;
+    }
+
+    /// Lists the database engines that may have connections whose plugin is unknown.
+    public List<MountPath> unreadEngines() {
+        Databases read = databases.known().orElse(null);
+        Set<MountPath> gaps = new HashSet<>();
+        if (read != null) {
+            read.closed().forEach(c -> gaps.add(c.engine()));
+            read.connections().stream().filter(c -> !c.read()).forEach(c -> gaps.add(c.engine()));
+        }
+        return secrets.known().orElse(List.of()).stream()
+                .filter(m -> m.plugin().equals(Databases.ENGINE))
+                .map(Mount::path)
+                .filter(e ->
+                        read == null
+                                || gaps.contains(e)
+                                || (read.cut() && !read.readAt().containsKey(e)))
+                .toList();
     }
 
     /// Finds the mounts of all namespaces that may run a row, although the server doesn't name their plugin.

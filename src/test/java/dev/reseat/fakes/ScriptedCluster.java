@@ -3,6 +3,7 @@ package dev.reseat.fakes;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.Step;
 import dev.reseat.servers.Await;
+import dev.reseat.vault.AllNamespaces;
 import dev.reseat.vault.Answer;
 import dev.reseat.vault.Catalog;
 import dev.reseat.vault.ClusterSnapshot;
@@ -33,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -73,6 +75,8 @@ public final class ScriptedCluster extends PartialCluster {
             };
     private BiFunction<MountPath, String, DatabaseConnection> connections =
             DatabaseConnection::named;
+    private Part<List<String>> connectionNames = Example.known(List.of());
+    private AllNamespaces namespaces = AllNamespaces.AWAITED;
     private Probes probes = (_, _, _) -> RecordedCalls.SERVES;
     private Supplier<Part<List<Node>>> nodes = () -> Example.known(Example.threeNodes());
     private ExternalMounts external = ExternalMounts.NONE;
@@ -114,6 +118,27 @@ public final class ScriptedCluster extends PartialCluster {
 
     public void connections(BiFunction<MountPath, String, DatabaseConnection> script) {
         connections = script;
+    }
+
+    /// Sets what each database engine lists.
+    public ScriptedCluster connectionNames(Part<List<String>> listed) {
+        connectionNames = listed;
+        return this;
+    }
+
+    @Override
+    public Part<List<String>> listConnections(NodeAddress node, MountPath engine) {
+        return connectionNames;
+    }
+
+    public ScriptedCluster allNamespaces(AllNamespaces read) {
+        namespaces = read;
+        return this;
+    }
+
+    @Override
+    public void readAllNamespaces(Consumer<AllNamespaces> partly, BooleanSupplier cancelled) {
+        partly.accept(namespaces);
     }
 
     @Override
@@ -328,7 +353,9 @@ public final class ScriptedCluster extends PartialCluster {
     }
 
     @Override
-    public void forgetKept() {}
+    public void forgetKept() {
+        note("forget");
+    }
 
     @Override
     public boolean holdsReload() {

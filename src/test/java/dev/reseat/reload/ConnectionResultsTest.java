@@ -113,7 +113,7 @@ class ConnectionResultsTest {
                         PluginType.DATABASE, "oracle-db", Example.build("v0.11.0"));
         ReloadPlan plan =
                 Plans.of(
-                        SampleCluster.reachable(),
+                        SampleCluster.reachable().withTraits(Example.VAULT_1_20),
                         new ReloadChoice(removal, ReloadScope.LOCAL, Pace.CAREFUL));
 
         assertTrue(plan.checks().stream().anyMatch(c -> c.code() == Check.Code.VERSION_IN_USE));

@@ -156,6 +156,13 @@ class InheritanceTest {
         ClusterSnapshot snapshot = snapshot(Map.of(USED, new Launch(1, "", ""), HIGHER, PLAIN));
         assertSilent(CheckedPlans.local(snapshot), Code.ARGUMENTS_DROPPED);
         assertSays(
+                Plans.of(
+                        snapshot(Map.of(HIGHER, PLAIN)),
+                        Plans.moving(CheckedPlans.local(snapshot).choice(), "v2.0.0")),
+                NOTE,
+                Code.LAUNCH_UNREAD,
+                "docs v1.0.0");
+        assertSays(
                 Plans.of(snapshot, Plans.moving(CheckedPlans.local(snapshot).choice(), "v2.0.0")),
                 WARNING,
                 Code.ARGUMENTS_DROPPED,

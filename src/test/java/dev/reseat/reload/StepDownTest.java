@@ -49,8 +49,12 @@ class StepDownTest {
                 List.of(Example.row("docs/", "docs", Plans.OLD)));
     }
 
-    /// The second node leads once the request has arrived.
     private ScriptedCluster cluster(ReloadPlan plan) {
+        return cluster(stage, plan);
+    }
+
+    /// The second node leads once the request has arrived.
+    static ScriptedCluster cluster(SimulatedRun stage, ReloadPlan plan) {
         ScriptedCluster cluster = stage.cluster(plan);
 
         return cluster.external(

@@ -1,27 +1,19 @@
 package dev.reseat.reload.plan;
 
 import dev.reseat.reload.CatalogGuard;
+import dev.reseat.reload.Check;
 import dev.reseat.reload.Check.Code;
-import dev.reseat.reload.Plurals;
 import dev.reseat.reload.ReloadTarget;
+import dev.reseat.reload.RemovalChecks;
 import dev.reseat.reload.Risk;
 import dev.reseat.vault.Assessment;
-import dev.reseat.vault.Assessment.Assessed;
 import dev.reseat.vault.Catalog;
-import dev.reseat.vault.ClusterSnapshot;
-import dev.reseat.vault.ExternalMounts;
 import dev.reseat.vault.Mount;
-import dev.reseat.vault.MountLocation;
-import dev.reseat.vault.Part;
 import dev.reseat.vault.Plugin;
-import dev.reseat.vault.PluginBuild;
-import dev.reseat.vault.PluginType;
 import dev.reseat.vault.Rights;
 import dev.reseat.vault.ServerTraits;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 
 /// Checks a change of the plugin catalog before it is sent.
 record CatalogChangeChecks(Assessment assessment, CheckList found) {
@@ -110,6 +102,14 @@ record CatalogChangeChecks(Assessment assessment, CheckList found) {
                     "Without a version, this plugin replaces the server’s own "
                             + r.name()
                             + " for all mounts that have no version set.");
+        }
+        same = same.filter(p -> !p.builtin());
+        if (catalog().isEmpty()) {
+            found.warn(
+                    Risk.NO_WAY_BACK,
+                    Code.CATALOG_UNREAD,
+                    "Reseat couldn’t read the catalog. If %s is already there, this may overwrite it, with its arguments and environment."
+                            .formatted(r.label()));
         } else if (same.isPresent() && same.get().build().equals(r.build())) {
             found.note(
                     Code.ALREADY_REGISTERED,
@@ -141,74 +141,14 @@ record CatalogChangeChecks(Assessment assessment, CheckList found) {
         }
     }
 
-    private void removal(ReloadTarget.CatalogEntry r) {
-        ClusterSnapshot snapshot = assessment.snapshot();
-        Part<List<Mount>> table =
-                r.type() == PluginType.AUTH ? snapshot.auths() : snapshot.secrets();
-        if (table.known().isEmpty()) {
-            found.stop(
-                    Code.MOUNTS_UNREAD,
-                    "Reseat can’t tell whether %s is in use, because the mounts haven’t been read."
-                            .formatted(r.label()));
-        }
-        Set<MountLocation> using = new TreeSet<>();
-        boolean last = catalog().filter(c -> c.versions(r.type(), r.name()).size() > 1).isEmpty();
-        for (Assessed a : assessment.mounts()) {
-            if (uses(a, r, last)) {
-                using.add(a.location());
+    private void removal(ReloadTarget.CatalogEntry entry) {
+        for (Check check : new RemovalChecks(assessment, entry).all()) {
+            if (check.level() == Check.Level.STOP) {
+                found.add(check);
+            } else {
+                found.warn(
+                        check.code() == Code.UNNAMED_MOUNTS ? Risk.FAILS : Risk.HITS_OTHERS, check);
             }
         }
-        for (ExternalMounts.Row row : snapshot.external().rows()) {
-            if (row.mount().path().type() == r.type()
-                    && row.plugin().equals(r.name())
-                    && row.running().version().equals(r.build().version())) {
-                using.add(row.mount());
-            }
-        }
-        if (!using.isEmpty()) {
-            found.stop(
-                    Code.VERSION_IN_USE,
-                    r.label()
-                            + " is in use by "
-                            + Plurals.some(using.stream().map(MountLocation::fullPath).toList())
-                            + ", which couldn’t start again without it.");
-        }
-        List<MountLocation> unnamed =
-                snapshot.mayRun(new Plugin(r.type(), r.name(), r.build(), false, ""));
-        if (!unnamed.isEmpty()) {
-            found.warn(
-                    Risk.FAILS,
-                    Code.UNNAMED_MOUNTS,
-                    "%s may run %s, and couldn’t start again without it. The server doesn’t name the plugin of mounts from before Vault 1.0."
-                            .formatted(
-                                    Plurals.some(
-                                            unnamed.stream().map(MountLocation::fullPath).toList()),
-                                    r.label()));
-        }
-        catalog()
-                .flatMap(c -> c.pin(r.type(), r.name()))
-                .filter(pin -> pin.version().equals(r.build().version()))
-                .ifPresent(_ ->
-                        found.stop(Code.VERSION_PINNED, r.name() + " is pinned to this version."));
-        if (table instanceof Part.Partial<?>
-                || (assessment.all().isEmpty() && snapshot.traits().namespaces())) {
-            found.warn(
-                    Risk.HITS_OTHERS,
-                    Code.USES_UNREAD,
-                    "Reseat hasn’t read which versions all other mounts are set to. If one is set to "
-                            + r.label()
-                            + ", it can’t start again.");
-        }
-    }
-
-    /// @param last true if the plugin has no other version for `latest` to stand for
-    private static boolean uses(Assessed mount, ReloadTarget.CatalogEntry r, boolean last) {
-        PluginBuild running = mount.mount().running();
-        return mount.mount().path().type() == r.type()
-                && mount.mount().plugin().equals(r.name())
-                && !mount.mount().alwaysBuiltin()
-                && (mount.mount().configuredVersion().equals(r.build().version())
-                        || (last && mount.mount().followsLatest())
-                        || r.build().equals(running));
     }
 }

@@ -49,17 +49,21 @@ final class Checks {
                 new NodeChecks(snapshot, plan, found).stepDown();
                 StandbyFiles.ofPlainStandbys(snapshot, found)
                         .ifPresent(files -> files.forStepDown(plan));
+                new StandbyFiles(snapshot, found).forConnections(plan);
             }
             case ReloadTarget.CatalogEntry entry -> {
                 token();
                 new CatalogChangeChecks(assessment, found).add(entry);
-                new ConnectionChecks(snapshot, plan, found).removal(entry);
                 new StandbyFiles(snapshot, found).forRegistration(plan, entry);
             }
             case ReloadTarget.Connections c -> {
                 token();
                 findings.checks().forEach(found::add);
                 new ConnectionChecks(snapshot, plan, found).move(c);
+                snapshot.catalog()
+                        .known()
+                        .ifPresent(
+                                catalog -> new LaunchChecks(assessment, catalog, found).move(plan));
             }
             case ReloadTarget.OfPlugin _, ReloadTarget.OfMounts _, ReloadTarget.Rehearsal _ ->
                     reload();

@@ -6,7 +6,6 @@ import dev.reseat.reload.PlannedConnection;
 import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.Plurals;
 import dev.reseat.reload.ReloadPlan;
-import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.ReloadTarget.Connections;
 import dev.reseat.reload.ReloadTarget.Connections.Config;
 import dev.reseat.reload.Risk;
@@ -31,7 +30,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/// Checks the database connections that a plan closes, or whose plugin it removes.
+/// Checks the database connections that a plan closes.
 record ConnectionChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) {
     /// Checks the connections of the engines that the plan reloads.
     void reload() {
@@ -112,36 +111,6 @@ record ConnectionChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList fou
                         plan.nodes().stream().map(PlannedNode::name).toList(),
                         "%s isn’t in the catalog, so a reload would take %s down."
                                 .formatted(program, Plurals.some(labels))));
-    }
-
-    /// Checks that no connection needs a catalog entry that is removed.
-    void removal(ReloadTarget.CatalogEntry entry) {
-        if (!entry.removes() || entry.type() != PluginType.DATABASE) {
-            return;
-        }
-        Databases databases = snapshot.databases().known().orElse(Databases.NONE);
-        String version = entry.build().version();
-        List<String> using =
-                databases.using(entry.name()).stream()
-                        .filter(c -> c.version().equals(version) || version.equals(c.running()))
-                        .map(DatabaseConnection::label)
-                        .toList();
-        if (!using.isEmpty()) {
-            found.stop(
-                    Code.VERSION_IN_USE,
-                    "%s is in use by %s, which couldn’t open again without it."
-                            .formatted(entry.label(), Plurals.some(using)));
-        }
-        if (snapshot.databases().known().isEmpty()
-                || databases.cut()
-                || !databases.closed().isEmpty()
-                || plan.traits().namespaces()) {
-            found.warn(
-                    Risk.HITS_OTHERS,
-                    Code.CONNECTIONS_UNREAD,
-                    "A database connection that Reseat hasn’t read, here or in another namespace, may use %s. It couldn’t open again."
-                            .formatted(entry.label()));
-        }
     }
 
     /// Checks a move of connections to another version.

@@ -11,6 +11,7 @@ import dev.reseat.vault.ClusterSnapshot;
 import dev.reseat.vault.ExternalMounts;
 import dev.reseat.vault.Mount;
 import dev.reseat.vault.NextStart;
+import dev.reseat.vault.Part;
 import dev.reseat.vault.PluginType;
 import dev.reseat.vault.Versions;
 import java.util.ArrayList;
@@ -54,7 +55,14 @@ public final class LatestMounts {
                                     one ? "it starts" : "they start",
                                     version));
         }
-        List<String> unread = unread(now, type, name);
+        List<String> unread = new ArrayList<>(unread(now, type, name));
+        ClusterSnapshot snapshot = now.snapshot();
+        Part<List<Mount>> table = type == PluginType.AUTH ? snapshot.auths() : snapshot.secrets();
+        if (snapshot.traits().takesLatest()
+                && type != PluginType.DATABASE
+                && !(table instanceof Part.Known<?>)) {
+            unread.addFirst("all mounts here");
+        }
         if (!unread.isEmpty()) {
             sentences.add(
                     "Reseat hasn’t read the setting of %s. Mounts that are set to latest start %s by themselves."

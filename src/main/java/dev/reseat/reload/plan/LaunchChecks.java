@@ -1,6 +1,7 @@
 package dev.reseat.reload.plan;
 
 import dev.reseat.reload.Check.Code;
+import dev.reseat.reload.PlannedConnection;
 import dev.reseat.reload.Plurals;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadTarget.CatalogEntry;
@@ -10,7 +11,11 @@ import dev.reseat.vault.Assessment;
 import dev.reseat.vault.Catalog;
 import dev.reseat.vault.Launch;
 import dev.reseat.vault.Plugin;
+import dev.reseat.vault.PluginBuild;
+import dev.reseat.vault.PluginType;
+import java.util.LinkedHashSet;
 import java.util.Optional;
+import java.util.Set;
 
 /// Checks that a new version doesn't silently lose the arguments, variables or container of the one in use.
 record LaunchChecks(Assessment assessment, Catalog catalog, CheckList found) {
@@ -47,9 +52,21 @@ record LaunchChecks(Assessment assessment, Catalog catalog, CheckList found) {
         }
     }
 
-    /// Compares the entries between which mounts move, whoever has registered or declared them.
+    /// Compares the entries between which mounts and connections move, whoever has registered or declared them.
     void move(ReloadPlan plan) {
-        for (PluginChange change : PluginChange.each(plan)) {
+        Set<PluginChange> changes = new LinkedHashSet<>(PluginChange.each(plan));
+        for (PlannedConnection c : plan.connections()) {
+            PluginBuild to = c.starts();
+            if (to != null && !to.builtin() && c.read() && c.changes()) {
+                changes.add(
+                        new PluginChange(
+                                PluginType.DATABASE,
+                                c.plugin(),
+                                new PluginBuild(c.before(), ""),
+                                to));
+            }
+        }
+        for (PluginChange change : changes) {
             Optional<Plugin> from =
                     catalog.row(change.type(), change.plugin(), change.from().version());
             Optional<Plugin> to =
@@ -63,6 +80,11 @@ record LaunchChecks(Assessment assessment, Catalog catalog, CheckList found) {
                         change.to().label(),
                         next.get(),
                         to.flatMap(catalog::file).isPresent());
+            } else if (from.filter(p -> !p.builtin()).isPresent() && !from.equals(to)) {
+                found.note(
+                        Code.LAUNCH_UNREAD,
+                        "Reseat couldn’t read whether %s keeps the arguments and container of %s."
+                                .formatted(change.to().label(), from.orElseThrow().fullName()));
             }
         }
     }

@@ -11,6 +11,8 @@ import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.Risk;
 import dev.reseat.vault.Catalog;
 import dev.reseat.vault.ClusterSnapshot;
+import dev.reseat.vault.DatabaseConnection;
+import dev.reseat.vault.Databases;
 import dev.reseat.vault.EntrySource;
 import dev.reseat.vault.Mount;
 import dev.reseat.vault.NextStart;
@@ -20,6 +22,7 @@ import dev.reseat.vault.NodeRole;
 import dev.reseat.vault.Part;
 import dev.reseat.vault.Plugin;
 import dev.reseat.vault.PluginErrorGuide;
+import dev.reseat.vault.PluginType;
 import dev.reseat.vault.Raft;
 import dev.reseat.vault.ServerTraits;
 import java.util.LinkedHashSet;
@@ -236,11 +239,54 @@ final class StandbyFiles {
                                     + " there go down. Check first: "
                                     + Plurals.some(programs.stream().map(Plugin::fullName).toList())
                                     + ".",
-                            programs.stream()
-                                    .map(p -> command(plan, p, named()))
-                                    .filter(command -> !command.isEmpty())
-                                    .collect(Collectors.joining("\n"))));
+                            commands(plan, programs)));
         }
+    }
+
+    /// Warns of the database connections that the next active node opens. No standby does that, whatever else it runs.
+    void forConnections(ReloadPlan plan) {
+        Set<Plugin> programs = new LinkedHashSet<>();
+        Set<String> names = new LinkedHashSet<>();
+        for (DatabaseConnection c :
+                snapshot.databases().known().orElse(Databases.NONE).connections()) {
+            if (c.next(snapshot.catalog()) instanceof NextStart.Row(var row, _)) {
+                if (!row.builtin()) {
+                    programs.add(row);
+                    names.add(row.fullName());
+                }
+            } else if (c.read()) {
+                names.add((c.plugin() + " " + c.version()).strip());
+            }
+        }
+        boolean onlyBuiltins =
+                snapshot.catalog()
+                        .known()
+                        .filter(c ->
+                                c.plugins().stream()
+                                        .noneMatch(p ->
+                                                p.type() == PluginType.DATABASE && !p.builtin()))
+                        .isPresent();
+        if (!onlyBuiltins) {
+            snapshot.unreadEngines().forEach(engine -> names.add("the plugins of " + engine));
+        }
+        if (!names.isEmpty()) {
+            found.warn(
+                    Risk.NODE_RESTARTS,
+                    new Check(
+                            Check.Level.WARNING,
+                            Code.SUCCESSOR_OPENS_CONNECTIONS,
+                            standbys,
+                            "Database connections stop issuing credentials if the next active node can’t start their plugin, and Reseat won’t notice. Check first: %s."
+                                    .formatted(Plurals.some(names)),
+                            commands(plan, programs)));
+        }
+    }
+
+    private String commands(ReloadPlan plan, Set<Plugin> programs) {
+        return programs.stream()
+                .map(p -> command(plan, p, named()))
+                .filter(command -> !command.isEmpty())
+                .collect(Collectors.joining("\n"));
     }
 
     private String file(Plugin row) {

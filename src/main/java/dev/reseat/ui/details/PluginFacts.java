@@ -102,7 +102,7 @@ record PluginFacts(
                                                         .toList(),
                                                 !pin.isEmpty() && pin.equals(r.build().version()),
                                                 catalog.filter(c -> c.declared(r)).isPresent(),
-                                                assessment.snapshot().mayRun(r)))
+                                                assessment.mayRun(r)))
                                 .toList(),
                         mounts,
                         MissingItem.unreadable(assessment.snapshot().catalog()).orElse(""),

@@ -139,16 +139,17 @@ public final class PluginsModel {
                                 p,
                                 mounts.getOrDefault(
                                         new DetailsTarget.OfPlugin(p.type(), p.name()), List.of()),
-                                assessment.snapshot()))
+                                assessment))
                 .toList();
     }
 
-    private static PluginRow row(Plugin plugin, List<Assessed> mounts, ClusterSnapshot snapshot) {
+    private static PluginRow row(Plugin plugin, List<Assessed> mounts, Assessment assessment) {
+        ClusterSnapshot snapshot = assessment.snapshot();
         List<Assessed> running = mounts.stream().filter(m -> plugin.runsAt(m.mount())).toList();
         @Nullable Integer count =
                 plugin.type() == PluginType.DATABASE
                         ? connections(plugin, snapshot)
-                        : running.isEmpty() && !snapshot.mayRun(plugin).isEmpty()
+                        : running.isEmpty() && !assessment.mayRun(plugin).isEmpty()
                                 ? null
                                 : Integer.valueOf(running.size());
         List<MountPath> reloadable =

@@ -110,6 +110,18 @@ class DetailsPicturesTest {
                                         .open(plugin(PluginType.SECRET, "old-pki")),
                         "legacy/ may run it"),
                 picture(
+                        "details-without-sum",
+                        w -> w.show(OddEntries.snapshot()).open(mount("certs/")),
+                        "acme"),
+                picture(
+                        "details-latest",
+                        w -> w.show(OddEntries.snapshot()).open(mount("docs/")),
+                        "latest"),
+                picture(
+                        "details-plugin-without-sum",
+                        w -> w.show(OddEntries.snapshot()).open(plugin(PluginType.SECRET, "acme")),
+                        "certs/"),
+                picture(
                         "details-own-engine",
                         w -> w.show(OddEntries.snapshot()).open(mount("secret/")),
                         "builtin"),

@@ -1,0 +1,172 @@
+package dev.reseat.reload;
+
+import dev.reseat.reload.Check.Code;
+import dev.reseat.reload.Check.Level;
+import dev.reseat.reload.ReloadTarget.CatalogEntry;
+import dev.reseat.vault.AllNamespaces;
+import dev.reseat.vault.Assessment;
+import dev.reseat.vault.Assessment.Assessed;
+import dev.reseat.vault.Catalog;
+import dev.reseat.vault.ClusterSnapshot;
+import dev.reseat.vault.DatabaseConnection;
+import dev.reseat.vault.Databases;
+import dev.reseat.vault.ExternalMounts;
+import dev.reseat.vault.Mount;
+import dev.reseat.vault.MountLocation;
+import dev.reseat.vault.MountPath;
+import dev.reseat.vault.Part;
+import dev.reseat.vault.Plugin;
+import dev.reseat.vault.PluginType;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/// Checks that nothing needs a catalog entry that is removed, because no server refuses that. The planner asks with its snapshot,
+/// and [CatalogGuard] asks again with a new one. A check names what is unread, so that another gap makes another check.
+public final class RemovalChecks {
+    private final Assessment assessment;
+    private final ClusterSnapshot snapshot;
+    private final CatalogEntry entry;
+    private final String version;
+    private final List<Check> found = new ArrayList<>();
+
+    public RemovalChecks(Assessment assessment, CatalogEntry entry) {
+        this.assessment = assessment;
+        this.snapshot = assessment.snapshot();
+        this.entry = entry;
+        this.version = entry.build().version();
+        uses();
+        unreadMounts();
+        if (entry.type() == PluginType.DATABASE) {
+            unreadConnections();
+        }
+    }
+
+    /// Lists stops and warnings, the uses first.
+    public List<Check> all() {
+        return List.copyOf(found);
+    }
+
+    private void uses() {
+        Optional<Catalog> catalog = snapshot.catalog().known();
+        boolean last =
+                catalog.filter(c -> c.versions(entry.type(), entry.name()).size() > 1).isEmpty();
+        Set<MountLocation> mounts = new TreeSet<>();
+        assessment.mounts().stream()
+                .filter(a -> usedBy(a.mount(), last))
+                .map(Assessed::location)
+                .forEach(mounts::add);
+        for (ExternalMounts.Row row : snapshot.external().rows()) {
+            if (row.mount().path().type() == entry.type()
+                    && row.plugin().equals(entry.name())
+                    && row.running().version().equals(version)) {
+                mounts.add(row.mount());
+            }
+        }
+        if (!mounts.isEmpty()) {
+            add(
+                    Level.STOP,
+                    Code.VERSION_IN_USE,
+                    "%s is in use by %s, which couldn’t start again without it."
+                            .formatted(entry.label(), names(mounts)));
+        }
+        List<String> connections =
+                snapshot.databases().known().orElse(Databases.NONE).using(entry.name()).stream()
+                        .filter(c -> c.version().equals(version) || version.equals(c.running()))
+                        .map(DatabaseConnection::label)
+                        .toList();
+        if (entry.type() == PluginType.DATABASE && !connections.isEmpty()) {
+            add(
+                    Level.STOP,
+                    Code.VERSION_IN_USE,
+                    "%s is in use by %s, which couldn’t open again without it."
+                            .formatted(entry.label(), Plurals.some(connections)));
+        }
+        if (catalog.flatMap(c -> c.pin(entry.type(), entry.name()))
+                .filter(pin -> pin.version().equals(version))
+                .isPresent()) {
+            add(Level.STOP, Code.VERSION_PINNED, entry.name() + " is pinned to this version.");
+        }
+        List<MountLocation> unnamed =
+                assessment.mayRun(new Plugin(entry.type(), entry.name(), entry.build(), false, ""));
+        if (!unnamed.isEmpty()) {
+            add(
+                    Level.WARNING,
+                    Code.UNNAMED_MOUNTS,
+                    "%s may run %s, and couldn’t start again without it. The server doesn’t name the plugin of mounts from before Vault 1.0."
+                            .formatted(names(unnamed), entry.label()));
+        }
+    }
+
+    /// @param last true if the plugin has no other version for `latest` to stand for
+    private boolean usedBy(Mount mount, boolean last) {
+        return mount.path().type() == entry.type()
+                && mount.plugin().equals(entry.name())
+                && !mount.alwaysBuiltin()
+                && (mount.configuredVersion().equals(version)
+                        || (last && mount.followsLatest())
+                        || entry.build().equals(mount.running()));
+    }
+
+    private void unreadMounts() {
+        Part<List<Mount>> table =
+                entry.type() == PluginType.AUTH ? snapshot.auths() : snapshot.secrets();
+        String danger = "If one is set to %s, it can’t start again.".formatted(entry.label());
+        if (table.known().isEmpty()) {
+            add(
+                    Level.STOP,
+                    Code.MOUNTS_UNREAD,
+                    "Reseat can’t tell whether %s is in use, because the mounts haven’t been read."
+                            .formatted(entry.label()));
+        } else if (table instanceof Part.Partial<?>) {
+            add(
+                    Level.WARNING,
+                    Code.MOUNTS_PARTLY_READ,
+                    "Your token may not list all mounts. " + danger);
+        }
+        if (snapshot.traits().namespaces()
+                && assessment.all().filter(RemovalChecks::whole).isEmpty()) {
+            add(
+                    Level.WARNING,
+                    Code.USES_UNREAD,
+                    "Reseat hasn’t read which versions all other mounts are set to. " + danger);
+        }
+    }
+
+    private static boolean whole(AllNamespaces all) {
+        return all.tree()
+                        .known()
+                        .filter(t -> t.top().root() && t.closed().isEmpty() && !t.cut())
+                        .isPresent()
+                && all.namespaces().stream()
+                        .allMatch(n ->
+                                n.secrets() instanceof Part.Known<?>
+                                        && n.auths() instanceof Part.Known<?>);
+    }
+
+    private void unreadConnections() {
+        List<String> places = new ArrayList<>();
+        snapshot.unreadEngines().stream().map(MountPath::value).forEach(places::add);
+        if (snapshot.traits().namespaces()) {
+            places.add("another namespace");
+        }
+        if (!places.isEmpty()) {
+            add(
+                    Level.WARNING,
+                    Code.CONNECTIONS_UNREAD,
+                    "A database connection that Reseat hasn’t read may use %s, and couldn’t open again. Unread: %s."
+                            .formatted(entry.label(), Plurals.some(places)));
+        }
+    }
+
+    private static String names(Collection<MountLocation> mounts) {
+        return Plurals.some(mounts.stream().map(MountLocation::fullPath).toList());
+    }
+
+    private void add(Level level, Code code, String text) {
+        found.add(new Check(level, code, text));
+    }
+}
