@@ -57,7 +57,7 @@ final class ApprovalOptions {
             names = "--logs",
             order = 56,
             description =
-                    "Read the servers' logs during the run. If this computer freezes or loses its network meanwhile, a failover can take 90 s longer.")
+                    "Read the servers' logs during the run. If this computer freezes or loses its network meanwhile, a failover can stall the cluster for 3 minutes.")
     boolean logs;
 
     static final class Risks implements Iterable<String> {

@@ -58,7 +58,7 @@ class LogPicturesTest {
     @TestFactory
     Stream<DynamicTest> logs() {
         return Stream.of(
-                picture("logs-plan", w -> w.choose(SAME), "a failover can take", "Read logs"),
+                picture("logs-plan", w -> w.choose(SAME), "a failover can stall", "Read logs"),
                 picture(
                         "logs-plan-on",
                         w -> {
@@ -66,7 +66,7 @@ class LogPicturesTest {
                             assertTrue(w.cluster.logsAllowed());
                         },
                         "Turn off"),
-                picture("logs-offer", LogPicturesTest::unverified, "a failover can take"),
+                picture("logs-offer", LogPicturesTest::unverified, "a failover can stall"),
                 small(
                         "logs-offer-taken",
                         w -> {
