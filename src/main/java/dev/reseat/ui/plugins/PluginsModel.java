@@ -52,7 +52,7 @@ public final class PluginsModel {
         return List.of(
                 Column.words("type", "plugins.type", 84, (PluginRow r) -> r.plugin().type().word())
                         .filtered(),
-                Column.words("name", "plugins.name", 185, (PluginRow r) -> r.plugin().name())
+                Column.words("name", "plugins.name", 179, (PluginRow r) -> r.plugin().name())
                         .uncut(),
                 Column.version("version", "plugins.version", 146, PluginRow::version).uncut(),
                 Column.words("kind", "plugins.kind", 78, PluginRow::kind)
@@ -61,7 +61,7 @@ public final class PluginsModel {
                         .worded(KINDS)
                         .field("builtin")
                         .written(r -> r.plugin().builtin()),
-                Column.words("mounts", "plugins.mounts", 106, PluginRow::mounts)
+                Column.words("mounts", "plugins.mounts", 112, PluginRow::mounts)
                         .cells(Cells.words(PluginRow::mounts, PluginRow::mountsTone))
                         .ordered(
                                 r -> r.running() == null ? -1 : r.running(),
