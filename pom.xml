@@ -503,6 +503,19 @@
                             </arguments>
                         </configuration>
                     </execution>
+                    <!-- packaging/image.sh && mvn -q test-compile exec:exec@status-benchmark -->
+                    <execution>
+                        <id>status-benchmark</id>
+                        <configuration>
+                            <classpathScope>test</classpathScope>
+                            <arguments combine.self="override">
+                                <argument>-classpath</argument>
+                                <classpath />
+                                <argument>dev.reseat.bench.StatusBenchmark</argument>
+                                <argument>${bench.mounts}</argument>
+                            </arguments>
+                        </configuration>
+                    </execution>
                     <!-- mvn -q test-compile exec:exec@nodes-benchmark -->
                     <execution>
                         <id>nodes-benchmark</id>

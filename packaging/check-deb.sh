@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# check-deb.sh DEB: installs the package in a minimal Debian, and tests it there: version, tours on the practice cluster and a
+# check-deb.sh DEB: installs the package in a minimal Debian, and tests it there: a command, version, tours on the practice cluster and a
 # real server, window, link, upgrade with existing data, removal.
 #
 # Needs Xvfb and what packaging/system.sh needs. If it can't create the system, it prints why and skips, or fails with CI=true.
@@ -33,6 +33,14 @@ install_deb() {
         || { tail -20 "$work/apt.log"; fail "apt did not install $1"; }
 }
 
+# a CI runner: the same files as in the archive, before any library of a display is installed
+[ -z "$(find "$root/usr/lib" -name 'libX11*' -o -name 'libgtk*' -o -name 'libfreetype*')" ] || fail "the system isn't bare"
+cp -R "$work/before/usr/lib/reseat" "$root/opt/unpacked"
+as_admin /opt/unpacked/bin/reseat reload --due --practice --yes --data /home/admin/bare > "$work/bare.log" 2>&1 \
+    || { cat "$work/bare.log"; fail "a command without the libraries of a display"; }
+rm -rf "$root/opt/unpacked" "$root/home/admin/bare"
+say "without the libraries of a display: $(tail -1 "$work/bare.log")"
+
 inside apt-get update -qq
 # an older package: the same program with a lower version
 sed -i 's/^Version: .*/Version: 0.0.1/' "$work/before/DEBIAN/control"
@@ -46,6 +54,9 @@ missing=$(inside sh -c 'ldd /usr/lib/reseat/lib/*.so' 2> /dev/null | grep 'not f
 
 as_admin reseat --version
 as_admin test -r /usr/lib/reseat/manual/guide.html || fail "the manual is missing"
+for file in man/man1/reseat-reload.1.gz bash-completion/completions/reseat zsh/vendor-completions/_reseat; do
+    as_admin test -r "/usr/share/$file" || fail "$file is missing"
+done
 as_admin reseat --help | grep -q -- --practice || fail "--help says nothing of --practice"
 as_admin reseat --tour /home/admin/tour > "$work/tour.log" || { cat "$work/tour.log"; fail "the tour of practice"; }
 grep '^verdict' "$work/tour.log"

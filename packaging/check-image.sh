@@ -54,4 +54,22 @@ for answer in version help; do
     found "--$answer written down differs from the program's" "$(env -u JDK_JAVA_OPTIONS -u JAVA_TOOL_OPTIONS \
         "$image/bin/java" --module dev.reseat/dev.reseat.app.Main --$answer | diff - "$image/lib/$answer.txt" 2>&1 || true)"
 done
+
+if [ "$(uname -s)" = Linux ]; then
+    work=$(mktemp -d)
+    trap 'rm -rf "$work"' EXIT
+    # the launcher switches off the logs that come before its own options
+    said=$(_JAVA_OPTIONS="-Xlog:class+load:file=$work/classes" "$image/bin/reseat" status --practice --json --data "$work" 2> /dev/null || true)
+    [[ $said == '{'*'"reseat-status/1"'*'}' ]] || found "reseat status --json" "printed no document, or more: $said"
+    found "JavaFX in a command" "$(grep -E ' (com\.sun\.)?javafx\.' "$work/classes" || true)"
+    grep -q 'cli\.StatusCommand source: shared' "$work/classes" || found "reseat status" "doesn't use its start cache"
+    # shellcheck disable=SC2016 # the inner shell expands these
+    offered=$(bash -c '. "$0"; COMP_WORDS=(reseat reload --scope gl) COMP_CWORD=3 COMP_LINE="reseat reload --scope gl"
+        _complete_reseat; echo "${COMPREPLY[*]}"' "$image/share/bash-completion/completions/reseat" 2> /dev/null)
+    [ "$offered" = global ] || found "completion for bash" "offers '$offered' for --scope gl"
+    if command -v zsh > /dev/null; then found "completion for zsh" "$(zsh -n "$image/share/zsh/site-functions/_reseat" 2>&1)"; fi
+    for name in status reload register back history; do
+        grep -q 'EXAMPLES' "$image/share/man/man1/reseat-$name.1" || found "the man page of $name" "is missing"
+    done
+fi
 exit $bad

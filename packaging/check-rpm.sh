@@ -30,6 +30,7 @@ rpm --root "$work/root" -i --nodeps "$rpm"
 rpm --root "$work/root" -V --nodeps reseat || fail "files differ after installation"
 reseat=$work/root/usr/bin/reseat
 "$reseat" --version
+"$reseat" status --practice --data "$work/data" | tail -1
 env -u DISPLAY "$reseat" --tour "$work/tour" > "$work/tour.log" || { cat "$work/tour.log"; fail "the tour"; }
 grep '^verdict' "$work/tour.log"
 rpm --root "$work/root" -e --nodeps reseat

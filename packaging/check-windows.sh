@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# check-windows.sh [CHECK ...]: runs Reseat on a Java for Windows under Wine. The checks are tour, keychain and tests; all by default.
+# check-windows.sh [CHECK ...]: runs Reseat on a Java for Windows under Wine. The checks are tour, commands, keychain and tests; all by default.
 # TESTS=PATTERN limits the tests to classes whose full name matches. Logs and pictures go to target/windows.
 #
 # Needs Debian, root, debootstrap, iproute2, Xvfb, ImageMagick, micromamba, Maven and a JDK 25. The first run puts Wine and Java into
@@ -12,9 +12,9 @@ say() { printf '%4d s  %s\n' $SECONDS "$*"; }
 fail() { echo "FAILED: $*" >&2; exit 1; }
 
 checks=("$@")
-[ $# -gt 0 ] || checks=(tour keychain tests)
+[ $# -gt 0 ] || checks=(tour commands keychain tests)
 for check in "${checks[@]}"; do
-    case $check in tour | keychain | tests) ;; *) echo "no such check: $check" >&2; exit 2 ;; esac
+    case $check in tour | commands | keychain | tests) ;; *) echo "no such check: $check" >&2; exit 2 ;; esac
 done
 why=$(cannot_make_system)
 [ -z "$why" ] || fail "$why"
@@ -97,6 +97,14 @@ check_tour() {
     grep -a '^verdict' "$work/tour.log" || return
     ! grep -a Exception "$work/tour.log" || return
     [ "$(identify -format %k "$work/tour/board-light-1280x800.png")" -gt 100 ]
+}
+
+check_commands() {
+    local main=("${program[@]}" --module dev.reseat/dev.reseat.app.Main) code=0
+    java "${main[@]}" reload --due --practice --yes --data "$work/commands" > "$work/commands.log" || return
+    grep -a '^Run .*: verified' "$work/commands.log" || return
+    java "${main[@]}" status --practice --check --json --data "$work/commands" >> "$work/commands.log" || code=$?
+    [ $code = 3 ] && grep -aq '"reseat-status/1"' "$work/commands.log"
 }
 
 check_keychain() {

@@ -75,6 +75,8 @@ if [ "$(uname -s)" = Linux ]; then
     command -v strip > /dev/null && find "$image/lib" -name '*.so' -exec strip --strip-unneeded {} +
     cp packaging/linux/launcher "$image/bin/reseat"
     chmod 755 "$image/bin/reseat"
+    "$JAVA_HOME/bin/java" -cp "$jars/*" packaging/CommandFiles.java "$image/share"
+    install -D -m 644 -t "$image/share/man/man1" packaging/linux/reseat.1
 fi
 
 # bill of materials and licenses

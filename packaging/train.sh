@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # train.sh IMAGE: creates the image's AOT cache (lib/reseat.aot) from the practice tour. If Xvfb is installed, the tour follows a usual
 # start on a virtual display, so that the cache also has the classes of that start and of a real window.
+# The commands get a cache of their own (lib/commands.aot).
 # The cache contains loaded and linked classes, but no method profiles, because the JIT would compile the whole tour at each start.
 set -euo pipefail
 image=$1
@@ -33,5 +34,17 @@ if ! env -i "${kept[@]}" ${screen[@]+"${screen[@]}"} \
     exit 1
 fi
 grep '^verdict' "$walk/out"
-rm -f "$image/lib/reseat.aot.config"
-[ -s "$image/lib/reseat.aot" ] || { cat "$walk/out"; echo "no start cache was written" >&2; exit 1; }
+
+# the first command fails after it has prepared TLS; the exit code is that of the last
+data=(--data "$walk/data")
+if ! env -i "${kept[@]}" RESEAT_SECRET=none \
+    "$java" -XX:AOTCacheOutput="$image/lib/commands.aot" -XX:+UnlockDiagnosticVMOptions -XX:-AOTRecordTraining -Xlog:aot=off -Xlog:cds=off \
+    -Dreseat.train=true --module dev.reseat/dev.reseat.app.Main status --connection a "${data[@]}" \
+    + reload --due --practice --yes "${data[@]}" + status --practice --json "${data[@]}" + status --practice "${data[@]}" >> "$walk/out" 2>&1; then
+    cat "$walk/out"
+    exit 1
+fi
+for cache in reseat commands; do
+    rm -f "$image/lib/$cache.aot.config"
+    [ -s "$image/lib/$cache.aot" ] || { cat "$walk/out"; echo "$cache.aot was not written" >&2; exit 1; }
+done

@@ -49,6 +49,7 @@ jobs:
           hdiutil detach "$RUNNER_TEMP/dmg"
           /Applications/Reseat.app/Contents/MacOS/Reseat --version
           /Applications/Reseat.app/Contents/MacOS/Reseat --tour target/installed
+          /Applications/Reseat.app/Contents/MacOS/Reseat reload --due --practice --yes
           rm -r /Applications/Reseat.app
       - if: runner.os == 'Windows'
         name: Install, try and remove each msi
@@ -67,6 +68,8 @@ jobs:
             & $reseat --version
             & $reseat --tour target/installed
             if ($LASTEXITCODE -ne 0) { throw "the tour ended with $LASTEXITCODE" }
+            & $reseat reload --due --practice --yes
+            if ($LASTEXITCODE -ne 0) { throw "the command ended with $LASTEXITCODE" }
             Invoke-Msi '/x'
             if (Test-Path $reseat) { throw 'the program is still there' }
             if (-not (Test-Path $data)) { throw "removing $msi has removed the user's data" }

@@ -6,9 +6,13 @@ id=dev.reseat.Reseat
 
 # no installation scripts, because triggers of the desktop find menu entry, icons and links
 rm -f DEBIAN/pre* DEBIAN/post*
-mkdir -p usr/bin usr/share/man/man1
+mkdir -p usr/bin usr/share
 ln -s ../lib/reseat/bin/reseat usr/bin/reseat
-gzip -9n < "$linux/reseat.1" > usr/share/man/man1/reseat.1.gz
+mv usr/lib/reseat/share/* usr/share/
+rmdir usr/lib/reseat/share
+gzip -9n usr/share/man/man1/*.1
+# Debian's zsh doesn't search the usual folder
+[ ! -d DEBIAN ] || mv usr/share/zsh/site-functions usr/share/zsh/vendor-completions
 install -D -m 644 -t usr/share/applications "$linux/$id.desktop"
 install -D -m 644 -t usr/share/metainfo "$linux/$id.metainfo.xml"
 install -D -m 644 -t usr/share/doc/reseat "$PROJECT/src/docs/CHANGELOG.md"

@@ -45,5 +45,7 @@ cp -a %{_sourcedir}/usr %{buildroot}/
 /usr/share/applications/dev.reseat.Reseat.desktop
 /usr/share/metainfo/dev.reseat.Reseat.metainfo.xml
 /usr/share/icons/hicolor/*/apps/dev.reseat.Reseat.*
-%doc /usr/share/man/man1/reseat.1.gz
+/usr/share/bash-completion/completions/reseat
+/usr/share/zsh/site-functions/_reseat
+%doc /usr/share/man/man1/reseat*.1.gz
 %doc /usr/share/doc/reseat

@@ -27,7 +27,7 @@ public final class Main {
         }
         String[] all = all(args);
         if (all.length > 0 && Commands.NAMES.contains(all[0])) {
-            System.exit(Commands.run(List.of(all), new CommandHost(System.getenv())));
+            System.exit(command(List.of(all)));
         }
         try {
             Options options = all.length == 0 ? new Options() : read(all);
@@ -40,6 +40,13 @@ public final class Main {
             StartFailure.tell("Reseat could not start: " + e, unattended(all));
             System.exit(ExitCode.STUCK);
         }
+    }
+
+    /// Runs a command. `packaging/train.sh` records several in one process, with `+` between them.
+    private static int command(List<String> args) {
+        int next = Boolean.getBoolean("reseat.train") ? args.indexOf("+") : -1;
+        int code = Commands.run(next < 0 ? args : args.subList(0, next), new CommandHost(System.getenv()));
+        return next < 0 ? code : command(args.subList(next + 1, args.size()));
     }
 
     /// Works also if the command line can't be parsed.

@@ -34,7 +34,7 @@ final class StatusCommand extends Subcommand {
     @Option(
             names = "--check",
             order = 1,
-            description = "Exit with 3 if anything is down or due, or if Reseat can't tell.")
+            description = "Probe every external mount, not only the first 300. Exit with 3 if anything is down or due, or if Reseat can't tell.")
     boolean check;
 
     @Mixin ClusterOptions where = new ClusterOptions();
@@ -42,7 +42,8 @@ final class StatusCommand extends Subcommand {
     @Override
     int run(Invocation call) throws Failure {
         Session session = call.connect(where, false);
-        Assessment now = call.read(session);
+        Assessment first = call.read(session);
+ Assessment now = check ? session.probeAll() : first;
         Health health = new Health(now);
         Output out = call.output();
         ObjectNode status = StatusDocument.of(health);

@@ -93,7 +93,7 @@ final class MountProbes {
         return new ExternalMounts(
                 listed.rows().stream().map(this::newest).toList(),
                 listed.gaps(),
-                listed.nodeByGap());
+                listed.nodeByGap(), places.size() - results.size());
     }
 
     private Row newest(Row row) {

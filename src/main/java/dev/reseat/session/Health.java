@@ -1,5 +1,6 @@
 package dev.reseat.session;
 
+import dev.reseat.reload.Plurals;
 import dev.reseat.vault.Assessment;
 import dev.reseat.vault.ClusterSnapshot;
 import dev.reseat.vault.MountState;
@@ -47,7 +48,7 @@ public record Health(Assessment now) {
                     !unknownDue().isEmpty()
                             || snapshot.everywhere()
                                     .known()
-                                    .filter(e -> e.nodeByGap().isEmpty())
+                                    .filter(e -> e.nodeByGap().isEmpty() && e.unprobed() == 0)
                                     .isEmpty();
         };
     }
@@ -81,7 +82,10 @@ public record Health(Assessment now) {
         if (snapshot.everywhere().known().isEmpty()) {
             gaps.add("No mount was probed, so Reseat can’t tell whether one is down.");
         }
-        snapshot.external().gaps().forEach(clause -> gaps.add("Not checked: " + clause + "."));
+        if (snapshot.external().unprobed() > 0) {
+ gaps.add("Reseat left out " + Plurals.of(snapshot.external().unprobed(), "probe") + ", so more mounts may be down.");
+ }
+ snapshot.external().gaps().forEach(clause -> gaps.add("Not checked: " + clause + "."));
         return gaps;
     }
 

@@ -106,6 +106,21 @@ public final class Session {
         return now;
     }
 
+    /// Reads until every external mount has been probed at every node, because one reading probes only some. Blocks.
+    public Assessment probeAll() {
+        Assessment now = newest();
+        int before = Integer.MAX_VALUE;
+        for (int open = unprobed(now); open > 0 && open < before; open = unprobed(now)) {
+            before = open;
+            now = read();
+        }
+        return now;
+    }
+
+    private static int unprobed(Assessment now) {
+        return now.snapshot().external().unprobed();
+    }
+
     /// Takes the newest snapshot from a caller that refreshes by itself. Approvals are compared with it.
     public void see(Assessment now) {
         newest = now;
