@@ -24,6 +24,7 @@ public enum Tool {
                     + " dbus-daemon on Fedora",
             "gnome-keyring-daemon dbus-run-session libsecret-1.so.0"),
     LSOF("Nothing names the program that has a port", "lsof", "lsof"),
+    JQ("The examples of the manual can't read JSON", "jq", "jq"),
     SSH(
             "There is no SSH server",
             "openssh-server and openssh-client",

@@ -1,0 +1,157 @@
+package dev.reseat.app;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.function.Consumer;
+import java.util.Deque;
+import dev.reseat.profile.Directories;
+import java.util.HashMap;
+import dev.reseat.cli.Host;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.JsonNode;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import java.util.Optional;
+import java.nio.file.Path;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import dev.reseat.cli.Commands;
+import dev.reseat.practice.PracticeCluster;
+
+/// A user who runs commands in this process, with own variables, folder and terminal.
+final class CommandUser {
+    final Map<String, String> environment = new HashMap<>();
+    private final Path folder;
+    private Optional<Deque<String>> answers = Optional.empty();
+    private Consumer<String> reader = _ -> {};
+    private Runnable signal = () -> {};
+
+    /// The end of a command.
+    record Result(int code, String out, String err) {
+        JsonNode json() {
+            return JsonMapper.shared().readTree(out);
+        }
+
+        String text(String pointer) {
+            return json().at(pointer).asString("");
+        }
+
+        List<String> texts(String pointer) {
+            return json().at(pointer).valueStream().map(JsonNode::asString).toList();
+        }
+
+        Result ends(int expected) {
+            assertEquals(expected, code, this::toString);
+            return this;
+        }
+
+        Result refused(int exitCode, String refusal) {
+            assertEquals(List.of("reseat-refusal/1", refusal), List.of(text("/format"), text("/code")), err);
+            return ends(exitCode);
+        }
+
+        Result says(String part) {
+            assertTrue((out + err).contains(part), this::toString);
+            return this;
+        }
+    }
+
+    CommandUser(Path folder) {
+        this.folder = folder;
+    }
+
+    CommandUser at(Object address, String token) {
+        environment.putAll(Map.of("VAULT_ADDR", address.toString(), "VAULT_TOKEN", token));
+        return this;
+    }
+
+    CommandUser at(PracticeCluster practice) {
+        return at(practice.activeAddress(), practice.token());
+    }
+
+    /// Gives the user a terminal, and the answers to its questions.
+    CommandUser types(String... lines) {
+        answers = Optional.of(new ArrayDeque<>(List.of(lines)));
+        return this;
+    }
+
+    /// Presses Ctrl+C when a line with this text is printed.
+    CommandUser interruptsAt(String text) {
+        reader = line -> {
+            if (line.contains(text)) {
+                reader = _ -> {};
+                signal.run();
+            }
+        };
+        return this;
+    }
+
+    /// Runs a command whose arguments have no blanks.
+    Result run(String line) {
+        return run(List.of(line.split(" ", -1)));
+    }
+
+    Result json(String line) {
+        return run(line + " --json");
+    }
+
+    Result run(List<String> arguments) {
+        Computer computer = new Computer();
+        int code = Commands.run(arguments, computer);
+        return new Result(code, String.join("\n", computer.out), String.join("\n", computer.err));
+    }
+
+    private final class Computer extends CommandHost implements Host.Keyboard {
+        final List<String> out = Collections.synchronizedList(new ArrayList<>());
+        final List<String> err = Collections.synchronizedList(new ArrayList<>());
+
+        Computer() {
+            super(CommandUser.this.environment);
+        }
+
+        @Override
+        public void out(String line) {
+            out.add(line);
+            reader.accept(line);
+        }
+
+        @Override
+        public void err(String line) {
+            err.add(line);
+            reader.accept(line);
+        }
+
+        @Override
+        public Optional<Keyboard> keyboard() {
+            return answers.map(_ -> this);
+        }
+
+        @Override
+        public Optional<String> line(String question) {
+            err(question);
+            return answers.map(Deque::poll);
+        }
+
+        @Override
+        public Optional<String> secret(String question) {
+            return line(question);
+        }
+
+        @Override
+        public void onSignal(Runnable handler) {
+            signal = handler;
+        }
+
+        @Override
+        public void exit(int code) {
+            throw new AssertionError("a command in a test must not end the process");
+        }
+
+        @Override
+        public Directories open(@Nullable Path data) {
+            return new Directories(folder, folder, folder);
+        }
+    }
+}
