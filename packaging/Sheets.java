@@ -15,7 +15,7 @@ import javafx.css.Stylesheet;
 final class Sheets {
     /// Matches the theme's selectors for controls that Reseat doesn't have: two thirds.
     private static final Pattern ABSENT = Pattern.compile("^\\s*\\.(accordion|alert|bb-code|breadcrumbs|calendar|caption-menu|chart"
-            + "|choice-dialog|color-p|combo-box|custom-color|custom-text|date-picker|default-color|dialog-pane|html-editor|menu-bar|message"
+            + "|choice-dialog|color-p|custom-color|custom-text|date-picker|default-color|dialog-pane|html-editor|menu-bar|message"
             + "|modal|notification|pagination|radio-button|ring-progress|segmented-control|slider|spinner|split-menu|tab-|text-input-dialog"
             + "|tile|titled-pane|toggle-switch|tool-bar|tree-)|ikonli");
     private static final Pattern RULE = Pattern.compile("([^{}]+)(\\{[^{}]*})");
