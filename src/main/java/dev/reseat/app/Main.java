@@ -45,7 +45,9 @@ public final class Main {
     /// Runs a command. `packaging/train.sh` records several in one process, with `+` between them.
     private static int command(List<String> args) {
         int next = Boolean.getBoolean("reseat.train") ? args.indexOf("+") : -1;
-        int code = Commands.run(next < 0 ? args : args.subList(0, next), new CommandHost(System.getenv()));
+        int code =
+                Commands.run(
+                        next < 0 ? args : args.subList(0, next), new CommandHost(System.getenv()));
         return next < 0 ? code : command(args.subList(next + 1, args.size()));
     }
 

@@ -31,7 +31,12 @@ public final class Nearest {
     public static Optional<String> to(String typed, Collection<String> names) {
         String wanted = plain(typed);
         return names.stream()
-                .map(name -> Map.entry(name, distance(wanted, plain(name))))
+                .map(name ->
+                        Map.entry(
+                                name,
+                                plain(name).endsWith("/" + wanted)
+                                        ? 0
+                                        : distance(wanted, plain(name))))
                 .filter(e ->
                         e.getValue() <= Math.max(2, wanted.length() / 3)
                                 || (wanted.length() > 2 && plain(e.getKey()).contains(wanted)))

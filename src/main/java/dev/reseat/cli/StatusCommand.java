@@ -34,7 +34,8 @@ final class StatusCommand extends Subcommand {
     @Option(
             names = "--check",
             order = 1,
-            description = "Probe every external mount, not only the first 300. Exit with 3 if anything is down or due, or if Reseat can't tell.")
+            description =
+                    "Probe every external mount, not only the first 300. Exit with 3 if anything is down or due, or if Reseat can't tell.")
     boolean check;
 
     @Mixin ClusterOptions where = new ClusterOptions();
@@ -43,7 +44,7 @@ final class StatusCommand extends Subcommand {
     int run(Invocation call) throws Failure {
         Session session = call.connect(where, false);
         Assessment first = call.read(session);
- Assessment now = check ? session.probeAll() : first;
+        Assessment now = check ? session.probeAll() : first;
         Health health = new Health(now);
         Output out = call.output();
         ObjectNode status = StatusDocument.of(health);
@@ -77,7 +78,7 @@ final class StatusCommand extends Subcommand {
                                                     + ".";
                                     case NOT_IN_CATALOG ->
                                             "The catalog lacks a version that mounts are set to.";
-                                    case NODE_DOWN -> "A node is sealed or gone.";
+                                    case NODE_DOWN -> "A node is sealed or stopped.";
                                     case UNREAD -> "Not everything could be checked.";
                                 })
                         .collect(Collectors.joining(" "));

@@ -1,5 +1,6 @@
 package dev.reseat.cli;
 
+import dev.reseat.reload.plan.ExpectedNodes;
 import dev.reseat.session.Choices;
 import dev.reseat.session.Health;
 import dev.reseat.vault.Assessment;
@@ -12,9 +13,11 @@ import dev.reseat.vault.Mount;
 import dev.reseat.vault.MountState;
 import dev.reseat.vault.NextStart;
 import dev.reseat.vault.Node;
+import dev.reseat.vault.NodeRole;
 import dev.reseat.vault.Plugin;
 import dev.reseat.vault.PluginBuild;
 import dev.reseat.vault.PluginType;
+import dev.reseat.vault.Raft;
 import dev.reseat.vault.VaultFailure;
 import java.util.HashMap;
 import java.util.List;
@@ -40,6 +43,12 @@ final class StatusDocument {
                 .put("due", now.due());
         ArrayNode nodes = status.putArray("nodes");
         snapshot.nodes().known().orElse(List.of()).forEach(n -> node(nodes.addObject(), n, now));
+        snapshot.unlisted()
+                .forEach(m ->
+                        member(
+                                nodes.addObject(),
+                                m,
+                                ExpectedNodes.absent(snapshot).contains(m.id())));
         plugins(status.putArray("plugins"), now);
         ArrayNode mounts = status.putArray("mounts");
         now.mounts().stream()
@@ -56,13 +65,26 @@ final class StatusDocument {
                 .put("version", node.version())
                 .put(
                         "state",
-                        node.absent() ? "DOWN" : node.troubled().isPresent() ? "UNREAD" : "OK")
+                        ExpectedNodes.absent(now.snapshot(), node)
+                                ? "DOWN"
+                                : node.troubled().isPresent() ? "UNREAD" : "OK")
                 .put(
                         "why",
                         node.seal().closed()
                                 ? node.seal().label()
                                 : node.troubled().map(VaultFailure::brief).orElse(""));
         now.at(node).down().forEach(to.putArray("down")::add);
+    }
+
+    /// Adds a member that only the storage knows.
+    private static void member(ObjectNode to, Raft.Server member, boolean absent) {
+        to.put("name", member.id())
+                .put("address", "")
+                .put("role", NodeRole.UNKNOWN.name())
+                .put("version", "")
+                .put("state", absent ? "DOWN" : "UNREAD")
+                .put("why", absent ? "sealed or stopped" : "not in the cluster’s list of nodes")
+                .putArray("down");
     }
 
     private static void plugins(ArrayNode to, Assessment now) {

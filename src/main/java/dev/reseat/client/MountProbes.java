@@ -93,7 +93,8 @@ final class MountProbes {
         return new ExternalMounts(
                 listed.rows().stream().map(this::newest).toList(),
                 listed.gaps(),
-                listed.nodeByGap(), places.size() - results.size());
+                listed.nodeByGap(),
+                places.size() - results.size());
     }
 
     private Row newest(Row row) {

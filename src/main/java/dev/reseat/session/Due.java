@@ -6,6 +6,7 @@ import dev.reseat.reload.Journal;
 import dev.reseat.reload.JournalException;
 import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.Plurals;
+import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.StepState;
@@ -68,8 +69,8 @@ public final class Due {
     private static Optional<Doubt> decide(
             ReloadRun run, Assessment now, Connection on, List<Assessed> open) {
         boolean bad = AttentionNeeded.after(run);
-        // Neither a stopped run nor one on a restored copy makes up for an earlier failure.
-        boolean counts = bad ? mayBeHere(run.plan(), on) : run.finished() && on.reaches(run.plan());
+
+        boolean counts = bad ? mayBeHere(run.plan(), on) : replaces(run, on);
         if (!counts || run.steps().stream().noneMatch(StepState::touched)) {
             return Optional.empty();
         }
@@ -96,6 +97,15 @@ public final class Due {
             return then != null;
         });
         return left.isEmpty() ? Optional.empty() : Optional.of(doubt(run, left));
+    }
+
+    /// Returns true if a good run makes up for an earlier failure. One that stopped, repaired single nodes or ran on a restored copy
+    /// doesn't.
+    private static boolean replaces(ReloadRun run, Connection on) {
+        ReloadChoice choice = run.plan().choice();
+        return run.finished()
+                && on.reaches(run.plan())
+                && (choice.nodes().isEmpty() || choice.changesVersions());
     }
 
     /// Returns true also for another address of the cluster. A practice cluster has no identity, and all have the same name.

@@ -1,11 +1,13 @@
 package dev.reseat.session;
 
 import dev.reseat.reload.Plurals;
+import dev.reseat.reload.plan.ExpectedNodes;
 import dev.reseat.vault.Assessment;
 import dev.reseat.vault.ClusterSnapshot;
 import dev.reseat.vault.MountState;
 import dev.reseat.vault.Node;
 import dev.reseat.vault.Part;
+import dev.reseat.vault.Raft;
 import dev.reseat.vault.VaultFailure;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,15 +44,28 @@ public record Health(Assessment now) {
             case NOT_IN_CATALOG ->
                     now.mounts().stream()
                             .anyMatch(a -> a.state() instanceof MountState.NoCatalogRow);
-            case NODE_DOWN ->
-                    snapshot.nodes().known().orElse(List.of()).stream().anyMatch(Node::absent);
+            case NODE_DOWN -> !ExpectedNodes.absent(snapshot).isEmpty();
             case UNREAD ->
                     !unknownDue().isEmpty()
+                            || !unheard().isEmpty()
                             || snapshot.everywhere()
                                     .known()
                                     .filter(e -> e.nodeByGap().isEmpty() && e.unprobed() == 0)
                                     .isEmpty();
         };
+    }
+
+    /// Names the nodes that may be stopped. A cluster lists no standby if all are, and for a moment after an election.
+    private List<String> unheard() {
+        ClusterSnapshot snapshot = now.snapshot();
+        List<String> absent = ExpectedNodes.absent(snapshot);
+        return Stream.concat(
+                        snapshot.nodes().known().orElse(List.of()).stream()
+                                .filter(Node::absent)
+                                .map(Node::name),
+                        snapshot.unlisted().stream().map(Raft.Server::id))
+                .filter(name -> !absent.contains(name))
+                .toList();
     }
 
     /// Returns a sentence for each reason why more mounts may be due than are known.
@@ -79,13 +94,19 @@ public record Health(Assessment now) {
         ClusterSnapshot snapshot = now.snapshot();
         List<String> gaps = new ArrayList<>(unknownDue());
         gap("all nodes", snapshot.nodes()).ifPresent(gaps::add);
+        if (!unheard().isEmpty()) {
+            gaps.add("The active node hasn’t heard from " + Plurals.some(unheard()) + ".");
+        }
         if (snapshot.everywhere().known().isEmpty()) {
             gaps.add("No mount was probed, so Reseat can’t tell whether one is down.");
         }
         if (snapshot.external().unprobed() > 0) {
- gaps.add("Reseat left out " + Plurals.of(snapshot.external().unprobed(), "probe") + ", so more mounts may be down.");
- }
- snapshot.external().gaps().forEach(clause -> gaps.add("Not checked: " + clause + "."));
+            gaps.add(
+                    "Reseat left out "
+                            + Plurals.of(snapshot.external().unprobed(), "probe")
+                            + ", so more mounts may be down.");
+        }
+        snapshot.external().gaps().forEach(clause -> gaps.add("Not checked: " + clause + "."));
         return gaps;
     }
 

@@ -9,7 +9,8 @@ import java.util.Map;
 /// @param gaps a clause for each thing that could not be read
 /// @param nodeByGap the name of the node, for each gap that is about a whole node
 /// @param unprobed number of rows that haven't had their turn, because each reading probes only some
-public record ExternalMounts(List<Row> rows, List<String> gaps, Map<String, String> nodeByGap, int unprobed) {
+public record ExternalMounts(
+        List<Row> rows, List<String> gaps, Map<String, String> nodeByGap, int unprobed) {
     public static final ExternalMounts NONE = new ExternalMounts(List.of(), List.of());
 
     public ExternalMounts {
@@ -19,10 +20,10 @@ public record ExternalMounts(List<Row> rows, List<String> gaps, Map<String, Stri
     }
 
     public ExternalMounts(List<Row> rows, List<String> gaps, Map<String, String> nodeByGap) {
- this(rows, gaps, nodeByGap, 0);
- }
+        this(rows, gaps, nodeByGap, 0);
+    }
 
- public ExternalMounts(List<Row> rows, List<String> gaps) {
+    public ExternalMounts(List<Row> rows, List<String> gaps) {
         this(rows, gaps, Map.of());
     }
 

@@ -1,28 +1,29 @@
 package dev.reseat.app;
 
-import org.junit.jupiter.api.AfterEach;
-import java.util.ArrayList;
-import dev.reseat.practice.BadDay;
-import java.nio.file.Files;
-import dev.reseat.practice.Flavour;
-import java.io.IOException;
-import tools.jackson.databind.JsonNode;
-import java.util.List;
-import java.nio.file.Path;
-import java.util.regex.Pattern;
-import dev.reseat.practice.PracticeCluster;
-import dev.reseat.vault.Rights;
-import dev.reseat.fakes.Shipped;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import dev.reseat.app.CommandUser.Result;
+import dev.reseat.fakes.Shipped;
+import dev.reseat.practice.BadDay;
+import dev.reseat.practice.Flavour;
+import dev.reseat.practice.PracticeCluster;
+import dev.reseat.vault.Rights;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import tools.jackson.databind.JsonNode;
 
 /// Commands that change a practice cluster, and the commands that they print for the next step.
 @Tag("slow") // waits for what a real server would take
@@ -42,21 +43,71 @@ class CommandRunsTest {
     }
 
     private static Result next(CommandUser user, Result run, String kind) {
-        JsonNode step = run.json().path("next").valueStream().filter(n -> n.path("kind").asString().equals(kind)).findFirst().orElseThrow(() -> new AssertionError(run.err()));
-        return user.run(Stream.concat(step.path("arguments").valueStream().map(JsonNode::asString), Stream.of("--json")).toList());
+        JsonNode step =
+                run.json()
+                        .path("next")
+                        .valueStream()
+                        .filter(n -> n.path("kind").asString().equals(kind))
+                        .findFirst()
+                        .orElseThrow(() -> new AssertionError(run.err()));
+        return user.run(
+                Stream.concat(
+                                step.path("arguments").valueStream().map(JsonNode::asString),
+                                Stream.of("--json"))
+                        .toList());
+    }
+
+    private Result register(CommandUser user, String name, String version) {
+        byte[] content = Shipped.elf(Shipped.AMD64, "");
+        Path program = Shipped.file(name + "_" + version, content).in(folder);
+        started.getLast().copyProgram("new", Shipped.sha256(content));
+        user.environment.put("KEY", "s3cret");
+        return user.run(
+                        List.of(
+                                "register",
+                                program.toString(),
+                                "--name",
+                                name,
+                                "--command",
+                                "new",
+                                "--env",
+                                "KEY",
+                                "--yes",
+                                "--json"))
+                .ends(0);
     }
 
     @Test
     void aFailureIsRepairedAndFinishedByThePrintedCommands() {
         CommandUser user = at(Flavour.OPENBAO_2_7_2, BadDay.ONE_NODE_FAILING);
         Result failed =
-                user.run(List.of("reload", "--due", "--yes", "--accept", "FAILS_ON_NODE", "--ticket", "it's 42", "--json")).ends(3);
-        assertEquals(List.of("reseat-run/1", "PARTIAL", "HEAL"), List.of(failed.text("/format"), failed.text("/verdict/word"), failed.text("/next/0/kind")));
-        assertTrue(failed.text("/next/0/command").matches(".* --node bao-3 --ticket 'it'.*'s 42' --yes"), failed::err);
+                user.run(
+                                List.of(
+                                        "reload",
+                                        "--due",
+                                        "--yes",
+                                        "--accept",
+                                        "FAILS_ON_NODE",
+                                        "--ticket",
+                                        "it's 42",
+                                        "--json"))
+                        .ends(3);
+        assertEquals(
+                List.of("reseat-run/1", "PARTIAL", "HEAL"),
+                List.of(
+                        failed.text("/format"),
+                        failed.text("/verdict/word"),
+                        failed.text("/next/0/kind")));
+        assertTrue(
+                failed.text("/next/0/command")
+                        .matches(".* --node bao-3 --ticket 'it'.*'s 42' --yes"),
+                failed::err);
 
         started.getLast().copyPrograms("bao-3");
         next(user, failed, "HEAL").ends(0);
-        assertEquals(List.of("LEFT_SET"), user.json("reload --due --yes").refused(3, "RISK_NOT_ACCEPTED").texts("/accept"));
+        assertEquals(
+                List.of("LEFT_SET"),
+                user.json("reload --due --yes").refused(3, "RISK_NOT_ACCEPTED").texts("/accept"));
         assertEquals("it's 42", next(user, failed, "CONTINUE").ends(0).text("/plan/origin/note"));
         user.run("reload --due --yes").ends(0).says("Nothing needs a reload.");
     }
@@ -72,40 +123,45 @@ class CommandRunsTest {
     @Test
     void mountsThatRanDifferentVersionsGoBackOneVersionAtATime() throws IOException {
         CommandUser user = at(Flavour.VAULT_2_0, BadDay.ALL_WELL);
-        String id = user.json("reload --plugin acme-dns --to 1.6.0 --pace together --yes").ends(0).text("/plan/id").substring(0, 6);
+        register(user, "acme-dns", "v1.6.0");
+        String id =
+                user.json("reload --plugin acme-dns --to 1.6.0 --pace together --yes")
+                        .ends(0)
+                        .text("/plan/id")
+                        .substring(0, 6);
         user.json("back " + id + " --yes").refused(2, "USAGE").says("v1.4.2, v1.5.0");
-        assertEquals("v1.4.2", user.json("back " + id + " --to v1.4.2 --yes").ends(0).text("/cells/0/after/version"));
-        assertEquals("v1.5.0", user.json("back " + id + " --yes").ends(0).text("/cells/0/after/version"));
+        assertEquals(
+                "v1.4.2",
+                user.json("back " + id + " --to v1.4.2 --yes")
+                        .ends(0)
+                        .text("/cells/0/after/version"));
+        assertEquals(
+                "v1.5.0",
+                user.json("back " + id + " --yes").ends(0).text("/cells/0/after/version"));
         user.json("back " + id + " --yes").refused(3, "NO_SUCH_STEP");
-        at(Flavour.VAULT_2_0, BadDay.ALL_WELL).json("back " + id + " --yes").refused(3, "OTHER_CLUSTER");
+        at(Flavour.VAULT_2_0, BadDay.ALL_WELL)
+                .json("back " + id + " --yes")
+                .refused(3, "OTHER_CLUSTER");
 
         Path report = folder.resolve("report.md");
         user.run(List.of("history", id, "--report", report.toString())).ends(0).says("verified");
         assertTrue(Files.readString(report).contains("v1.6.0"));
-        assertEquals(3, user.json("history").json().path("runs").size());
+        assertEquals(4, user.json("history").json().path("runs").size());
     }
 
     @Test
     void aDatabasePluginMovesItsConnectionsAndBack() {
         CommandUser user = at(Flavour.VAULT_2_0, BadDay.ALL_WELL);
-        Path program = Shipped.file("oracle-db_v0.12.0", Shipped.elf(Shipped.AMD64, "")).in(folder);
-        started.getLast().copyProgram("oracle", Shipped.sha256(Shipped.elf(Shipped.AMD64, "")));
-        user.environment.put("KEY", "s3cret");
-        Result registered =
-                user.run(List.of("register", program.toString(), "--name", "oracle-db", "--command", "oracle", "--env", "KEY", "--yes", "--json")).ends(0);
+        Result registered = register(user, "oracle-db", "v0.12.0");
         assertEquals(List.of("KEY"), registered.texts("/plan/choice/target/variables"));
         assertFalse(registered.toString().contains("s3cret"));
 
-        String id = user.json("reload --plugin oracle-db --to v0.12.0 --yes").ends(0).text("/plan/id");
+        String id =
+                user.json("reload --plugin oracle-db --to v0.12.0 --yes").ends(0).text("/plan/id");
         user.run("reload --plugin oracle-db --to v0.12.0 --yes").ends(0).says("No connection");
-        assertEquals("v0.11.0", user.json("back " + id + " --yes").ends(0).text("/plan/choice/target/version"));
-    }
-
-    @Test
-    void aRehearsalWithoutAResultForEveryNodeSendsNoReload() {
-        CommandUser user = at(Flavour.OPENBAO_2_7_2, BadDay.STANDBY_SEALED);
-        assertEquals(List.of("REHEARSAL_UNCLEAR"), user.json("reload --due --rehearse --yes").refused(3, "RISK_NOT_ACCEPTED").texts("/accept"));
-        assertEquals("2", user.json("status").text("/counts/due"));
+        assertEquals(
+                "v0.11.0",
+                user.json("back " + id + " --yes").ends(0).text("/plan/choice/target/version"));
     }
 
     @Test
@@ -121,9 +177,21 @@ class CommandRunsTest {
     void aTerminalIsRedrawnAndALogIsNot() {
         CommandUser user = at(Flavour.VAULT_2_0, BadDay.ALL_WELL);
         user.environment.put("TERM", "xterm");
-        assertFalse(user.run("reload --mount auth/corp --yes").ends(0).says("1 verified").out().contains("\033"));
-        user.types("y").run("reload --mount auth/corp-partners").ends(0).says("\033[1A").says("\033[32m");
+        assertFalse(
+                user.run("reload --mount auth/corp --yes")
+                        .ends(0)
+                        .says("1 verified")
+                        .out()
+                        .contains("\033"));
+        user.types("y")
+                .run("reload --mount auth/corp-partners")
+                .ends(0)
+                .says("\033[1A")
+                .says("\033[32m");
         user.environment.put("NO_COLOR", "1");
-        assertFalse(Pattern.compile("\033\\[\\d+m").matcher(user.run("reload --mount auth/corp --yes").says("\033[1A").out()).find());
+        assertFalse(
+                Pattern.compile("\033\\[\\d+m")
+                        .matcher(user.run("reload --mount auth/corp --yes").says("\033[1A").out())
+                        .find());
     }
 }

@@ -1,18 +1,19 @@
 package dev.reseat.app;
 
-import dev.reseat.servers.Await;
-import dev.reseat.servers.DevServer;
-import java.nio.file.Files;
-import java.util.HashMap;
-import java.io.IOException;
-import java.util.Map;
-import java.nio.file.Path;
-import dev.reseat.servers.SeparateJvm;
-import java.nio.charset.StandardCharsets;
-import java.util.concurrent.TimeUnit;
-import java.io.UncheckedIOException;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.reseat.servers.Await;
+import dev.reseat.servers.DevServer;
+import dev.reseat.servers.SeparateJvm;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
 
 /// A shell in a folder, where `reseat` starts the complete program. It leads its own process group, as in a terminal.
 final class CommandShell {
@@ -20,7 +21,7 @@ final class CommandShell {
     private final Path folder;
     private final Path output;
 
-    CommandShell(Path folder, DevServer server) throws IOException {
+    CommandShell(Path folder, String address, String token) throws IOException {
         this.folder = folder;
         this.output = folder.resolve("output.txt");
         environment.putAll(
@@ -30,12 +31,15 @@ final class CommandShell {
                         "XDG_STATE_HOME", folder.toString(),
                         "LC_ALL", "C.UTF-8",
                         "PATH", folder.resolve("bin") + ":" + System.getenv("PATH"),
-                        "VAULT_ADDR", server.node().address().toString(),
-                        "VAULT_TOKEN", server.rootToken()));
+                        "VAULT_ADDR", address,
+                        "VAULT_TOKEN", token));
         install(
                 "reseat",
                 "'%s/bin/java' -XX:+UseSerialGC -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED -cp '%s' %s"
-                        .formatted(System.getProperty("java.home"), SeparateJvm.classPath(Main.class), Main.class.getName()));
+                        .formatted(
+                                System.getProperty("java.home"),
+                                SeparateJvm.classPath(Main.class),
+                                Main.class.getName()));
     }
 
     /// The folder of connections and history.
@@ -51,10 +55,14 @@ final class CommandShell {
 
     Process start(String script) throws IOException {
         // A build in the background ignores SIGINT, and would pass that on.
-        ProcessBuilder builder = new ProcessBuilder("setsid", "env", "--default-signal", "sh", "-ec", script);
+        ProcessBuilder builder =
+                new ProcessBuilder("setsid", "env", "--default-signal", "sh", "-ec", script);
         builder.environment().clear();
         builder.environment().putAll(environment);
-        return builder.directory(folder.toFile()).redirectErrorStream(true).redirectOutput(output.toFile()).start();
+        return builder.directory(folder.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile())
+                .start();
     }
 
     /// Runs a script that must succeed, and returns what it has printed.

@@ -1,32 +1,36 @@
 package dev.reseat.app;
 
-import java.util.ArrayList;
-import dev.reseat.servers.Await;
-import dev.reseat.servers.DevServer;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.JsonNode;
-import dev.reseat.servers.KubeStandIn;
-import dev.reseat.servers.LabPlugins;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.nio.file.Path;
-import dev.reseat.servers.PluginFile;
-import dev.reseat.servers.RealPlugins;
-import dev.reseat.servers.RealServer;
-import java.util.Set;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import java.util.concurrent.TimeUnit;
+import dev.reseat.practice.BadDay;
+import dev.reseat.practice.Flavour;
+import dev.reseat.practice.PracticeCluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import dev.reseat.app.CommandUser.Result;
-import dev.reseat.servers.Product;
-import java.net.URI;
 
-/// Signals reach a command in its own process while it changes a real server.
+import dev.reseat.app.CommandUser.Result;
+import dev.reseat.servers.Await;
+import dev.reseat.servers.DevServer;
+import dev.reseat.servers.KubeStandIn;
+import dev.reseat.servers.LabPlugins;
+import dev.reseat.servers.PluginFile;
+import dev.reseat.servers.Product;
+import dev.reseat.servers.RealPlugins;
+import dev.reseat.servers.RealServer;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/// Signals reach a command in its own process while it changes a cluster.
 @RealServer
 @RealPlugins
 class CommandSignalsRealTest {
@@ -37,19 +41,28 @@ class CommandSignalsRealTest {
 
     @Test
     void ctrlCLetsTheRequestAndItsTunnelLiveAndSendsNoOther() throws Exception {
-        try (DevServer server = DevServer.start("command-interrupted");
-                HeldServer held = new HeldServer(server.node().address());
-                KubeStandIn kubernetes = KubeStandIn.start("command-interrupted-kube")) {
-            kubernetes.put("vault-0", Product.OPENBAO, "http", URI.create(held.address()).getPort());
-            server.setUp().mountBuiltin("other", "kv");
-            CommandShell shell = new CommandShell(folder, server);
-            shell.environment.remove("VAULT_ADDR");
-            shell.install("kubectl", "env HOME='%s' '%s'".formatted(kubernetes.user().home(), kubernetes.user().home().resolve("bin/kubectl")));
+        try (PracticeCluster practice = PracticeCluster.start(Flavour.OPENBAO_2_7_2, BadDay.ALL_WELL);
+ HeldServer held = new HeldServer(practice.activeAddress());
+ KubeStandIn kubernetes = KubeStandIn.start("command-interrupted")) {
+ for (int n = 0; n < practice.addresses().size(); n++) {
+ URI node = n == 0 ? URI.create(held.address()) : practice.addresses().get(n);
+ kubernetes.put("bao-" + n, Product.OPENBAO, "http", node.getPort());
+ }
+ CommandShell shell = new CommandShell(folder, "", practice.token());
+            shell.install(
+                    "kubectl",
+                    "env HOME='%s' '%s'"
+                            .formatted(
+                                    kubernetes.user().home(),
+                                    kubernetes.user().home().resolve("bin/kubectl")));
             Process command =
-                    shell.start("exec reseat reload --kube-namespace vault --mount other --mount secret --pace one-by-one --yes --confirm staging/vault --json > run.json");
+                    shell.start(
+                            "exec reseat reload --kube-namespace vault --due --yes --confirm staging/vault --json > run.json");
             try {
                 Await.until("a reload is out", () -> held.reloads() == 1 || !command.isAlive());
-                new ProcessBuilder("kill", "-s", "INT", "--", "-" + command.pid()).start().waitFor();
+                new ProcessBuilder("kill", "-s", "INT", "--", "-" + command.pid())
+                        .start()
+                        .waitFor();
                 shell.await(command, "Stopping after this step");
                 held.letGo();
                 assertEquals(3, shell.end(command), shell::printed);
@@ -58,9 +71,17 @@ class CommandSignalsRealTest {
             }
 
             assertFalse(held.wasCut());
-            assertEquals(1, server.node().audit().responses(RELOAD).size());
+            assertEquals(1, held.reloads());
             JsonNode run = JsonMapper.shared().readTree(folder.resolve("run.json"));
-            assertEquals("UNFINISHED CONTINUE", run.at("/verdict/detail").asString() + " " + run.at("/next/0/kind").asString(), shell::printed);
+            assertEquals(
+                    List.of("BY_USER"),
+                    run.path("events")
+                            .valueStream()
+                            .filter(e -> e.has("cause"))
+                            .map(e -> e.path("code").asString())
+                            .toList());
+            assertEquals("UNFINISHED", run.at("/verdict/detail").asString(), shell::printed);
+assertTrue(shell.printed().contains("reseat reload --continue"), shell::printed);
             kubernetes.user().awaitNoneRunning();
         }
     }
@@ -73,9 +94,13 @@ class CommandSignalsRealTest {
             PluginFile old = LabPlugins.engine("v1.0.0");
             server.install(old, LabPlugins.engine("v1.1.0"));
             MOUNTS.forEach(path -> server.setUp().mount(path, old));
-            CommandShell shell = new CommandShell(folder, server);
-            CommandUser user = new CommandUser(shell.data()).at(server.node().address(), server.rootToken());
-            String move = "exec reseat reload --plugin " + old.name() + " --to v1.1.0 --pace one-by-one --yes --ticket ";
+            CommandShell shell = new CommandShell(folder, server.node().address().toString(), server.rootToken());
+            CommandUser user =
+                    new CommandUser(shell.data()).at(server.node().address(), server.rootToken());
+            String move =
+                    "exec reseat reload --plugin "
+                            + old.name()
+                            + " --to v1.1.0 --pace one-by-one --yes --ticket ";
             long millis = Long.MAX_VALUE;
             for (int round = 0; round <= kills; round++) {
                 long audited = server.node().audit().size();
@@ -83,11 +108,20 @@ class CommandSignalsRealTest {
                 shell.await(command, "Checks");
                 long began = System.nanoTime();
                 // The first round only measures how long a move takes.
-                long moment = round == 0 ? Await.PATIENCE.toMillis() : (long) (millis * (round - Math.random()) / kills);
+                long moment =
+                        round == 0
+                                ? Await.PATIENCE.toMillis()
+                                : (long) (millis * (round - Math.random()) / kills);
                 command.waitFor(moment, TimeUnit.MILLISECONDS);
                 command.destroyForcibly().waitFor();
                 millis = round == 0 ? (System.nanoTime() - began) / 1_000_000 : millis;
-                System.out.println("killed after " + moment + " of " + millis + " ms: " + check(server, user, round, audited));
+                System.out.println(
+                        "killed after "
+                                + moment
+                                + " of "
+                                + millis
+                                + " ms: "
+                                + check(server, user, round, audited));
                 MOUNTS.forEach(path -> server.setUp().tune(path, "v1.0.0"));
                 server.api().post(RELOAD, Map.of("plugin", old.name())).ok();
             }
@@ -99,28 +133,52 @@ class CommandSignalsRealTest {
         Result status = user.json("status").ends(0);
         String id = user.json("history").text("/runs/0/run");
         Optional<JsonNode> run =
-                Optional.of(id).filter(i -> !i.isEmpty()).map(i -> user.json("history " + i).json()).filter(r -> r.at("/plan/origin/note").asString().equals("" + round));
+                Optional.of(id)
+                        .filter(i -> !i.isEmpty())
+                        .map(i -> user.json("history " + i).json())
+                        .filter(r -> r.at("/plan/origin/note").asString().equals("" + round));
         List<String> arrived =
-                Stream.concat(Stream.of(RELOAD), MOUNTS.stream().map(path -> "sys/mounts/" + path + "/tune"))
-                        .flatMap(path -> server.node().audit().requestsSince(audited, path).stream())
+                Stream.concat(
+                                Stream.of(RELOAD),
+                                MOUNTS.stream().map(path -> "sys/mounts/" + path + "/tune"))
+                        .flatMap(
+                                path -> server.node().audit().requestsSince(audited, path).stream())
                         .map(line -> line.has("request") ? line.path("request") : line)
                         .filter(request -> request.path("operation").asString().equals("update"))
-                        .map(request -> request.path("path").asString() + " " + request.path("data"))
+                        .map(request ->
+                                request.path("path").asString() + " " + request.path("data"))
                         .toList();
-        assertEquals(Set.copyOf(arrived).size(), arrived.size(), "nothing is sent twice: " + arrived);
-        List<String> recorded = new ArrayList<>(run.map(CommandSignalsRealTest::intended).orElse(List.of()));
-        arrived.forEach(request -> assertTrue(recorded.remove("/v1/" + request.split(" ", 2)[0]), request + " has no record"));
+        assertEquals(
+                Set.copyOf(arrived).size(), arrived.size(), "nothing is sent twice: " + arrived);
+        List<String> recorded =
+                new ArrayList<>(run.map(CommandSignalsRealTest::intended).orElse(List.of()));
+        arrived.forEach(request ->
+                assertTrue(
+                        recorded.remove("/v1/" + request.split(" ", 2)[0]),
+                        request + " has no record"));
         assertTrue(recorded.size() <= 1, "only the last request may not have left");
 
-        List<String> due = status.json().path("mounts").valueStream().filter(m -> !m.path("state").asString().equals("OK")).map(m -> m.path("path").asString()).toList();
+        List<String> due =
+                status.json()
+                        .path("mounts")
+                        .valueStream()
+                        .filter(m -> !m.path("state").asString().equals("OK"))
+                        .map(m -> m.path("path").asString())
+                        .toList();
         boolean told = !status.json().path("interrupted").isEmpty();
         assertTrue(told || due.isEmpty(), status::toString);
-        assertTrue(run.map(r -> r.path("closed").asBoolean()).orElse(true), "the run has a verdict");
+        assertTrue(
+                run.map(r -> r.path("closed").asBoolean()).orElse(true), "the run has a verdict");
         due.forEach(path -> assertTrue(status.text("/notes/0").contains(path), status::toString));
         if (!status.text("/counts/due").equals("0")) {
-            assertEquals(List.of("LEFT_SET"), user.json("reload --due --yes").ends(3).texts("/accept"));
+            assertEquals(
+                    List.of("LEFT_SET"), user.json("reload --due --yes").ends(3).texts("/accept"));
         }
-        return arrived.size() + " requests, " + run.map(r -> r.at("/verdict/word").asString()).orElse("no run") + ", left " + due;
+        return arrived.size()
+                + " requests, "
+                + run.map(r -> r.at("/verdict/word").asString()).orElse("no run")
+                + ", left "
+                + due;
     }
 
     private static List<String> intended(JsonNode run) {

@@ -1,24 +1,25 @@
 package dev.reseat.app;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.reseat.cli.Commands;
+import dev.reseat.cli.Host;
+import dev.reseat.practice.PracticeCluster;
+import dev.reseat.profile.Directories;
+import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.function.Consumer;
 import java.util.Deque;
-import dev.reseat.profile.Directories;
 import java.util.HashMap;
-import dev.reseat.cli.Host;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import java.util.Optional;
-import java.nio.file.Path;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import dev.reseat.cli.Commands;
-import dev.reseat.practice.PracticeCluster;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /// A user who runs commands in this process, with own variables, folder and terminal.
 final class CommandUser {
@@ -48,7 +49,10 @@ final class CommandUser {
         }
 
         Result refused(int exitCode, String refusal) {
-            assertEquals(List.of("reseat-refusal/1", refusal), List.of(text("/format"), text("/code")), err);
+            assertEquals(
+                    List.of("reseat-refusal/1", refusal),
+                    List.of(text("/format"), text("/code")),
+                    err);
             return ends(exitCode);
         }
 
@@ -79,12 +83,13 @@ final class CommandUser {
 
     /// Presses Ctrl+C when a line with this text is printed.
     CommandUser interruptsAt(String text) {
-        reader = line -> {
-            if (line.contains(text)) {
-                reader = _ -> {};
-                signal.run();
-            }
-        };
+        reader =
+                line -> {
+                    if (line.contains(text)) {
+                        reader = _ -> {};
+                        signal.run();
+                    }
+                };
         return this;
     }
 

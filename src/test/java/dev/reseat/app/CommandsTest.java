@@ -1,40 +1,41 @@
 package dev.reseat.app;
 
-import org.junit.jupiter.api.AfterEach;
-import java.util.ArrayList;
-import dev.reseat.vault.Assessment;
-import dev.reseat.practice.BadDay;
-import dev.reseat.practice.ClusterCopy;
-import dev.reseat.cli.Commands;
-import org.junit.jupiter.params.provider.CsvSource;
-import dev.reseat.release.Declaration;
-import dev.reseat.session.Doubt;
-import dev.reseat.cli.Failure;
-import java.nio.file.Files;
-import dev.reseat.practice.Flavour;
-import java.util.HashSet;
-import dev.reseat.session.Health;
-import java.io.IOException;
-import java.util.stream.IntStream;
-import tools.jackson.databind.json.JsonMapper;
-import java.util.List;
-import java.util.Map;
-import dev.reseat.real.Operator;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
-import java.util.regex.Pattern;
-import dev.reseat.practice.PracticeCluster;
-import dev.reseat.session.Refusal;
-import java.util.Set;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.provider.ValueSource;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import dev.reseat.app.CommandUser.Result;
+import dev.reseat.cli.Commands;
+import dev.reseat.cli.Failure;
+import dev.reseat.practice.BadDay;
+import dev.reseat.practice.ClusterCopy;
 import dev.reseat.practice.ClusterCopy.CopiedMount;
+import dev.reseat.practice.Flavour;
+import dev.reseat.practice.PracticeCluster;
+import dev.reseat.real.Operator;
+import dev.reseat.release.Declaration;
+import dev.reseat.session.Doubt;
+import dev.reseat.session.Health;
+import dev.reseat.session.Refusal;
+import dev.reseat.vault.Assessment;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.json.JsonMapper;
 
 /// Commands that read, plan or are refused, on a practice cluster that the environment names.
 class CommandsTest {
@@ -58,7 +59,8 @@ class CommandsTest {
     private void save(String fields) throws IOException {
         Files.writeString(
                 folder.resolve("connections.json"),
-                "[{\"name\": \"prod eu\", \"address\": \"%s\", %s}]".formatted(started.getLast().activeAddress(), fields));
+                "[{\"name\": \"prod eu\", \"address\": \"%s\", %s}]"
+                        .formatted(started.getLast().activeAddress(), fields));
     }
 
     private void assertNothingRan() {
@@ -81,14 +83,27 @@ class CommandsTest {
                         .path("mounts")
                         .valueStream()
                         .filter(m -> m.path("due").asBoolean())
-                        .map(m -> String.join(" ", m.path("path").asString(), m.path("running").asString(), m.path("next").asString()))
+                        .map(m ->
+                                String.join(
+                                        " ",
+                                        m.path("path").asString(),
+                                        m.path("running").asString(),
+                                        m.path("next").asString()))
                         .toList());
     }
 
     @Test
     void aSealedNodeAndMountsThatAreDownNeedAttention() {
-        assertTrue(at(Flavour.OPENBAO_2_7_2, BadDay.STANDBY_SEALED).json("status").texts("/concerns").contains("NODE_DOWN"));
-        assertTrue(at(Flavour.VAULT_1_15, BadDay.STORAGE_STUCK).json("status").texts("/concerns").contains("DOWN"));
+        assertTrue(
+                at(Flavour.OPENBAO_2_7_2, BadDay.STANDBY_SEALED)
+                        .json("status")
+                        .texts("/concerns")
+                        .contains("NODE_DOWN"));
+        assertTrue(
+                at(Flavour.VAULT_1_15, BadDay.STORAGE_STUCK)
+                        .json("status")
+                        .texts("/concerns")
+                        .contains("DOWN"));
     }
 
     private CommandUser atCopy(List<String> paths) {
@@ -97,7 +112,10 @@ class CommandsTest {
                 new ClusterCopy(
                         List.of("one"),
                         List.of(new ClusterCopy.Plugin("secret", "lab", "v1.0.0", sum, "lab")),
-                        paths.stream().map(path -> new CopiedMount("", path, "lab", "v1.0.0", "v1.0.0", sum)).toList(),
+                        paths.stream()
+                                .map(path ->
+                                        new CopiedMount("", path, "lab", "v1.0.0", "v1.0.0", sum))
+                                .toList(),
                         List.of());
         started.add(PracticeCluster.start(Flavour.OPENBAO_2_7_2, copy, Map.of(), Set.of()));
         return new CommandUser(folder).at(started.getLast());
@@ -106,7 +124,9 @@ class CommandsTest {
     @Test
     void checkProbesMoreMountsThanOneReadingDoes() {
         CommandUser user = atCopy(IntStream.range(0, 310).mapToObj(i -> "m" + i + "/").toList());
-        assertEquals(List.of("UNREAD"), user.json("status").says("left out 10 probes").texts("/concerns"));
+        assertEquals(
+                List.of("UNREAD"),
+                user.json("status").says("left out 10 probes").texts("/concerns"));
         user.run("status --check").ends(0).says("Nothing is down");
         assertTrue(user.json("reload --due").ends(0).json().path("plan").isNull());
     }
@@ -114,9 +134,12 @@ class CommandsTest {
     @Test
     void aServersTextCarriesNoEscapeSequence() {
         CommandUser user = atCopy(List.of("red\033[31m\n::error::x/"));
-        for (String line : List.of("status --json", "reload --plugin lab --dry-run", "reload --mount red/")) {
+        for (String line :
+                List.of("status --json", "reload --plugin lab --dry-run", "reload --mount red/")) {
             Result result = user.run(line).says("U+001B");
-            assertFalse(result.toString().contains("\033") || result.toString().contains("\n::"), result::toString);
+            assertFalse(
+                    result.toString().contains("\033") || result.toString().contains("\n::"),
+                    result::toString);
         }
     }
 
@@ -150,9 +173,20 @@ class CommandsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"status --token=s3cret", "status --token s3cret", "status s3cret", "register x --name lab --env KEY=s3cret"})
+    @ValueSource(
+            strings = {
+                "status --token=s3cret",
+                "status --token s3cret",
+                "status s3cret",
+                "register x --name lab --env KEY=s3cret"
+            })
     void aSecretAmongTheArgumentsIsRefusedAndNotRepeated(String line) {
-        assertFalse(new CommandUser(folder).json(line).refused(2, "USAGE").toString().contains("s3cret"));
+        assertFalse(
+                new CommandUser(folder)
+                        .json(line)
+                        .refused(2, "USAGE")
+                        .toString()
+                        .contains("s3cret"));
     }
 
     @Test
@@ -168,7 +202,10 @@ class CommandsTest {
 
     @Test
     void aDryRunHasThePlanAndSendsNothing() {
-        Result dry = user().json("reload --plugin corp-sso --scope global --dry-run --yes").ends(0).says("Scope: Global (all 5 nodes)");
+        Result dry =
+                user().json("reload --plugin corp-sso --scope global --dry-run --yes")
+                        .ends(0)
+                        .says("Scope: Global (all 5 nodes)");
         assertEquals("reseat-plan/1", dry.text("/format"));
         assertEquals(
                 JsonMapper.shared().readTree("{\"plugin\": \"corp-sso\", \"scope\": \"global\"}"),
@@ -180,7 +217,9 @@ class CommandsTest {
     void aScopeThatTheServerLacksIsRefusedWithItsReason() {
         CommandUser user = at(Flavour.VAULT_2_0, BadDay.ALL_WELL);
         for (String scope : List.of("global", "node-by-node")) {
-            user.json("reload --due --yes --scope " + scope).refused(3, "SCOPE_NOT_OFFERED").says("runs plugins on the active node only");
+            user.json("reload --due --yes --scope " + scope)
+                    .refused(3, "SCOPE_NOT_OFFERED")
+                    .says("runs plugins on the active node only");
         }
         user.run("reload --due --dry-run").ends(0).says("Scope: This node");
     }
@@ -197,7 +236,10 @@ class CommandsTest {
     @Test
     void aRiskNeedsItsOwnCode() {
         CommandUser user = at(Flavour.OPENBAO_2_7_2, BadDay.ONE_NODE_FAILING);
-        Result refused = user.json("reload --due --yes --accept UNSEEN_NODES").refused(3, "RISK_NOT_ACCEPTED").says("--accept FAILS_ON_NODE");
+        Result refused =
+                user.json("reload --due --yes --accept UNSEEN_NODES")
+                        .refused(3, "RISK_NOT_ACCEPTED")
+                        .says("--accept FAILS_ON_NODE");
         assertEquals(List.of("FAILS_ON_NODE"), refused.texts("/accept"));
         user.json("reload --due --dry-run").refused(3, "RISK_NOT_ACCEPTED");
         assertNothingRan();
@@ -207,7 +249,12 @@ class CommandsTest {
     void theMarksOfASavedConnectionHoldThroughTheEnvironment() throws IOException {
         CommandUser user = user();
         save("\"environment\": \"production\"");
-        assertEquals("prod eu", user.json("reload --due --yes").refused(3, "NAME_MISSING").says("--confirm 'prod eu'").text("/confirm"));
+        assertEquals(
+                "prod eu",
+                user.json("reload --due --yes")
+                        .refused(3, "NAME_MISSING")
+                        .says("--confirm 'prod eu'")
+                        .text("/confirm"));
         user.types("y").json("reload --due").refused(3, "NAME_MISSING").says("Type prod eu");
         save("\"environment\": \"local\", \"readOnly\": true");
         user.json("reload --due --yes").refused(3, "READ_ONLY");
@@ -232,25 +279,39 @@ class CommandsTest {
     @Test
     void aSavedCopyCanHaveABadDay() throws IOException {
         Path file = folder.resolve("copy.json");
-        try (PracticeCluster practice = PracticeCluster.start(Flavour.OPENBAO_2_7_2, BadDay.ALL_WELL);
+        try (PracticeCluster practice =
+                        PracticeCluster.start(Flavour.OPENBAO_2_7_2, BadDay.ALL_WELL);
                 Operator operator = Operator.at(practice.activeAddress(), practice.token())) {
             Files.write(file, CopyFile.of(Assessment.of(operator.read())).file(true));
         }
         CommandUser user = new CommandUser(folder);
-        List<String> status = List.of("status", "--json", "--practice", file.toString(), "--bad-day");
-        Result sealed = user.run(Stream.concat(status.stream(), Stream.of("standby-sealed")).toList()).ends(0);
+        List<String> status =
+                List.of("status", "--json", "--practice", file.toString(), "--bad-day");
+        Result sealed =
+                user.run(Stream.concat(status.stream(), Stream.of("standby-sealed")).toList())
+                        .ends(0);
         assertEquals("DOWN", sealed.text("/nodes/4/state"));
-        user.run(Stream.concat(status.stream(), Stream.of("storage-stuck")).toList()).refused(2, "USAGE");
+        user.run(Stream.concat(status.stream(), Stream.of("storage-stuck")).toList())
+                .refused(2, "USAGE");
     }
 
     @Test
     void theManualNamesEveryCodeAndOnlyOptionsThatExist() throws IOException {
         String page = Files.readString(Path.of("src/docs/automation.md"));
-        Stream.of(Failure.Code.values(), Refusal.Code.values(), Health.Concern.values(), Doubt.Code.values(), Declaration.State.values())
+        Stream.of(
+                        Failure.Code.values(),
+                        Refusal.Code.values(),
+                        Health.Concern.values(),
+                        Doubt.Code.values(),
+                        Declaration.State.values())
                 .flatMap(Stream::of)
                 .forEach(code -> assertTrue(page.contains(code.name() + "`"), code::name));
         Set<String> options = new HashSet<>();
-        Commands.NAMES.forEach(name -> options.addAll(Commands.definition(name).getCommandSpec().optionsMap().keySet()));
-        Pattern.compile("--[a-z][a-z-]+").matcher(page).results().forEach(m -> assertTrue(options.contains(m.group()), m::group));
+        Commands.NAMES.forEach(name ->
+                options.addAll(Commands.definition(name).getCommandSpec().optionsMap().keySet()));
+        Pattern.compile("--[a-z][a-z-]+")
+                .matcher(page)
+                .results()
+                .forEach(m -> assertTrue(options.contains(m.group()), m::group));
     }
 }

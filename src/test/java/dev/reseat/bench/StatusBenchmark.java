@@ -1,21 +1,22 @@
 package dev.reseat.bench;
 
-import java.util.ArrayList;
 import dev.reseat.servers.BaoBinary;
 import dev.reseat.servers.DevServer;
-import java.nio.file.Files;
 import java.io.IOException;
-import java.util.stream.IntStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 
 /// The packaged `reseat status --json`, beside the three lists of `bao` in the same run. Needs `packaging/image.sh` first.
 public final class StatusBenchmark {
     private static final int ROUNDS = 9;
     private static final String RESEAT = "target/image/bin/reseat status --json --data \"$DATA\"";
-    private static final String PEER = "\"$BAO\" secrets list && \"$BAO\" auth list && \"$BAO\" plugin list";
+    private static final String PEER =
+            "\"$BAO\" secrets list && \"$BAO\" auth list && \"$BAO\" plugin list";
 
     private StatusBenchmark() {}
 
@@ -30,9 +31,15 @@ public final class StatusBenchmark {
                             "BAO", BaoBinary.standard().path().toString(),
                             "BAO_ADDR", server.node().address().toString(),
                             "BAO_TOKEN", server.rootToken(),
-                            "DATA", server.node().pluginDirectory().resolveSibling("reseat").toString());
+                            "DATA",
+                                    server.node()
+                                            .pluginDirectory()
+                                            .resolveSibling("reseat")
+                                            .toString());
             // A user has a history, which each command opens.
-            run(environment, "target/image/bin/reseat reload --mount secret/ --yes --data \"$DATA\"");
+            run(
+                    environment,
+                    "target/image/bin/reseat reload --mount secret/ --yes --data \"$DATA\"");
             measure("a new server", environment);
             ManyMounts.make(server.api(), count);
             measure(count + " mounts", environment);
@@ -46,7 +53,11 @@ public final class StatusBenchmark {
             peer.add(run(environment, PEER));
             reseat.add(run(environment, "exec " + RESEAT));
         }
-        double[] ratios = IntStream.range(0, ROUNDS).mapToDouble(i -> reseat.get(i).millis() / peer.get(i).millis()).sorted().toArray();
+        double[] ratios =
+                IntStream.range(0, ROUNDS)
+                        .mapToDouble(i -> reseat.get(i).millis() / peer.get(i).millis())
+                        .sorted()
+                        .toArray();
         System.out.printf(
                 "%s: bao %.0f ms, reseat %.0f ms and %d MB, ratio in the same round %.2f (%.2f to %.2f)%n",
                 title,
@@ -67,8 +78,12 @@ public final class StatusBenchmark {
 
     private static Used run(Map<String, String> environment, String command) throws Exception {
         ProcessBuilder builder =
-                new ProcessBuilder("sh", "-c", command).redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD);
-        builder.environment().keySet().removeIf(name -> name.startsWith("VAULT_") || name.startsWith("BAO_"));
+                new ProcessBuilder("sh", "-c", command)
+                        .redirectErrorStream(true)
+                        .redirectOutput(ProcessBuilder.Redirect.DISCARD);
+        builder.environment()
+                .keySet()
+                .removeIf(name -> name.startsWith("VAULT_") || name.startsWith("BAO_"));
         builder.environment().putAll(environment);
         long began = System.nanoTime();
         Process process = builder.start();

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Lists the nodes that a reload should reach, and which of them can report on themselves.
-final class ExpectedNodes {
+public final class ExpectedNodes {
     private static final String NO_ROUTE = "not reachable from here";
 
     private ExpectedNodes() {}
@@ -128,12 +128,12 @@ final class ExpectedNodes {
     }
 
     /// Returns true if a node runs nothing: it is sealed, or the active node no longer hears from it.
-    static boolean absent(ClusterSnapshot snapshot, Node node) {
+    public static boolean absent(ClusterSnapshot snapshot, Node node) {
         return node.seal().closed() || (node.absent() && listsStandbys(snapshot));
     }
 
     /// Names the members of the cluster that run nothing. Those that stopped before Reseat connected are known only to raft.
-    static List<String> absent(ClusterSnapshot snapshot) {
+    public static List<String> absent(ClusterSnapshot snapshot) {
         Stream<String> known =
                 snapshot.nodes().known().orElse(List.of()).stream()
                         .filter(n -> absent(snapshot, n))

@@ -1,0 +1,59 @@
+package dev.reseat.session;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.reseat.reload.PlannedNode;
+import dev.reseat.reload.rehearsal.PluginChange;
+import dev.reseat.reload.rehearsal.RehearsalResult;
+import dev.reseat.reload.rehearsal.RehearsalResult.Outcome;
+import dev.reseat.reload.rehearsal.RehearsalResult.Trial;
+import dev.reseat.vault.Namespace;
+import dev.reseat.vault.NodeAddress;
+import dev.reseat.vault.NodeRole;
+import dev.reseat.vault.PluginBuild;
+import dev.reseat.vault.PluginType;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class RehearsedTest {
+    private static Optional<String> doubt(Outcome... outcomes) {
+        PluginChange change =
+                new PluginChange(
+                        PluginType.AUTH,
+                        "sso",
+                        new PluginBuild("v1.0.0", "a"),
+                        new PluginBuild("v2.0.0", "b"));
+        List<Trial> trials =
+                IntStream.range(0, outcomes.length)
+                        .mapToObj(n ->
+                                new Trial(
+                                        change,
+                                        new PlannedNode(
+                                                "bao-" + n,
+                                                new NodeAddress("http://bao-" + n),
+                                                NodeRole.STANDBY,
+                                                null),
+                                        outcomes[n]))
+                        .toList();
+        Rehearsed.Subject subject = new Rehearsed.Subject(List.of(change), "", "", Namespace.ROOT);
+        return new Rehearsed(subject, new RehearsalResult(trials, ""), false)
+                .doubt()
+                .map(Doubt::text);
+    }
+
+    @Test
+    void aRehearsalIsInDoubtUnlessEveryNodeHasAResult() {
+        assertEquals(
+                Optional.empty(),
+                doubt(new RehearsalResult.Starts(), new RehearsalResult.WouldFail("exit 1")));
+        assertEquals(
+                Optional.of("The rehearsal has no result for bao-1, bao-2."),
+                doubt(
+                        new RehearsalResult.Starts(),
+                        new RehearsalResult.CannotTell("no answer"),
+                        new RehearsalResult.Awaited()));
+        assertEquals(Optional.of("The rehearsal has no result for any node."), doubt());
+    }
+}
