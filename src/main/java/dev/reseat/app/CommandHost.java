@@ -86,7 +86,7 @@ class CommandHost implements Host {
     public Directories open(@Nullable Path data) {
         NativeLibraries.find();
         defaults.applyProxy(System.getProperties());
-        Directories folders = Launcher.folders(data, environment);
+        Directories folders = UserFolders.open(data, environment);
         Logging.into(folders.logFile(), System.getProperty("reseat.log", "INFO"));
         return folders;
     }

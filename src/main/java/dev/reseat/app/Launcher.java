@@ -8,12 +8,10 @@ import dev.reseat.tour.ModelThread;
 import dev.reseat.tour.Tour;
 import dev.reseat.tour.TourStage;
 import dev.reseat.ui.kit.Fonts;
-import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -23,7 +21,6 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import javafx.application.Platform;
-import org.jspecify.annotations.Nullable;
 
 /// Decides between opening a window, running a tour, and handing over to a running Reseat. Creates the program while JavaFX
 /// starts.
@@ -199,25 +196,7 @@ final class Launcher {
     }
 
     private Directories folders() {
-        return folders(options.data, System.getenv());
-    }
-
-    /// Finds the user's folders, and creates the one for history and log.
-    static Directories folders(@Nullable Path data, Map<String, String> environment) {
-        Directories folders =
-                Directories.of(
-                        data,
-                        System.getProperty("os.name", ""),
-                        environment,
-                        Path.of(System.getProperty("user.home", ".")));
-        try {
-            folders.makeState();
-        } catch (IOException e) {
-            Terminal.err(
-                    "The folder %s cannot be created (%s), so reloads cannot be recorded and will not start."
-                            .formatted(folders.state(), e.getMessage()));
-        }
-        return folders;
+        return UserFolders.open(options.data, System.getenv());
     }
 
     /// Creates the program while JavaFX starts. Then runs the first action on the window's thread and waits for the end.

@@ -62,7 +62,9 @@ class AutomationRealTest {
                         .iterator();
         try (DevServer server = DevServer.start("automation-" + binary.version(), binary)) {
             Path plugins = server.node().pluginDirectory();
-            CommandShell shell = new CommandShell(folder, server.node().address().toString(), server.rootToken());
+            CommandShell shell =
+                    new CommandShell(
+                            folder, server.node().address().toString(), server.rootToken());
             shell.install("vault", "'" + binary.path() + "'");
             shell.environment.put("PLUGIN_DIR", plugins.toString());
             server.install(lab("v1.0.0"));

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.servers.Await;
-import dev.reseat.servers.DevServer;
 import dev.reseat.servers.SeparateJvm;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -26,13 +25,20 @@ final class CommandShell {
         this.output = folder.resolve("output.txt");
         environment.putAll(
                 Map.of(
-                        "HOME", folder.toString(),
-                        "XDG_CONFIG_HOME", folder.toString(),
-                        "XDG_STATE_HOME", folder.toString(),
-                        "LC_ALL", "C.UTF-8",
-                        "PATH", folder.resolve("bin") + ":" + System.getenv("PATH"),
-                        "VAULT_ADDR", address,
-                        "VAULT_TOKEN", token));
+                        "HOME",
+                        folder.toString(),
+                        "XDG_CONFIG_HOME",
+                        folder.toString(),
+                        "XDG_STATE_HOME",
+                        folder.toString(),
+                        "LC_ALL",
+                        "C.UTF-8",
+                        "PATH",
+                        folder.resolve("bin") + ":" + System.getenv("PATH"),
+                        "VAULT_ADDR",
+                        address,
+                        "VAULT_TOKEN",
+                        token));
         install(
                 "reseat",
                 "'%s/bin/java' -XX:+UseSerialGC -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED -cp '%s' %s"

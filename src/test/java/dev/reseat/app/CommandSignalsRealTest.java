@@ -1,13 +1,11 @@
 package dev.reseat.app;
 
-import dev.reseat.practice.BadDay;
-import dev.reseat.practice.Flavour;
-import dev.reseat.practice.PracticeCluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.app.CommandUser.Result;
+import dev.reseat.practice.PracticeCluster;
 import dev.reseat.servers.Await;
 import dev.reseat.servers.DevServer;
 import dev.reseat.servers.KubeStandIn;
@@ -41,14 +39,12 @@ class CommandSignalsRealTest {
 
     @Test
     void ctrlCLetsTheRequestAndItsTunnelLiveAndSendsNoOther() throws Exception {
-        try (PracticeCluster practice = PracticeCluster.start(Flavour.OPENBAO_2_7_2, BadDay.ALL_WELL);
- HeldServer held = new HeldServer(practice.activeAddress());
- KubeStandIn kubernetes = KubeStandIn.start("command-interrupted")) {
- for (int n = 0; n < practice.addresses().size(); n++) {
- URI node = n == 0 ? URI.create(held.address()) : practice.addresses().get(n);
- kubernetes.put("bao-" + n, Product.OPENBAO, "http", node.getPort());
- }
- CommandShell shell = new CommandShell(folder, "", practice.token());
+        try (PracticeCluster practice = CommandUser.oneNode("vault-0", List.of("one/", "two/"));
+                HeldServer held = new HeldServer(practice.activeAddress());
+                KubeStandIn kubernetes = KubeStandIn.start("command-interrupted")) {
+            kubernetes.put(
+                    "vault-0", Product.OPENBAO, "http", URI.create(held.address()).getPort());
+            CommandShell shell = new CommandShell(folder, "", practice.token());
             shell.install(
                     "kubectl",
                     "env HOME='%s' '%s'"
@@ -57,7 +53,7 @@ class CommandSignalsRealTest {
                                     kubernetes.user().home().resolve("bin/kubectl")));
             Process command =
                     shell.start(
-                            "exec reseat reload --kube-namespace vault --due --yes --confirm staging/vault --json > run.json");
+                            "exec reseat reload --kube-namespace vault --mount one --mount two --yes --confirm staging/vault --json > run.json");
             try {
                 Await.until("a reload is out", () -> held.reloads() == 1 || !command.isAlive());
                 new ProcessBuilder("kill", "-s", "INT", "--", "-" + command.pid())
@@ -81,7 +77,7 @@ class CommandSignalsRealTest {
                             .map(e -> e.path("code").asString())
                             .toList());
             assertEquals("UNFINISHED", run.at("/verdict/detail").asString(), shell::printed);
-assertTrue(shell.printed().contains("reseat reload --continue"), shell::printed);
+            assertTrue(shell.printed().contains("reseat reload --continue"), shell::printed);
             kubernetes.user().awaitNoneRunning();
         }
     }
@@ -94,7 +90,9 @@ assertTrue(shell.printed().contains("reseat reload --continue"), shell::printed)
             PluginFile old = LabPlugins.engine("v1.0.0");
             server.install(old, LabPlugins.engine("v1.1.0"));
             MOUNTS.forEach(path -> server.setUp().mount(path, old));
-            CommandShell shell = new CommandShell(folder, server.node().address().toString(), server.rootToken());
+            CommandShell shell =
+                    new CommandShell(
+                            folder, server.node().address().toString(), server.rootToken());
             CommandUser user =
                     new CommandUser(shell.data()).at(server.node().address(), server.rootToken());
             String move =

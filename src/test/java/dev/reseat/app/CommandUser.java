@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.cli.Commands;
 import dev.reseat.cli.Host;
+import dev.reseat.practice.ClusterCopy;
+import dev.reseat.practice.Flavour;
 import dev.reseat.practice.PracticeCluster;
 import dev.reseat.profile.Directories;
 import java.nio.file.Path;
@@ -16,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -64,6 +67,22 @@ final class CommandUser {
 
     CommandUser(Path folder) {
         this.folder = folder;
+    }
+
+    /// Starts a cluster of one node whose mounts all run the same plugin.
+    static PracticeCluster oneNode(String name, List<String> paths) {
+        String sum = "a".repeat(64);
+        ClusterCopy copy =
+                new ClusterCopy(
+                        List.of(name),
+                        List.of(new ClusterCopy.Plugin("secret", "lab", "v1.0.0", sum, "lab")),
+                        paths.stream()
+                                .map(path ->
+                                        new ClusterCopy.CopiedMount(
+                                                "", path, "lab", "v1.0.0", "v1.0.0", sum))
+                                .toList(),
+                        List.of());
+        return PracticeCluster.start(Flavour.OPENBAO_2_7_2, copy, Map.of(), Set.of());
     }
 
     CommandUser at(Object address, String token) {

@@ -8,8 +8,6 @@ import dev.reseat.app.CommandUser.Result;
 import dev.reseat.cli.Commands;
 import dev.reseat.cli.Failure;
 import dev.reseat.practice.BadDay;
-import dev.reseat.practice.ClusterCopy;
-import dev.reseat.practice.ClusterCopy.CopiedMount;
 import dev.reseat.practice.Flavour;
 import dev.reseat.practice.PracticeCluster;
 import dev.reseat.real.Operator;
@@ -24,7 +22,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -107,17 +104,7 @@ class CommandsTest {
     }
 
     private CommandUser atCopy(List<String> paths) {
-        String sum = "a".repeat(64);
-        ClusterCopy copy =
-                new ClusterCopy(
-                        List.of("one"),
-                        List.of(new ClusterCopy.Plugin("secret", "lab", "v1.0.0", sum, "lab")),
-                        paths.stream()
-                                .map(path ->
-                                        new CopiedMount("", path, "lab", "v1.0.0", "v1.0.0", sum))
-                                .toList(),
-                        List.of());
-        started.add(PracticeCluster.start(Flavour.OPENBAO_2_7_2, copy, Map.of(), Set.of()));
+        started.add(CommandUser.oneNode("one", paths));
         return new CommandUser(folder).at(started.getLast());
     }
 
