@@ -352,6 +352,10 @@ class ArchitectureTest {
                 noClasses()
                         .that()
                         .resideOutsideOfPackages("dev.reseat.app..", "dev.reseat.practice..")
+                        // Its pauses are part of one read, in real time like the limits of its
+                        // sockets.
+                        .and()
+                        .doNotHaveFullyQualifiedName("dev.reseat.client.Replicated")
                         .should()
                         .callMethodWhere(
                                 target(owner(name("java.lang.Thread"))).and(target(name("sleep"))))
