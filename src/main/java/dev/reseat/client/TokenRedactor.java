@@ -30,6 +30,10 @@ final class TokenRedactor {
     private static final Pattern USER_INFO =
             Pattern.compile("(?<=://)[^\\s/:\"]{0,256}+:(?!\\d{1,5}/)[^\\s\"]{1,256}(?=@)");
 
+    /// Matches user and password of MySQL's `user:password@tcp(host)`.
+    private static final Pattern BEFORE_TCP =
+            Pattern.compile("(?<![^\\s\"'])[^\\s/:\"']{1,256}+:[^\\s\"]{1,256}(?=@(tcp|unix)\\()");
+
     private static final Pattern PASSWORD =
             Pattern.compile("(?i)(password=|pwd=)(?:'[^']{0,256}'|\"[^\"\\s]{1,256}\"|[^\\s\"`]+)");
 
@@ -62,6 +66,7 @@ final class TokenRedactor {
     String out(String text) {
         String safe = TOKENS.matcher(without(text, 1)).replaceAll(STARS);
         safe = USER_INFO.matcher(safe).replaceAll(STARS);
+        safe = BEFORE_TCP.matcher(safe).replaceAll(STARS);
         return HiddenCharacters.inText(PASSWORD.matcher(safe).replaceAll("$1" + STARS));
     }
 

@@ -284,7 +284,7 @@ final class CureVerdict {
                                         ? "Database connections weren’t checked. Request credentials to see whether they open there."
                                         : ""));
         return open.isEmpty()
-                ? new Verdict(VERIFIED, active + ", and all external plugins answer.", "")
+                ? new Verdict(VERIFIED, active + ", and all mounts of external plugins answer.", "")
                 : new Verdict(ACCEPTED, Detail.UNCONFIRMED, active + ".", open);
     }
 

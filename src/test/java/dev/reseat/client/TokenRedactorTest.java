@@ -61,4 +61,11 @@ class TokenRedactorTest {
                 "`host=db password=*** user=ann Password=*** PWD=***`",
                 redactor.out("`host=db password='two words' user=ann Password=a;b PWD=c`"));
     }
+
+    @Test
+    void redactsThePasswordOfAMySqlAddress() {
+        assertEquals(
+                "can’t open ***@tcp(db:3306)/app",
+                new TokenRedactor((Token) null).out("can’t open vault:s3cr@t@tcp(db:3306)/app"));
+    }
 }

@@ -83,7 +83,7 @@ class StepDownTest {
         assertTrue(cluster.calls().contains("probe bao-1 docs-0/"), cluster.calls()::toString);
         assertEquals(Verdict.Word.VERIFIED, SimulatedRun.word(run));
         assertEquals(
-                "bao-1 is active now, and all external plugins answer.",
+                "bao-1 is active now, and all mounts of external plugins answer.",
                 run.verdict().orElseThrow().sentence());
     }
 

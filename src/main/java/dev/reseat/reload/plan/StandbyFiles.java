@@ -214,7 +214,14 @@ final class StandbyFiles {
 
     /// Adds a warning about all programs, because the next active node starts every mount.
     void forStepDown(ReloadPlan plan) {
-        Set<Plugin> programs = snapshot.programs();
+        Set<Plugin> programs = new LinkedHashSet<>(snapshot.programs());
+        if (snapshot.traits().namespaces()) {
+            // Connections of other namespaces aren't read, and may use any of these.
+            snapshot.catalog().known().stream()
+                    .flatMap(c -> c.plugins().stream())
+                    .filter(p -> p.type() == PluginType.DATABASE && !p.builtin())
+                    .forEach(programs::add);
+        }
         Set<String> gone = new LinkedHashSet<>();
         for (Mount m : snapshot.mounts()) {
             if (NextStart.of(m, snapshot.catalog()) instanceof NextStart.NoRow) {
