@@ -4,6 +4,7 @@ import static dev.reseat.history.MarkdownText.address;
 import static dev.reseat.history.MarkdownText.words;
 import static dev.reseat.history.RunReports.why;
 
+import dev.reseat.reload.ScopeWords;
 import dev.reseat.reload.Cell;
 import dev.reseat.reload.CellState;
 import dev.reseat.reload.Check;
@@ -121,7 +122,7 @@ final class MarkdownReport {
         out.item("Server: " + words(origin.traits().label()));
         out.item("Namespace: " + words(origin.namespace().label()));
         if (reloads) {
-            out.item("Scope: " + scope());
+            out.item("Scope: " + words(ScopeWords.of(plan)));
         }
         out.item("Run: " + words(plan.id().value()));
     }
@@ -182,12 +183,6 @@ final class MarkdownReport {
         }
     }
 
-    private String scope() {
-        if (plan.choice().nodeByNode()) {
-            return "node by node";
-        }
-        return plan.choice().scope() == ReloadScope.GLOBAL ? "global" : "one node";
-    }
 
     private void cells() {
         out.heading(2, "Mounts and nodes");

@@ -1,6 +1,6 @@
 package dev.reseat.session;
 
-import dev.reseat.reload.Plurals;
+import dev.reseat.reload.ScopeWords;
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.vault.ClusterSnapshot;
@@ -68,9 +68,9 @@ public enum Scope {
     /// Formats `This node`, `Global (all 5 nodes)` or `Node by node`.
     public String label(int nodes) {
         return switch (this) {
-            case THIS_NODE -> "This node";
-            case GLOBAL -> nodes > 1 ? "Global (all " + Plurals.of(nodes, "node") + ")" : "Global";
-            case NODE_BY_NODE -> "Node by node";
+            case THIS_NODE -> ScopeWords.THIS_NODE;
+            case GLOBAL -> ScopeWords.global(nodes);
+            case NODE_BY_NODE -> ScopeWords.NODE_BY_NODE;
         };
     }
 }

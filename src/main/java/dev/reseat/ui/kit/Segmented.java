@@ -41,13 +41,24 @@ public final class Segmented extends HBox {
         button.setOnKeyPressed(e -> {
             int step = e.getCode() == KeyCode.RIGHT ? 1 : e.getCode() == KeyCode.LEFT ? -1 : 0;
             int next = number + step;
-            if (step != 0 && next >= 0 && next < buttons.size() && buttons.get(next).isManaged()) {
+            while (step != 0 && next >= 0 && next < buttons.size() && !usable(next)) {
+                next += step;
+            }
+            if (step != 0 && next >= 0 && next < buttons.size()) {
                 chosen.set(next);
                 buttons.get(next).requestFocus();
                 e.consume();
             }
         });
         return button;
+    }
+
+    private boolean usable(int number) {
+        return buttons.get(number).isManaged() && !buttons.get(number).isDisabled();
+    }
+
+    public void enable(int number, boolean enabled) {
+        buttons.get(number).setDisable(!enabled);
     }
 
     /// Shows a segment as selected, whatever was chosen.

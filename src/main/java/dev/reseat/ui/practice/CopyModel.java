@@ -1,5 +1,6 @@
 package dev.reseat.ui.practice;
 
+import java.util.function.Supplier;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.session.Connection;
 import dev.reseat.ui.kit.FileQuestion;
@@ -27,6 +28,8 @@ public final class CopyModel {
             new ReadOnlyObjectWrapper<>(Optional.empty());
     private final ReadOnlyStringWrapper saved = new ReadOnlyStringWrapper("");
 
+    private Supplier<Optional<ReloadPlan>> present = Optional::empty;
+
     /// The open dialog.
     ///
     /// @param name of the copied cluster
@@ -43,6 +46,16 @@ public final class CopyModel {
         this.practice = practice;
         this.host = host;
         connection.addListener((_, _, _) -> close());
+    }
+
+    /// Sets the source of the plan that [#open()] takes along.
+    public void takePlanFrom(Supplier<Optional<ReloadPlan>> source) {
+        present = source;
+    }
+
+    /// Opens the dialog with the present plan, if there is one.
+    public void open() {
+        open(present.get());
     }
 
     /// Copies what the window shows, and opens the dialog. Does nothing until the cluster has been read.

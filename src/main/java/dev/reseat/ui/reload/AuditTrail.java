@@ -22,7 +22,7 @@ final class AuditTrail {
     /// A request that has ended.
     ///
     /// @param id the server's `request_id`; empty if the response had none
-    /// @param where UTC time of sending, path as in audit logs, and node; empty if there is an id
+    /// @param where step, UTC time of sending, path as in audit logs, and node; empty if there is an id
     record Entry(String id, String where) {}
 
     /// Lists the ended requests in order. Omits those that never left this computer, because no log has them.
@@ -63,6 +63,7 @@ final class AuditTrail {
                 "reload.requestIds.where",
                 at.truncatedTo(ChronoUnit.SECONDS),
                 step.wire().path().replaceFirst("^/v1/", ""),
-                node < 0 ? step.asked().value() : plan.nodes().get(node).name());
+                node < 0 ? step.asked().value() : plan.nodes().get(node).name(),
+                PlanWords.step(plan, step));
     }
 }

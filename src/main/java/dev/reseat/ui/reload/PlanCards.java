@@ -193,7 +193,11 @@ public final class PlanCards {
         String how = PlanWords.how(plan);
         if (!how.isEmpty()) {
             String wait = plan.stepsDown() ? "" : " " + PlanWords.clients(plan);
-            cards.add(Card.section("reload-confirm-how", "").with(Line.plain(how + wait)));
+            Card card = Card.section("reload-confirm-how", "");
+            if (!plan.mounts().isEmpty()) {
+                card = card.with(Line.plain(PlanWords.scope(plan)));
+            }
+            cards.add(card.with(Line.plain(how + wait)));
         }
         risks("reload-confirm-risks", plan, List.of()).ifPresent(cards::add);
         List<Check> notes =

@@ -36,8 +36,11 @@ public final class PlanOptions {
     /// Values of [#scopeProperty()].
     static final int ONE_NODE = 0;
 
-    static final int NODE_BY_NODE = 1;
-    static final int CLUSTER = 2;
+    static final int CLUSTER = 1;
+    static final int NODE_BY_NODE = 2;
+
+    /// By the values of [#scopeProperty()].
+    static final List<Scope> SCOPES = List.of(Scope.THIS_NODE, Scope.GLOBAL, Scope.NODE_BY_NODE);
 
     /// In the order of the buttons.
     private static final List<Pace> PACES = List.of(Pace.CAREFUL, Pace.ONE_BY_ONE, Pace.TOGETHER);

@@ -1,5 +1,11 @@
 package dev.reseat.ui.reload;
 
+import javafx.scene.layout.Priority;
+import java.util.stream.Stream;
+import java.util.Optional;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import dev.reseat.reload.ScopeWords;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
@@ -19,140 +25,187 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
-/// Says in a sentence how a plan reloads, and unfolds the options that the server has: version, nodes, mounts and request.
+/// Shows what a plan reloads, its scope and its version. What can't be chosen stays in sight, disabled and with its reason. A
+/// sentence says the order, and unfolds the pace.
 final class PlanOptionsView extends VBox {
     private final ReloadModel model;
+    private final VersionOptionsView version;
     private final Hyperlink change = PanelWidgets.link("reload-change", "", this::turn);
     private final Label sentence = PanelWidgets.words("");
+    private final Segmented target;
+    private final Label targetNote = note("reload-target-note");
     private final Segmented scope;
+    private final Label scopeNote = note("reload-scope-note");
     private final ChoiceBox<Node> node =
             PanelWidgets.choice(
                     "reload-node",
                     List.of(),
                     n -> Messages.text("reload.node.name", n.name(), n.role().label()));
-    private final VBox nodePart;
-    private final Segmented pace;
+    private final Label onlyNode = PanelWidgets.words("");
+    private final HBox nodeRow;
+    private final VBox order;
+    private final HBox how;
     private final VBox pacePart;
-    private final Segmented target;
-    private final VBox targetPart;
-    private final HBox heading;
-    private final VBox options;
     private boolean unfolded;
+    private boolean showing;
 
     PlanOptionsView(ReloadModel model, VersionOptionsView version) {
         this.model = model;
+        this.version = version;
         getStyleClass().add("reload-part");
-        scope =
-                segments(
-                        "reload-scope",
-                        List.of("local", "each", "global"),
-                        model.options().scopeProperty(),
-                        List.of("reload.one", "reload.oneAtATime", "reload.together"));
-        pace =
-                segments(
-                        "reload-pace",
-                        List.of("careful", "one", "together"),
-                        model.options().paceProperty(),
-                        List.of("reload.oneFirst", "reload.oneAtATime", "reload.together"));
-        target =
-                segments(
-                        "reload-target",
-                        List.of("mounts", "plugin"),
-                        model.options().targetProperty(),
-                        List.of("reload.byPath", "reload.byPlugin"));
+        PlanOptions options = model.options();
+        target = new Segmented("reload-target", List.of("mounts", "plugin"), options.targetProperty());
+        target.label(texts("reload.what.mounts", "reload.what.plugin"));
+        scope = new Segmented("reload-scope", List.of("local", "global", "each"), options.scopeProperty());
+        Segmented pace =
+                new Segmented("reload-pace", List.of("careful", "one", "together"), options.paceProperty());
+        pace.label(texts("reload.oneFirst", "reload.oneAtATime", "reload.together"));
+        pace.setMaxWidth(USE_PREF_SIZE);
         node.setAccessibleText(Messages.text("reload.node"));
         node.setOnAction(_ -> choose(node.getValue()));
+        HBox.setHgrow(node, Priority.ALWAYS);
+        onlyNode.setId("reload-only-node");
+        nodeRow = row("reload.scope.node", node, onlyNode);
+        order =
+                PanelWidgets.column(
+                        "plan-order",
+                        row("reload.what", target, targetNote),
+                        row("reload.scope", scope),
+                        scopeNote,
+                        nodeRow);
         sentence.setId("reload-how");
-        Label title = PanelWidgets.section(Messages.text("reload.how"));
-        Label nodes = PanelWidgets.section(Messages.text("reload.how.nodes"));
-        Label mounts = PanelWidgets.section(Messages.text("reload.how.mounts"));
-        Label request = PanelWidgets.section(Messages.text("reload.how.request"));
-        nodePart = PanelWidgets.column("reload-part", nodes, scope, node);
-        pacePart = PanelWidgets.column("reload-part", mounts, pace);
-        targetPart = PanelWidgets.column("reload-part", request, target);
-        options = PanelWidgets.column("reload-parts", version, nodePart, pacePart, targetPart);
-        heading = PanelWidgets.row("reload-buttons", title, PanelWidgets.space(), change);
-        getChildren().setAll(heading, sentence, options);
+        sentence.setMaxWidth(Double.MAX_VALUE);
+        HBox.setHgrow(sentence, Priority.ALWAYS);
+        how = PanelWidgets.row("reload-line", sentence, change);
+        pacePart =
+                PanelWidgets.column(
+                        "reload-part", PanelWidgets.section(Messages.text("reload.how.pace")), pace);
+        getChildren().setAll(order, version, how, pacePart);
     }
 
-    private static Segmented segments(
-            String id, List<String> ids, IntegerProperty chosen, List<String> keys) {
-        Segmented segments = new Segmented(id, ids, chosen);
-        segments.label(keys.stream().map(k -> Messages.text(k)).toList());
-        segments.setMaxWidth(USE_PREF_SIZE);
-        return segments;
+    /// Creates a row of controls behind their name.
+    static HBox row(String nameKey, javafx.scene.Node... controls) {
+        Label name = PanelWidgets.label(Messages.text(nameKey), "plan-name", "muted");
+        name.setLabelFor(controls[0]);
+        HBox row = PanelWidgets.row("plan-row", name);
+        row.getChildren().addAll(controls);
+        return row;
+    }
+
+    /// Creates a line for a reason, which takes no room while there is none.
+    static Label note(String id) {
+        Label note = PanelWidgets.muted("");
+        note.setId(id);
+        Visibility.whileSaying(note);
+        return note;
+    }
+
+    private static List<String> texts(String... keys) {
+        return Stream.of(keys).map(k -> Messages.text(k)).toList();
     }
 
     private void turn() {
         unfolded = !unfolded;
-        showOptions();
+        showPace();
     }
 
     boolean isOpen() {
-        return options.isVisible();
+        return pacePart.isVisible();
     }
 
-    /// Without a sentence, nothing can be reloaded, and only another version helps.
-    private void showOptions() {
-        boolean reloads = !sentence.getText().isEmpty();
-        Visibility.show(heading, reloads);
-        Visibility.show(sentence, reloads);
-        Visibility.show(options, unfolded || !reloads);
+    private void showPace() {
+        Visibility.show(pacePart, unfolded && change.isVisible());
         change.setText(Messages.text(unfolded ? "reload.how.done" : "reload.how.change"));
     }
 
     void show(ReloadPlan plan) {
-        sentence.setText(PlanWords.how(plan));
-        boolean reloads = !sentence.getText().isEmpty() && !plan.stepsDown();
         boolean byName = plan.choice().target() instanceof ReloadTarget.OfPlugin;
-        showScopes(plan);
-        showNodes(plan);
-        Visibility.show(nodePart, reloads && (scope.isVisible() || node.isVisible()));
-        Visibility.show(pacePart, reloads && !byName && plan.mounts().size() > 1);
-        Visibility.show(targetPart, reloads && model.wholePlugin().isPresent());
-        boolean any = options.getChildren().stream().anyMatch(javafx.scene.Node::isVisible);
-        Visibility.show(change, any);
-        unfolded &= any;
-        showOptions();
+        boolean reloads = byName || !plan.mounts().isEmpty();
+        Visibility.show(order, reloads);
+        if (reloads) {
+            showTarget(plan, byName);
+            showScopes(plan);
+            showNodes(plan);
+        }
+        version.show(model.versions(), reloads ? noVersions(plan) : "");
+        sentence.setText(PlanWords.how(plan));
+        Visibility.show(how, !sentence.getText().isEmpty());
+        Visibility.show(change, how.isVisible() && !byName && plan.mounts().size() > 1);
+        showPace();
+        Visibility.show(this, reloads || version.isVisible() || how.isVisible());
+    }
+
+    private String noVersions(ReloadPlan plan) {
+        if (!plan.traits().hasVersions()) {
+            return Messages.text("reload.version.none", plan.traits().label());
+        }
+        boolean read =
+                model.assessmentProperty()
+                        .get()
+                        .flatMap(a -> a.snapshot().catalog().known())
+                        .isPresent();
+        return Messages.text(read ? "reload.version.several" : "reload.version.unread");
+    }
+
+    private void showTarget(ReloadPlan plan, boolean byName) {
+        boolean moves =
+                !VersionOptions.possible(model.versions(), model.options().versionProperty().get())
+                        .equals(VersionOptions.Wanted.AS_SET);
+        boolean whole = model.wholePlugin().isPresent();
+        target.enable(PlanOptions.BY_PLUGIN, whole && !moves);
+        target.select(byName ? PlanOptions.BY_PLUGIN : PlanOptions.BY_MOUNTS);
+        if (byName) {
+            targetNote.setText(Messages.text("reload.what.byName", PlanWords.what(plan)));
+        } else if (moves) {
+            targetNote.setText(Messages.text("reload.what.moves"));
+        } else {
+            targetNote.setText(Messages.text(whole ? "reload.what.byPath" : "reload.what.part"));
+        }
     }
 
     private void showScopes(ReloadPlan plan) {
-        boolean each = plan.traits().offersNodeByNode() && nodes().size() > 1;
-        Visibility.show(scope, plan.traits().offersGlobal() || each);
-        scope.offer(PlanOptions.NODE_BY_NODE, each);
-        scope.offer(PlanOptions.CLUSTER, plan.traits().offersGlobal());
-        scope.select(
-                plan.choice().scope() == ReloadScope.GLOBAL
-                        ? PlanOptions.CLUSTER
-                        : plan.choice().nodeByNode()
-                                ? PlanOptions.NODE_BY_NODE
-                                : PlanOptions.ONE_NODE);
+        Set<String> reasons = new LinkedHashSet<>();
+        for (Scope each : PlanOptions.SCOPES) {
+            Optional<String> objection = model.objection(each);
+            scope.enable(PlanOptions.SCOPES.indexOf(each), objection.isEmpty());
+            objection.ifPresent(reasons::add);
+        }
+        scope.label(PlanOptions.SCOPES.stream().map(s -> s.label(model.globalNodes())).toList());
+        scope.select(PlanOptions.SCOPES.indexOf(Scope.of(plan.choice())));
+        scopeNote.setText(String.join(" ", reasons));
     }
 
     private void choose(@Nullable Node chosen) {
-        if (chosen != null) {
+        if (chosen != null && !showing) {
             model.options()
                     .nodesProperty()
                     .set(chosen.active() ? List.of() : List.of(chosen.asked()));
         }
     }
 
-    /// Only nodes that run plugins of their own can be chosen.
+    /// Names the node of a local reload. Only nodes that run plugins of their own can be chosen.
     private void showNodes(ReloadPlan plan) {
-        List<Node> nodes = nodes();
-        boolean one =
-                plan.choice().scope() == ReloadScope.LOCAL
-                        && !plan.choice().nodeByNode()
-                        && plan.traits().standbys() == Standbys.ANSWER_FOR_THEMSELVES
-                        && nodes.size() > 1;
-        Visibility.show(node, one);
-        if (one) {
-            node.getItems().setAll(nodes);
-            nodes.stream()
-                    .filter(n -> n.asked().equals(plan.nodes().getFirst().asked()))
-                    .findFirst()
-                    .ifPresent(node::setValue);
+        boolean local = Scope.of(plan.choice()) == Scope.THIS_NODE && !plan.nodes().isEmpty();
+        Visibility.show(nodeRow, local);
+        if (!local) {
+            return;
         }
+        List<Node> nodes = nodes();
+        Optional<Node> asked =
+                nodes.stream()
+                        .filter(n -> n.asked().equals(plan.nodes().getFirst().asked()))
+                        .findFirst();
+        boolean several =
+                plan.traits().standbys() == Standbys.ANSWER_FOR_THEMSELVES && nodes.size() > 1;
+        Visibility.show(node, several);
+        Visibility.show(onlyNode, !several || asked.isEmpty());
+        onlyNode.setText(ScopeWords.node(plan));
+        showing = true;
+        if (!node.getItems().equals(nodes)) {
+            node.getItems().setAll(nodes);
+        }
+        node.setValue(asked.orElse(null));
+        showing = false;
     }
 
     private List<Node> nodes() {

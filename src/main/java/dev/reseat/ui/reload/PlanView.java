@@ -39,7 +39,6 @@ final class PlanView extends VBox {
     private final MountList mounts;
     private final CardStack skippedCards = stack();
     private final Fold skipped = fold("reload-skipped", skippedCards);
-    private final VersionOptionsView version;
     private final PlanOptionsView how;
     private final CardStack risks = stack();
     private final CardStack logs = stack();
@@ -67,7 +66,7 @@ final class PlanView extends VBox {
         this.mounts = new MountList(model::include);
         this.tokenRefused = host.tokenRefused();
         this.send = PanelWidgets.primary("reload-review", "", model::review);
-        this.version = new VersionOptionsView(model.options(), host::register);
+        VersionOptionsView version = new VersionOptionsView(model.options(), host::register);
         this.how = new PlanOptionsView(model, version);
         this.body =
                 PanelWidgets.column(
@@ -113,16 +112,13 @@ final class PlanView extends VBox {
         skipped.fill(() -> skippedCards.show(List.of(PlanCards.skipped(plan))));
         skipped.title(Messages.text("reload.skipped", plan.leftOut().size()), "");
         Visibility.show(skipped, !plan.leftOut().isEmpty());
-        version.show(model.versions());
         how.show(plan);
-        Visibility.show(how, version.isVisible() || !PlanWords.how(plan).isEmpty());
         steps.fill(() -> {
             stepCards.show(PlanCards.steps(plan));
             request.show(plan);
         });
         Visibility.show(steps, !plan.steps().isEmpty());
         practise.setOnAction(_ -> host.practise(plan));
-        Visibility.show(practise, !plan.steps().isEmpty() && !plan.mounts().isEmpty());
         onRehearsal = () -> judge(plan, trouble, busy);
         judge(plan, trouble, busy);
         List<MountPath> now =
@@ -160,9 +156,9 @@ final class PlanView extends VBox {
             toTop();
         }
         first.show(news);
-        risks.show(
-                Stream.concat(PlanCards.risks(plan, said).stream(), PlanCards.beside(plan).stream())
-                        .toList());
+        Optional<Card> risky = PlanCards.risks(plan, said);
+        risks.show(Stream.concat(risky.stream(), PlanCards.beside(plan).stream()).toList());
+        Visibility.show(practise, (risky.isPresent() || plan.fails()) && !plan.mounts().isEmpty());
         logs.show(
                 Stream.of(LogCards.inPlan(plan, model.logsProperty().get(), model::readLogs))
                         .filter(c -> !c.empty())

@@ -1,5 +1,6 @@
 package dev.reseat.ui.reload;
 
+import dev.reseat.reload.ScopeWords;
 import dev.reseat.reload.Expectation;
 import dev.reseat.reload.PlannedConnection;
 import dev.reseat.reload.PlannedMount;
@@ -95,6 +96,11 @@ public final class PlanWords {
         return nodes.isEmpty()
                 ? Messages.text("reload.confirm.unseen.others")
                 : Messages.text("reload.confirm.unseen", RunFacts.named(nodes));
+    }
+
+    /// Formats `Scope: Global (all 5 nodes)`.
+    static String scope(ReloadPlan plan) {
+        return Messages.text("reload.scope.is", ScopeWords.of(plan));
     }
 
     /// Formats `3 mounts on 5 nodes`.
@@ -195,7 +201,7 @@ public final class PlanWords {
                         false);
     }
 
-    /// Names a step: `Canary`, `Then 5` or `List 2`, and its node if they take turns.
+    /// Names a step: `Canary`, `Small batch` or `Batch 2`, and its node if they take turns.
     static String step(ReloadPlan plan, Step step) {
         return plan.choice().nodeByNode()
                 ? Messages.text(
@@ -210,7 +216,7 @@ public final class PlanWords {
             case Step.Reload r ->
                     switch (r.role()) {
                         case CANARY, BY_NAME -> r.role().label();
-                        case FEW -> Messages.text("reload.step.few", r.mounts().size());
+                        case FEW -> Messages.text("reload.step.few");
                         case LIST -> Messages.text("reload.step.list", listNumber(plan, r));
                     };
             case Step.SetVersion _ -> Messages.text("reload.step.version");
@@ -271,7 +277,8 @@ public final class PlanWords {
                 nodes.size() > 1 && !each
                         ? Messages.text("reload.how.all", nodes.size())
                         : Messages.text(
-                                each ? "reload.how.each" : "reload.how.one", nodes.getFirst()));
+                                each ? "reload.how.each" : "reload.how.one",
+                                plan.nodes().size() == 1 ? ScopeWords.node(plan) : nodes.getFirst()));
         sentences.add(
                 order(
                         plan,

@@ -1,5 +1,7 @@
 package dev.reseat.ui.reload;
 
+import dev.reseat.ui.text.Messages;
+import dev.reseat.session.Scope;
 import dev.reseat.profile.Remembered;
 import dev.reseat.reload.Check;
 import dev.reseat.reload.NextStep;
@@ -444,6 +446,44 @@ public final class ReloadModel {
     /// The plugin whose mounts are exactly the selected ones. Only then can it be reloaded by name.
     Optional<ReloadTarget.OfPlugin> wholePlugin() {
         return offered.flatMap(PlanInput.Planned::wholePlugin);
+    }
+
+    int globalNodes() {
+        return offered.map(PlanInput.Planned::globalNodes).orElse(0);
+    }
+
+    /// Returns why a scope can't be chosen on this cluster. Empty if it can.
+    Optional<String> objection(Scope scope) {
+        Optional<ClusterSnapshot> shown = snapshots.shownProperty().get().map(Assessment::snapshot);
+        if (shown.isEmpty()) {
+            return Optional.of(Messages.text("reload.scope.unread"));
+        }
+        boolean alone = scope == Scope.NODE_BY_NODE && Scope.inService(shown.get()).size() < 2;
+        return scope.objection(shown.get().traits())
+                .or(() -> Optional.of(Messages.text("reload.scope.alone")).filter(_ -> alone));
+    }
+
+    /// Sets the scope of the present plan, or else of the next one.
+    ///
+    /// @return the reason if nothing was set
+    public Optional<String> setScope(Scope scope) {
+        if (state.get().underWay() || state.get() instanceof ReloadState.Ended) {
+            return Optional.of(Messages.text("reload.scope.busy"));
+        }
+        Optional<String> objection = objection(scope);
+        if (objection.isEmpty()) {
+            options.scopeProperty().set(PlanOptions.SCOPES.indexOf(scope));
+        }
+        return objection;
+    }
+
+    /// Returns the shown plan if it reloads mounts, which a copy of the cluster can repeat.
+    public Optional<ReloadPlan> toPractise() {
+        return state.get() instanceof ReloadState.Planning(ReloadPlan plan, _)
+                        && !plan.steps().isEmpty()
+                        && !plan.mounts().isEmpty()
+                ? Optional.of(plan)
+                : Optional.empty();
     }
 
     Optional<VersionOptions> versions() {

@@ -31,7 +31,8 @@ public final class RequestIds extends VBox {
                 .forEach(e -> getChildren().add(PanelWidgets.words(e.id(), "code", "subtle")));
         List<AuditTrail.Entry> without = found.stream().filter(e -> e.id().isEmpty()).toList();
         if (!without.isEmpty()) {
-            getChildren().add(PanelWidgets.words(Messages.text("reload.requestIds.none"), "muted"));
+            String none = Messages.text("reload.requestIds.none", without.size());
+            getChildren().add(PanelWidgets.words(none, "muted"));
             without.forEach(
                     e -> getChildren().add(PanelWidgets.words(e.where(), "code", "subtle")));
         }

@@ -51,6 +51,7 @@ final class RunPage extends VBox {
     private final Label beside = PanelWidgets.label("", "muted");
     private final NodeLines.CellBar bar = new NodeLines.CellBar();
     private final VBox progress;
+    private final Label scope = PanelWidgets.muted("");
     private final CardStack cards = new CardStack("reload-parts", this::focusButton);
     private final NodeLines nodes = new NodeLines(this::choose);
     private final VBox readings = PanelWidgets.column("reload-part");
@@ -94,6 +95,7 @@ final class RunPage extends VBox {
                 PanelWidgets.column(
                         "reload-part", PanelWidgets.row("reload-counts", big, beside), bar);
         progress.setId("reload-progress");
+        scope.setId("reload-run-scope");
         Hyperlink results =
                 PanelWidgets.link(
                         "reload-to-evidence", Messages.text("reload.evidence"), host::showResults);
@@ -110,7 +112,7 @@ final class RunPage extends VBox {
         evidence =
                 new Fold("run-evidence", PanelWidgets.column("reload-parts", record, perNode, ids));
         ScrollPane scroll =
-                PanelWidgets.scroll(PanelWidgets.column("reload-body", cards, progress, evidence));
+                PanelWidgets.scroll(PanelWidgets.column("reload-body", cards, progress, scope, evidence));
         VBox.setVgrow(scroll, Priority.ALWAYS);
         check = PanelWidgets.button("reload-check-again", "", this::checkAgain);
         report =
@@ -168,6 +170,8 @@ final class RunPage extends VBox {
         }
         ReloadRun run = shown.run();
         Visibility.show(progress, shown.running() && !run.plan().mounts().isEmpty());
+        scope.setText(PlanWords.scope(run.plan()));
+        Visibility.show(scope, !run.plan().mounts().isEmpty());
         big.setText(RunCount.of(run).number());
         bar.show(StatusCounts.of(run, run.cells().counts()));
         showTime();

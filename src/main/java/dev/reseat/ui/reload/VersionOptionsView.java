@@ -1,5 +1,7 @@
 package dev.reseat.ui.reload;
 
+import javafx.scene.layout.Priority;
+import javafx.scene.control.Label;
 import dev.reseat.reload.ReloadChoice.Pinning;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.ui.kit.PanelWidgets;
@@ -23,6 +25,8 @@ final class VersionOptionsView extends VBox {
     private final PlanOptions options;
     private final ChoiceBox<Wanted> choice =
             PanelWidgets.choice("reload-version", List.of(), this::text);
+    private final Hyperlink link;
+    private final Label note = PlanOptionsView.note("reload-version-note");
     private final CheckBox pin = new CheckBox();
     private Optional<VersionOptions> offered = Optional.empty();
     private boolean showing;
@@ -31,7 +35,7 @@ final class VersionOptionsView extends VBox {
     VersionOptionsView(
             PlanOptions options, BiConsumer<ReloadTarget.OfPlugin, Consumer<String>> register) {
         this.options = options;
-        getStyleClass().add("reload-part");
+        getStyleClass().add("plan-order");
         choice.setAccessibleText(Messages.text("reload.version"));
         choice.setOnAction(_ -> choose());
         pin.setId("reload-version-pin");
@@ -41,10 +45,10 @@ final class VersionOptionsView extends VBox {
                 () ->
                         offered.map(VersionOptions::plugin)
                                 .ifPresent(p -> register.accept(p, v -> options.moveTo(p, v)));
-        Hyperlink link =
+        link =
                 PanelWidgets.link("reload-version-new", Messages.text("reload.version.new"), add);
-        HBox title = PanelWidgets.section(Messages.text("reload.version"), link);
-        getChildren().setAll(title, choice, pin);
+        HBox.setHgrow(choice, Priority.ALWAYS);
+        getChildren().setAll(PlanOptionsView.row("reload.version", choice, link), note, pin);
     }
 
     private void choose() {
@@ -61,9 +65,22 @@ final class VersionOptionsView extends VBox {
     }
 
     /// @param now the versions for the selected mounts; empty if there is no choice
-    void show(Optional<VersionOptions> now) {
+    /// @param whyNot the reason to show if there is no choice; empty to show nothing then
+    void show(Optional<VersionOptions> now, String whyNot) {
+        Optional<VersionOptions> before = offered;
         offered = now;
-        Visibility.show(this, now.isPresent());
+        Visibility.show(this, now.isPresent() || !whyNot.isEmpty());
+        Visibility.show(link, now.isPresent());
+        choice.setDisable(now.isEmpty());
+        note.setText(now.isEmpty() ? whyNot : "");
+        if (now.isEmpty()) {
+            showing = true;
+            choice.setValue(null);
+            choice.getItems().setAll(Wanted.AS_SET);
+            choice.setValue(Wanted.AS_SET);
+            Visibility.show(pin, false);
+            showing = false;
+        }
         now.ifPresent(o -> {
             showing = true;
             Wanted wanted = VersionOptions.possible(now, options.versionProperty().get());
@@ -72,7 +89,9 @@ final class VersionOptionsView extends VBox {
             if (!o.pinned().isEmpty()) {
                 all.add(new Wanted(o.plugin(), null, true, Pinning.REMOVE));
             }
-            if (!choice.getItems().equals(all)) {
+            // the same item reads differently for other mounts
+            if (!choice.getItems().equals(all) || !before.equals(now)) {
+                choice.setValue(null);
                 choice.getItems().setAll(all);
             }
             choice.setValue(all.stream().filter(wanted::isLike).findFirst().orElse(null));

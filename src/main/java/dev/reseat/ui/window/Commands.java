@@ -1,5 +1,6 @@
 package dev.reseat.ui.window;
 
+import dev.reseat.session.Scope;
 import dev.reseat.session.Due;
 import dev.reseat.ui.kit.Icon;
 import dev.reseat.ui.kit.Theme;
@@ -152,6 +153,22 @@ final class Commands {
         add("commands.choose.due", Icon.WARNING, due);
         BooleanSupplier any = () -> !model.choice().mounts().isEmpty();
         add("palette.chooseNone", Icon.CLOSE, connected(any, model.choice()::clear));
+        for (Scope scope : Scope.values()) {
+            String title = Messages.text("reload.scope.is", scope.label(0));
+            add("scope." + scope.name(), Icon.NODES, title, inside(w -> set(w, scope, title)));
+        }
+    }
+
+    /// Sets the scope and shows the plan, or says why the cluster doesn't have this scope.
+    private void set(Workspace in, Scope scope, String title) {
+        Optional<String> objection = in.reload().setScope(scope);
+        if (objection.isPresent()) {
+            model.services().notifications().say(objection.get());
+        } else if (model.choice().mounts().isEmpty()) {
+            model.services().notifications().say(Messages.text("reload.scope.next", title));
+        } else {
+            in.showReload();
+        }
     }
 
     private List<MountPath> due() {
@@ -186,7 +203,7 @@ final class Commands {
         Doing ask = connected(addresses::postponed, addresses::askAgain);
         add("commands.addresses", Icon.NODES, ask);
         add("shell.disconnect", Icon.KEY, connected(model::disconnect), "Shortcut+L");
-        Doing copy = connected(() -> model.copies().open(Optional.empty()));
+        Doing copy = connected(() -> model.copies().open());
         add("copy.open", Icon.NODES, copy);
         Doing another = always(() -> model.services().windows().open(Optional.empty()));
         add("shell.window.new", Icon.BOARD, another, "Shortcut+Shift+N");

@@ -51,7 +51,7 @@ final class ConnectionMenu extends MenuButton {
                 PanelWidgets.menuItem(
                         "shell-copy",
                         Messages.text("copy.open"),
-                        () -> model.copies().open(Optional.empty())));
+                        () -> model.copies().open()));
         items.add(
                 PanelWidgets.menuItem(
                         "shell-manual",

@@ -59,6 +59,7 @@ public final class ReloadFeature {
         this.newVersion =
                 new NewVersionModel(session, shell.practice(), host.threads(), shell::readAgain);
         this.copies = shell.copies();
+        copies.takePlanFrom(reload::toPractise);
         this.panel = new Lazy<>(() -> panel(shell));
         this.evidence = new Lazy<>(() -> new EvidenceView(reload, past, zone));
         recall(shell);

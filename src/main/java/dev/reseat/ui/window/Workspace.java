@@ -1,5 +1,6 @@
 package dev.reseat.ui.window;
 
+import dev.reseat.ui.reload.ReloadModel;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.ui.details.DetailsView;
 import dev.reseat.ui.kit.Page;
@@ -147,6 +148,10 @@ final class Workspace extends StackPane {
 
     void tick() {
         screens.tick();
+    }
+
+    ReloadModel reload() {
+        return reload.reload();
     }
 
     Popovers popovers() {

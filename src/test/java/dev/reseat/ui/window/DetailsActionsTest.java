@@ -163,9 +163,6 @@ class DetailsActionsTest {
                 assertEquals(versions, seen(window(server).open(SSO), "#details-new-version"));
                 SampleWindow plan = window(server).choose(SampleWindow.THREE);
                 plan.arrange();
-                if (seen(plan, "#reload-change")) {
-                    plan.press("#reload-change");
-                }
                 assertEquals(versions, seen(plan, "#reload-version-new"));
             }
         });

@@ -43,7 +43,7 @@ class MovePicturesTest {
 
     private static void newVersion(SampleWindow window) {
         window.choose(THREE).arrange();
-        window.press("#reload-change")
+        window
                 .press("#reload-version-new")
                 .write("#version-number", "v0.9.3")
                 .write("#version-sum", "4f".repeat(32))

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.TestFactory;
 class NodeByNodePicturesTest {
     private static SampleWindow plan(SampleWindow window, String scope) {
         window.choose(THREE).arrange();
-        return window.press("#reload-change").press("#reload-scope-" + scope);
+        return window.press("#reload-scope-" + scope);
     }
 
     private static FakeRuns begin(SampleWindow window) {

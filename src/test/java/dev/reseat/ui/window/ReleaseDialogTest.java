@@ -43,7 +43,7 @@ class ReleaseDialogTest {
 
     static SampleWindow dialog(SampleWindow window) {
         window.choose(SampleWindow.THREE).arrange();
-        return window.press("#reload-change").press("#reload-version-new");
+        return window.press("#reload-version-new");
     }
 
     private static SampleWindow dialog() {
