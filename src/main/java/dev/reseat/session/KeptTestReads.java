@@ -1,5 +1,6 @@
 package dev.reseat.session;
 
+import java.util.List;
 import dev.reseat.profile.Remembered;
 import dev.reseat.vault.MountPath;
 import dev.reseat.vault.TestRead;
@@ -12,10 +13,28 @@ public record KeptTestReads(Remembered store) {
     }
 
     public void keep(Connection on, MountPath mount, TestRead read) {
-        on.memory(store).keepTestRead(on.cluster().namespace(), mount, Optional.of(read));
+        set(on, mount, Optional.of(read));
     }
 
-    public void remove(Connection on, MountPath mount) {
-        on.memory(store).keepTestRead(on.cluster().namespace(), mount, Optional.empty());
+    /// Sets or removes the read of a mount, and the same path below other mounts. Those with a different read keep theirs.
+    public void share(
+            Connection on, MountPath mount, Optional<TestRead> read, List<MountPath> others) {
+        Optional<TestRead> before = of(on, mount);
+        for (MountPath other : others) {
+            Optional<TestRead> own = of(on, other);
+            if (own.isEmpty() || own.equals(moved(before, mount, other))) {
+                set(on, other, moved(read, mount, other));
+            }
+        }
+        set(on, mount, read);
+    }
+
+    private static Optional<TestRead> moved(Optional<TestRead> read, MountPath from, MountPath to) {
+        return read.flatMap(
+                r -> TestRead.of(to, to.value() + r.path().substring(from.value().length())));
+    }
+
+    private void set(Connection on, MountPath mount, Optional<TestRead> read) {
+        on.memory(store).keepTestRead(on.cluster().namespace(), mount, read);
     }
 }

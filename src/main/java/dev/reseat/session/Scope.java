@@ -1,5 +1,6 @@
 package dev.reseat.session;
 
+import dev.reseat.vault.Product;
 import dev.reseat.reload.ScopeWords;
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadScope;
@@ -57,7 +58,9 @@ public enum Scope {
         } else {
             why = "doesn’t reload a standby by itself.";
         }
-        return Optional.of(traits.label() + " " + why);
+        // on OpenBao the answer depends on the version
+        String server = traits.product() == Product.OPENBAO ? traits.label() : traits.product().label();
+        return Optional.of(server + " " + why);
     }
 
     /// Returns the server's field for it.

@@ -48,6 +48,7 @@ public final class DetailsModel {
     final MountHistory past;
     final RawJsonModel raw;
     final TestReadModel testRead;
+    final TestReadModel pluginRead;
     final NodeRouteModel route;
 
     final DetailsHistory opening;
@@ -97,6 +98,7 @@ public final class DetailsModel {
         this.past = new MountHistory(host);
         this.raw = new RawJsonModel(host);
         this.testRead = new TestReadModel(host);
+        this.pluginRead = new TestReadModel(host, this::samePlugin);
         this.route = new NodeRouteModel(host.remembered(), () -> host().routesChanged());
         opening.openedProperty()
                 .addListener((_, _, _) -> {
@@ -304,5 +306,22 @@ public final class DetailsModel {
     /// Runs an action whenever a test read may have been saved or removed.
     public void whenTestReadChanges(Runnable action) {
         testRead.property().addListener((_, _, _) -> action.run());
+        pluginRead.property().addListener((_, _, _) -> action.run());
+    }
+
+    /// Sets the mount on which a test read for its whole plugin is tried.
+    void testPluginOf(MountPath mount) {
+        assessment().ifPresent(now -> pluginRead.show(mount, now.snapshot(), connection.get()));
+    }
+
+    /// Lists the other mounts of a mount's plugin in this namespace.
+    private List<MountPath> samePlugin(MountPath path) {
+        Optional<String> plugin = assessment().flatMap(a -> a.mount(path)).map(a -> a.mount().plugin());
+        return assessment().stream()
+                .flatMap(a -> a.snapshot().mounts().stream())
+                .filter(m -> m.path().type() == path.type() && !m.path().equals(path))
+                .filter(m -> plugin.equals(Optional.of(m.plugin())))
+                .map(m -> m.path())
+                .toList();
     }
 }

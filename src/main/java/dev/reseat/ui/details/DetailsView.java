@@ -30,7 +30,7 @@ public final class DetailsView extends VBox {
     private final ScrollPane scroll;
     private final CardStack cards = new CardStack("details-cards", this::focusContent);
 
-    /// A node's own cards, which stand above the field for its address.
+    /// The cards above the field for a node's address, or above a mount's test read.
     private final CardStack own = new CardStack("details-cards", this::focusContent);
 
     private final TestReadPart test;
@@ -39,7 +39,7 @@ public final class DetailsView extends VBox {
 
     public DetailsView(DetailsModel model) {
         this.model = model;
-        this.test = new TestReadPart(model.testRead);
+        this.test = new TestReadPart("details-test", "details.test.why", model.testRead);
         this.raw = new RawPart(model);
         setId("details");
         title.setId("details-title");
@@ -48,7 +48,7 @@ public final class DetailsView extends VBox {
         scroll =
                 PanelWidgets.scroll(
                         PanelWidgets.column(
-                                "details", own, new NodeRoutePart(model.route), cards, test, raw));
+                                "details", own, new NodeRoutePart(model.route), test, cards, raw));
         scroll.setId("details-scroll");
         scroll.setFocusTraversable(false);
         VBox.setVgrow(scroll, Priority.ALWAYS);
@@ -98,13 +98,7 @@ public final class DetailsView extends VBox {
                     setAccessibleText(
                             Messages.text("details.say", s.name(), content.mark().word()));
                     List<Card> all = model.cards();
-                    int above =
-                            content instanceof NodeFacts
-                                    ? (int)
-                                            all.stream()
-                                                    .takeWhile(c -> !c.id().equals("details-past"))
-                                                    .count()
-                                    : 0;
+                    int above = above(content, all);
                     own.show(all.subList(0, above));
                     cards.show(all.subList(above, all.size()));
                     Visibility.show(test, content instanceof MountFacts m && m.testable());
@@ -115,6 +109,20 @@ public final class DetailsView extends VBox {
                         focusContent();
                     }
                 });
+    }
+
+    /// Counts the cards that come before the input field.
+    private static int above(Content content, List<Card> all) {
+        List<String> below =
+                content instanceof MountFacts
+                        ? List.of("details-sharing", "details-facts", "details-past")
+                        : List.of("details-past");
+        return content instanceof NodeFacts || content instanceof MountFacts
+                ? (int)
+                        all.stream()
+                                .takeWhile(c -> !below.contains(c.id()))
+                                .count()
+                : 0;
     }
 
     /// Focuses the recommended button, or the first one below the cards.

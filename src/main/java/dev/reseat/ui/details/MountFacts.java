@@ -36,6 +36,7 @@ import java.util.stream.Stream;
 /// @param unlisted why the list of nodes is incomplete; empty if it is complete
 /// @param sharing other mounts of this namespace with the same external build, which may share its process
 /// @param heal the reload that repairs it at single nodes, if that is enough
+/// @param upgrade the newer version that it can move to
 /// @param first true if no other mount is in graver trouble
 record MountFacts(
         Assessed assessed,
@@ -47,6 +48,7 @@ record MountFacts(
         List<MountPath> sharing,
         ConnectionFacts connections,
         Optional<NextStep> heal,
+        Optional<String> upgrade,
         boolean first,
         ServerTraits traits)
         implements Content {
@@ -70,6 +72,7 @@ record MountFacts(
                         ? ConnectionFacts.ofEngine(assessment.snapshot(), assessed.mount().path())
                         : ConnectionFacts.NONE,
                 NextStep.heal(assessment, assessed),
+                Reasoning.upgrade(assessment, assessed, words),
                 assessed.down() || assessment.down() == 0,
                 assessment.snapshot().traits());
     }
@@ -161,7 +164,8 @@ record MountFacts(
         Action.Kind kind = first && !heals ? Action.Kind.RECOMMENDED : Action.Kind.PLAIN;
         Optional<Action> back = panel.revive(assessed, words, kind);
         Optional<Action> repair = repair(panel, back.isPresent() && !heals);
-        return card.with(Stream.of(back, repair).flatMap(Optional::stream).toArray(Action[]::new));
+        Optional<Action> move = upgrade.map(version -> panel.upgrade(path(), version));
+        return card.with(Stream.of(back, repair, move).flatMap(Optional::stream).toArray(Action[]::new));
     }
 
     /// The reload that the evidence recommends. Where only a restart helps, there is none.

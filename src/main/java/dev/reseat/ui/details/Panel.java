@@ -96,6 +96,13 @@ record Panel(DetailsModel model, Predicate<String> open) {
                 () -> model.host().move(mounts, version));
     }
 
+    Action upgrade(MountPath mount, String version) {
+        return Action.plain(
+                "details-upgrade",
+                Messages.text("details.upgrade", version),
+                () -> model.host().move(List.of(mount), version));
+    }
+
     Action remove(String id, Plugin row) {
         return Action.link(
                 id,

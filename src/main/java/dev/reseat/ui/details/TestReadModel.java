@@ -1,5 +1,7 @@
 package dev.reseat.ui.details;
 
+import java.util.function.Function;
+import java.util.List;
 import dev.reseat.session.Connection;
 import dev.reseat.session.KeptTestReads;
 import dev.reseat.ui.state.UiServices;
@@ -18,6 +20,7 @@ import java.util.concurrent.ConcurrentHashMap;
 /// The read that tests the shown mount. Tries it on request, and saves one that works. FX thread only.
 final class TestReadModel extends BackgroundQuery<TestReadModel.Shown> {
     private final KeptTestReads reads;
+    private final Function<MountPath, List<MountPath>> others;
 
     /// What was typed last. A late answer about something else is not saved.
     private final Map<Subject, TestRead> newest = new ConcurrentHashMap<>();
@@ -34,7 +37,13 @@ final class TestReadModel extends BackgroundQuery<TestReadModel.Shown> {
     }
 
     TestReadModel(UiServices host) {
+        this(host, _ -> List.of());
+    }
+
+    /// @param others lists the mounts that get the same read as a mount
+    TestReadModel(UiServices host, Function<MountPath, List<MountPath>> others) {
         super(host, Shown.NOTHING);
+        this.others = others;
         reads = new KeptTestReads(host.remembered());
     }
 
@@ -65,7 +74,7 @@ final class TestReadModel extends BackgroundQuery<TestReadModel.Shown> {
         }
         newest.remove(subject);
         if (path.isEmpty()) {
-            reads.remove(subject.on(), subject.mount());
+            reads.share(subject.on(), subject.mount(), Optional.empty(), others.apply(subject.mount()));
             say(subject, Messages.text("details.test.none"), Tone.NEUTRAL);
             return;
         }
@@ -80,14 +89,15 @@ final class TestReadModel extends BackgroundQuery<TestReadModel.Shown> {
                     snapshot.flatMap(ClusterSnapshot::active)
                             .map(Node::asked)
                             .orElse(subject.on().address());
-            ask(() -> result(subject, node, read.get()), a -> shown(subject, read.get(), a));
+            List<MountPath> also = others.apply(subject.mount());
+            ask(() -> result(subject, node, read.get(), also), a -> shown(subject, read.get(), a));
         }
     }
 
-    private TestResult result(Subject subject, NodeAddress node, TestRead read) {
+    private TestResult result(Subject subject, NodeAddress node, TestRead read, List<MountPath> also) {
         TestResult result = subject.on().cluster().test(node, read);
         if (result instanceof TestResult.Works && read.equals(newest.get(subject))) {
-            reads.keep(subject.on(), subject.mount(), read);
+            reads.share(subject.on(), subject.mount(), Optional.of(read), also);
         }
         return result;
     }

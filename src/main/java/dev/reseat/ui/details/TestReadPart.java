@@ -19,27 +19,32 @@ final class TestReadPart extends VBox {
     private final TestReadModel model;
     private final TextField path = SteadyCaret.in(new TextField());
     private final Button attempt = new Button();
-    private final CardView about = new CardView("details-test");
-    private final CardView result = new CardView("details-test-said");
+    private final String id;
+    private final CardView result;
     private Optional<TestReadModel.Subject> of = Optional.empty();
 
-    TestReadPart(TestReadModel model) {
+    /// @param id prefix of the node ids
+    /// @param why message key of the explanation
+    TestReadPart(String id, String why, TestReadModel model) {
+        this.id = id;
+        this.result = new CardView(id + "-said");
+        CardView about = new CardView(id);
         this.model = model;
         getStyleClass().add("details-part");
-        path.setId("details-test-path");
+        path.setId(id + "-path");
         path.getStyleClass().add("code");
         path.setAccessibleText(Messages.text("details.test.say"));
         path.setMinWidth(0);
         path.setOnAction(_ -> model.attempt(path.getText()));
         HBox.setHgrow(path, Priority.ALWAYS);
-        attempt.setId("details-test-try");
+        attempt.setId(id + "-try");
         attempt.setMinWidth(Region.USE_PREF_SIZE);
         attempt.setOnAction(_ -> model.attempt(path.getText()));
         HBox line = new HBox(path, attempt);
         line.getStyleClass().add("details-line");
         about.show(
-                Card.section("details-test", Messages.text("details.test"))
-                        .with(Line.muted(Messages.text("details.test.why"))));
+                Card.section(id, Messages.text("details.test"))
+                        .with(Line.muted(Messages.text(why))));
         getChildren().setAll(about, line, result);
         model.property().subscribe(this::show);
     }
@@ -57,7 +62,7 @@ final class TestReadPart extends VBox {
                     case DANGER -> Line.Mark.BAD;
                     default -> Line.Mark.PLAIN;
                 };
-        result.show(Card.section("details-test-said", "").with(new Line(mark, shown.said())));
+        result.show(Card.section(id + "-said", "").with(new Line(mark, shown.said())));
         Visibility.show(result, !shown.said().isEmpty());
     }
 }

@@ -1,5 +1,7 @@
 package dev.reseat.ui.reload;
 
+import dev.reseat.vault.MountPath;
+import javafx.scene.Node;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.ui.kit.Action;
@@ -17,6 +19,9 @@ public interface PanelHost {
 
     /// Registers a new version of a plugin, and passes it on.
     void register(ReloadTarget.OfPlugin plugin, Consumer<String> registered);
+
+    /// Creates the field for a test read that is tried on a mount, and saved for all mounts of its plugin.
+    Node testRead(ObservableValue<MountPath> mount);
 
     /// Offers the copy of the cluster, to carry out a plan there.
     void practise(ReloadPlan plan);

@@ -1,5 +1,9 @@
 package dev.reseat.ui.reload;
 
+import javafx.beans.property.ReadOnlyStringProperty;
+import javafx.beans.property.ReadOnlyStringWrapper;
+import javafx.beans.property.SimpleObjectProperty;
+import javafx.beans.property.ObjectProperty;
 import dev.reseat.reload.Check;
 import dev.reseat.reload.LeftOut;
 import dev.reseat.reload.PlannedMount;
@@ -41,6 +45,9 @@ final class PlanView extends VBox {
     private final Fold skipped = fold("reload-skipped", skippedCards);
     private final PlanOptionsView how;
     private final CardStack risks = stack();
+    private final ObjectProperty<MountPath> tested = new SimpleObjectProperty<>();
+    private final Fold test;
+    private final ReadOnlyStringWrapper riskCount = new ReadOnlyStringWrapper("");
     private final CardStack logs = stack();
     private final CardStack passedCards = stack();
     private final Fold passed = fold("reload-checks", passedCards);
@@ -68,6 +75,7 @@ final class PlanView extends VBox {
         this.send = PanelWidgets.primary("reload-review", "", model::review);
         VersionOptionsView version = new VersionOptionsView(model.options(), host::register);
         this.how = new PlanOptionsView(model, version);
+        this.test = new Fold("reload-test-read", () -> host.testRead(tested));
         this.body =
                 PanelWidgets.column(
                         "reload-body",
@@ -76,6 +84,7 @@ final class PlanView extends VBox {
                         skipped,
                         how,
                         risks,
+                        test,
                         logs,
                         passed,
                         steps,
@@ -113,6 +122,7 @@ final class PlanView extends VBox {
         skipped.title(Messages.text("reload.skipped", plan.leftOut().size()), "");
         Visibility.show(skipped, !plan.leftOut().isEmpty());
         how.show(plan);
+        offerTest(plan);
         steps.fill(() -> {
             stepCards.show(PlanCards.steps(plan));
             request.show(plan);
@@ -131,6 +141,20 @@ final class PlanView extends VBox {
             skipped.open(plan.mounts().isEmpty());
             toTop();
         }
+    }
+
+    /// Offers a test read where mounts of one plugin get another build.
+    private void offerTest(ReloadPlan plan) {
+        List<PlannedMount> all = plan.mounts();
+        boolean offered =
+                all.stream().anyMatch(PlannedMount::changes)
+                        && all.stream().map(m -> List.of(m.path().type(), m.plugin())).distinct().count() == 1;
+        Visibility.show(test, offered);
+        tested.set(offered ? all.getFirst().path() : null);
+        long with = all.stream().filter(m -> m.testRead() != null).count();
+        test.title(
+                Messages.text(with == 0 ? "reload.test.add" : "reload.test"),
+                with == 0 ? "" : Messages.text("reload.test.count", with, all.size()));
     }
 
     /// Shows what is known about the plan, which a rehearsal changes.
@@ -157,6 +181,7 @@ final class PlanView extends VBox {
         }
         first.show(news);
         Optional<Card> risky = PlanCards.risks(plan, said);
+        riskCount.set(risky.filter(_ -> !plan.mounts().isEmpty()).map(Card::title).orElse(""));
         risks.show(Stream.concat(risky.stream(), PlanCards.beside(plan).stream()).toList());
         Visibility.show(practise, (risky.isPresent() || plan.fails()) && !plan.mounts().isEmpty());
         logs.show(
@@ -227,6 +252,11 @@ final class PlanView extends VBox {
         }
         mounts.setMaxHeight(most);
         super.layoutChildren();
+    }
+
+    /// The title of the risks; empty if there are none. A low window has scrolled their card out of sight.
+    ReadOnlyStringProperty riskCountProperty() {
+        return riskCount.getReadOnlyProperty();
     }
 
     void toTop() {

@@ -1,5 +1,6 @@
 package dev.reseat.ui.reload;
 
+import dev.reseat.ui.text.Tone;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.ui.kit.Badge;
 import dev.reseat.ui.kit.EmptyState;
@@ -29,6 +30,7 @@ public final class ReloadPanelView extends VBox {
 
     private final Label title = new Label();
     private final Badge badge = new Badge();
+    private final Badge risks = new Badge();
     private final StackPane body = new StackPane();
     private final EmptyState empty = new EmptyState(Icon.RELOAD);
     private final ReloadModel model;
@@ -58,8 +60,10 @@ public final class ReloadPanelView extends VBox {
         title.getStyleClass().add("page-title");
         title.setMinWidth(0);
         badge.setId("reload-badge");
+        risks.setId("reload-risk-count");
+        plan.riskCountProperty().subscribe(_ -> showRisks());
         empty.show(Messages.text("panel.empty"), Messages.text("panel.empty.advice"));
-        HBox heading = PanelWidgets.row("panel-heading", title, PanelWidgets.space(), badge, clear);
+        HBox heading = PanelWidgets.row("panel-heading", title, risks, PanelWidgets.space(), badge, clear);
         body.getChildren().setAll(empty);
         Visibility.show(clear, false);
         VBox.setVgrow(body, Priority.ALWAYS);
@@ -151,8 +155,15 @@ public final class ReloadPanelView extends VBox {
             }
             shown = node;
             Visibility.show(clear, node.equals(plan));
+            showRisks();
             plan.toTop();
         }
+    }
+
+    private void showRisks() {
+        String count = plan.riskCountProperty().get();
+        risks.show(count, Tone.ATTENTION);
+        Visibility.show(risks, shown.equals(plan) && !count.isEmpty());
     }
 
     /// Focuses the button of the plan or run. Waits for a plan that is still being made.

@@ -1,5 +1,8 @@
 package dev.reseat.ui.window;
 
+import dev.reseat.ui.details.PluginTestRead;
+import dev.reseat.vault.MountPath;
+import javafx.scene.Node;
 import dev.reseat.reload.Plurals;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadTarget;
@@ -36,6 +39,11 @@ record ShellPanelHost(WindowModel shell, NewVersionModel newVersion) implements 
                     registered.accept(version);
                     shell.readAgain();
                 });
+    }
+
+    @Override
+    public Node testRead(ObservableValue<MountPath> mount) {
+        return new PluginTestRead(shell.details(), mount);
     }
 
     @Override

@@ -105,6 +105,6 @@ record Conclusion(Evidence e) {
         }
         return e.pin().isPresent()
                 ? "To run " + newer.get() + ", move the pin, then reload the mount."
-                : "To run " + newer.get() + ", set plugin_version on the mount, then reload it.";
+                : "To run " + newer.get() + ", move the mount to that version.";
     }
 }

@@ -47,6 +47,19 @@ public record Reasoning(String question, String answer, String quote, List<Reaso
         return new Reasoning(question(e), answer, e.serverError(), reasons);
     }
 
+    /// Returns the newer version that a mount in order can move to by itself. Empty if a pin decides for it.
+    public static Optional<String> upgrade(
+            Assessment assessment, Assessed assessed, NodeReports words) {
+        Evidence e = new Evidence(assessment.snapshot(), assessed, words);
+        boolean free =
+                assessed.state() instanceof MountState.InOrder
+                        && !assessed.mount().singleton()
+                        && !assessed.mount().builtin()
+                        && e.pin().isEmpty()
+                        && e.behind().isEmpty();
+        return free ? e.newer() : Optional.empty();
+    }
+
     private static Optional<Reason> cause(MountState state, List<Reason> reasons) {
         return switch (state) {
             case MountState.Down _, MountState.CannotSave _ -> Optional.empty();

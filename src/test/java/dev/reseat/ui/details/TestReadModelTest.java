@@ -3,6 +3,9 @@ package dev.reseat.ui.details;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.vault.TestRead;
+import dev.reseat.session.KeptTestReads;
+import dev.reseat.ui.state.UiServices;
 import dev.reseat.fakes.FakeCluster;
 import dev.reseat.fakes.FakeServices;
 import dev.reseat.fakes.SampleCluster;
@@ -54,6 +57,32 @@ class TestReadModelTest {
 
     private String saved() {
         return opened(SampleCluster.ADDRESS).saved();
+    }
+
+    @Test
+    void aReadForAPluginGoesToItsOtherMountsUnlessTheyHaveTheirOwn() {
+        MountPath ci = MountPath.auth("corp-ci");
+        MountPath partners = MountPath.auth("corp-partners");
+        UiServices host =
+                FakeServices.of(
+                        new Threads(Runnable::run, Runnable::run),
+                        Clock.fixed(SampleCluster.READ, ZoneOffset.UTC),
+                        preferences,
+                        (_, _, _) -> "");
+        Connection on = new Connection(cluster, "eu", Environment.PRODUCTION, SampleCluster.ADDRESS);
+        KeptTestReads reads = new KeptTestReads(host.remembered());
+        TestRead own = new TestRead("auth/corp-partners/roles/");
+        reads.keep(on, partners, own);
+        TestReadModel model = new TestReadModel(host, _ -> List.of(ci, partners));
+        model.show(CORP, SampleCluster.full(), Optional.of(on));
+
+        model.attempt("auth/corp/config");
+        assertEquals(Optional.of(new TestRead("auth/corp-ci/config")), reads.of(on, ci));
+        assertEquals(Optional.of(own), reads.of(on, partners));
+
+        model.attempt("");
+        assertEquals(Optional.empty(), reads.of(on, ci));
+        assertEquals(Optional.of(own), reads.of(on, partners));
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.vault.TestResult;
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.fakes.Trials;
@@ -107,6 +108,38 @@ class PlanPanelTest {
                     seen.getHeight() > 0 && seen.getMaxY() <= bounds(scroll).getMaxY(),
                     () -> id + " " + seen);
         }
+    }
+
+    @Test
+    void theLowestWindowShowsScopeVersionAndTheNumberOfRisks() {
+        Toolkit.run(() -> {
+            SampleWindow window =
+                    SampleWindow.staging(
+                            SampleCluster.full().withRights(Example.known(Trials.all())));
+            Scene scene = window.shown(900, 460);
+            window.laidOut();
+            window.choose(SampleWindow.THREE).arrange();
+            window.laidOut();
+            window.laidOut();
+            assertSeenAtOnce(scene, "#reload-scope-global", "#reload-version", "#reload-risk-count");
+            assertTrue(scene.lookup("#reload-risk-count").isVisible());
+            assertTrue(scene.lookup("#reload-practise").isVisible(), "because of the risks");
+        });
+    }
+
+    @Test
+    void aNewVersionOffersOneTestReadForAllMounts() {
+        Toolkit.run(() -> {
+            SampleWindow window = SampleWindow.staging(SampleCluster.reachable());
+            window.cluster.testing((_, _) -> new TestResult.Works(List.of("max_ttl"), 0));
+            window.shown(1280, 800);
+            window.choose(SampleWindow.THREE).arrange();
+            String path = window.plan().mounts().getFirst().path() + "config";
+            window.press("#reload-test-read").write("#reload-test-path", path).press("#reload-test-try");
+            assertEquals(
+                    List.of("auth/corp-partners/config", "auth/corp/config", "auth/corp-ci/config"),
+                    window.plan().mounts().stream().map(m -> String.valueOf(m.testRead())).toList());
+        });
     }
 
     @Test

@@ -3,7 +3,6 @@ package dev.reseat.ui.window;
 import static dev.reseat.ui.window.SampleWindow.THREE;
 
 import dev.reseat.fakes.Example;
-import dev.reseat.fakes.SampleCluster;
 import dev.reseat.vault.ServerTraits;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -16,7 +15,7 @@ import org.junit.jupiter.api.TestFactory;
 class ScopePicturesTest {
     private static Stream<DynamicTest> on(String name, ServerTraits traits, String... words) {
         Supplier<SampleWindow> start =
-                () -> SampleWindow.staging(SampleCluster.full().withTraits(traits));
+                () -> SampleWindow.staging(ScopeJourneyTest.sample(traits));
         return Stream.of(
                 Gallery.small("scope-" + name, start, w -> w.choose(THREE), words),
                 Gallery.picture("scope-" + name, start, w -> w.choose(THREE), words));
@@ -26,7 +25,7 @@ class ScopePicturesTest {
     Stream<DynamicTest> products() {
         return Stream.of(
                         on("community", Example.VAULT_1_20, "Scope", "on the active node only."),
-                        on("enterprise", Example.ENTERPRISE, "Global (all", "a standby by itself."),
+                        on("enterprise", Example.ENTERPRISE, "Global", "a standby by itself."),
                         on("openbao", Example.BAO_2_7, "Global (all 5 nodes)", "Version"))
                 .flatMap(tests -> tests);
     }

@@ -116,7 +116,7 @@ class ReasoningTest {
                         "Why is it still v1.9.0?",
                         List.of(About.CONFIGURED),
                         List.of(About.RELOAD),
-                        "To run v1.10.0, set plugin_version on the mount, then reload it."),
+                        "To run v1.10.0, move the mount to that version."),
                 new Situation(
                         "in order with the newest",
                         docs(BAO_2_7, "v1.10.0", V2)

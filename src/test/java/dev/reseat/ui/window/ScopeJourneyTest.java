@@ -1,0 +1,169 @@
+package dev.reseat.ui.window;
+
+import static dev.reseat.ui.window.QuickRobot.until;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.reseat.vault.Namespace;
+import dev.reseat.vault.ClusterSnapshot;
+import dev.reseat.ui.search.PaletteRow;
+import dev.reseat.fakes.Example;
+import dev.reseat.fakes.FakeCluster;
+import dev.reseat.fakes.FakeRuns;
+import dev.reseat.fakes.FakeServices;
+import dev.reseat.fakes.SampleCluster;
+import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.ReloadTarget;
+import dev.reseat.reload.Step;
+import dev.reseat.session.Scope;
+import dev.reseat.ui.reload.ReloadState;
+import dev.reseat.vault.MountPath;
+import dev.reseat.vault.ServerTraits;
+import dev.reseat.vault.signin.Environment;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import javafx.scene.input.KeyCode;
+import org.junit.jupiter.api.Test;
+
+/// Each combination of `mounts` or `plugin` with a scope is sent from the window, or refused with its reason.
+@Headless
+class ScopeJourneyTest {
+    private static final Map<Scope, String> BUTTONS =
+            Map.of(
+                    Scope.THIS_NODE, "#reload-scope-local",
+                    Scope.GLOBAL, "#reload-scope-global",
+                    Scope.NODE_BY_NODE, "#reload-scope-each");
+
+    private final QuickRobot robot = new QuickRobot();
+    private final FakeRuns runs = FakeRuns.willing();
+
+    /// Returns the sample cluster in the root namespace, which every product has.
+    static ClusterSnapshot sample(ServerTraits traits) {
+        ClusterSnapshot from = SampleCluster.reachable();
+        return ClusterSnapshot.awaited(traits, "", Namespace.ROOT, SampleCluster.READ)
+                .withCatalog(from.catalog())
+                .withSecrets(from.secrets())
+                .withAuths(from.auths())
+                .withNodes(from.nodes())
+                .withToken(from.token())
+                .withRights(from.rights());
+    }
+
+    private WindowParts open(ServerTraits traits) {
+        WindowParts parts =
+                WindowParts.signedIn(
+                        FakeServices.of(Toolkit.THREADS, Pictures.CLOCK),
+                        new FakeCluster(sample(traits)),
+                        runs,
+                        Environment.LOCAL,
+                        Screen.MOUNTS,
+                        1200);
+        select(parts, SampleWindow.THREE);
+        return parts;
+    }
+
+    private void select(WindowParts parts, List<MountPath> mounts) {
+        robot.interact(() -> parts.reload().choose(mounts));
+        planned(parts, p -> p.mounts().size() == mounts.size());
+    }
+
+    private static void planned(WindowParts parts, Predicate<ReloadPlan> wanted) {
+        until(() ->
+                !parts.reload().planning()
+                        && parts.reload().stateProperty().get() instanceof ReloadState.Planning p
+                        && wanted.test(p.plan()));
+    }
+
+    /// Sends by mounts and by plugin, and checks the first request and the number of nodes that get one.
+    private void sends(WindowParts parts, Scope scope, String label, int asked) {
+        for (boolean plugin : List.of(false, true)) {
+            int before = runs.started().size();
+            QuickRobot.fire(plugin ? "#reload-target-plugin" : "#reload-target-mounts");
+            QuickRobot.fire(BUTTONS.getOrDefault(scope, ""));
+            planned(
+                    parts,
+                    p ->
+                            Scope.of(p.choice()) == scope
+                                    && plugin == p.choice().target() instanceof ReloadTarget.OfPlugin);
+            QuickRobot.fire("#reload-review");
+            until(() -> robot.shows("#reload-confirm-send"));
+            assertTrue(said("#reload-confirm-how").contains("Scope: " + label), label);
+            robot.interact(() -> parts.reload().unseenAcceptedProperty().set(true));
+            QuickRobot.fire("#reload-confirm-send");
+            until(() -> runs.started().size() > before && robot.shows("#reload-run-scope"));
+            assertTrue(robot.text("#reload-run-scope").startsWith("Scope: " + label));
+            ReloadPlan sent = runs.started().getLast();
+            String what =
+                    plugin
+                            ? "\"plugin\":\"corp-sso\""
+                            : "\"mounts\":[\"" + sent.mounts().getFirst().path() + "\"]";
+            assertEquals(
+                    "{" + what + (scope == Scope.GLOBAL ? ",\"scope\":\"global\"}" : "}"),
+                    sent.steps().getFirst().wire().body());
+            assertEquals(asked, sent.steps().stream().map(Step::asked).distinct().count());
+            runs.verified().closed();
+            until(() -> parts.reload().stateProperty().get() instanceof ReloadState.Ended);
+            select(parts, SampleWindow.THREE);
+        }
+    }
+
+    private String said(String id) {
+        return Toolkit.on(() -> robot.lookup(id).query().getAccessibleText());
+    }
+
+    private void refuses(Scope scope, String reason) {
+        assertTrue(robot.lookup(BUTTONS.getOrDefault(scope, "")).query().isDisabled());
+        assertTrue(robot.shows("#reload-scope-note"));
+        assertTrue(robot.text("#reload-scope-note").endsWith(reason));
+    }
+
+    @Test
+    void openBaoSendsAllSix() {
+        WindowParts parts = open(Example.BAO_2_7);
+        assertFalse(robot.shows("#reload-scope-note"));
+        sends(parts, Scope.THIS_NODE, "This node (bao-0)", 1);
+        sends(parts, Scope.GLOBAL, "Global (all 5 nodes)", 1);
+        sends(parts, Scope.NODE_BY_NODE, "Node by node", 5);
+    }
+
+    @Test
+    void vaultEnterpriseRefusesNodeByNode() {
+        WindowParts parts = open(Example.ENTERPRISE);
+        refuses(Scope.NODE_BY_NODE, "doesn’t reload a standby by itself.");
+        sends(parts, Scope.THIS_NODE, "This node (bao-0)", 1);
+        sends(parts, Scope.GLOBAL, "Global", 1);
+    }
+
+    @Test
+    void vaultCommunityHasOnlyThisNode() {
+        WindowParts parts = open(Example.VAULT_1_20);
+        refuses(Scope.GLOBAL, "runs plugins on the active node only.");
+        refuses(Scope.NODE_BY_NODE, "runs plugins on the active node only.");
+        sends(parts, Scope.THIS_NODE, "This node (bao-0)", 1);
+    }
+
+    @Test
+    void pluginIsRefusedForSomeOfItsMounts() {
+        select(open(Example.BAO_2_7), SampleWindow.THREE.subList(0, 2));
+        assertTrue(robot.lookup("#reload-target-plugin").query().isDisabled());
+        assertEquals(
+                "For Plugin, select exactly the mounts of one plugin.",
+                robot.text("#reload-target-note"));
+    }
+
+    @Test
+    void theSearchSetsTheScope() {
+        WindowParts parts = open(Example.BAO_2_7);
+        robot.push(QuickRobot.SHORTCUT, KeyCode.K);
+        until(() -> robot.focused("#palette-query"));
+        robot.write("scope node by");
+        until(() ->
+                parts.shell().palette().rows().size() > 1
+                        && parts.shell().palette().rows().get(1) instanceof PaletteRow.Entry first
+                        && first.title().equals("Scope: Node by node"));
+        robot.push(KeyCode.ENTER);
+        planned(parts, p -> p.choice().nodeByNode());
+    }
+}
