@@ -4,7 +4,6 @@ import static dev.reseat.history.MarkdownText.address;
 import static dev.reseat.history.MarkdownText.words;
 import static dev.reseat.history.RunReports.why;
 
-import dev.reseat.reload.ScopeWords;
 import dev.reseat.reload.Cell;
 import dev.reseat.reload.CellState;
 import dev.reseat.reload.Check;
@@ -20,9 +19,9 @@ import dev.reseat.reload.Plurals;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadRun;
-import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.RunName;
+import dev.reseat.reload.ScopeWords;
 import dev.reseat.reload.Step;
 import dev.reseat.reload.StepState;
 import dev.reseat.reload.Verdict;
@@ -182,7 +181,6 @@ final class MarkdownReport {
             }
         }
     }
-
 
     private void cells() {
         out.heading(2, "Mounts and nodes");

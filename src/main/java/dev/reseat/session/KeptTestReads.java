@@ -1,9 +1,9 @@
 package dev.reseat.session;
 
-import java.util.List;
 import dev.reseat.profile.Remembered;
 import dev.reseat.vault.MountPath;
 import dev.reseat.vault.TestRead;
+import java.util.List;
 import java.util.Optional;
 
 /// Stores the reads that the user named to test mounts, by cluster, namespace and mount. Stores no answers.

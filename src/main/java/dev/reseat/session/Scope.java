@@ -1,11 +1,11 @@
 package dev.reseat.session;
 
-import dev.reseat.vault.Product;
-import dev.reseat.reload.ScopeWords;
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadScope;
+import dev.reseat.reload.ScopeWords;
 import dev.reseat.vault.ClusterSnapshot;
 import dev.reseat.vault.Node;
+import dev.reseat.vault.Product;
 import dev.reseat.vault.ServerTraits;
 import java.util.List;
 import java.util.Optional;
@@ -59,7 +59,8 @@ public enum Scope {
             why = "doesn’t reload a standby by itself.";
         }
         // on OpenBao the answer depends on the version
-        String server = traits.product() == Product.OPENBAO ? traits.label() : traits.product().label();
+        String server =
+                traits.product() == Product.OPENBAO ? traits.label() : traits.product().label();
         return Optional.of(server + " " + why);
     }
 

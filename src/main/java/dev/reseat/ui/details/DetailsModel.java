@@ -316,7 +316,8 @@ public final class DetailsModel {
 
     /// Lists the other mounts of a mount's plugin in this namespace.
     private List<MountPath> samePlugin(MountPath path) {
-        Optional<String> plugin = assessment().flatMap(a -> a.mount(path)).map(a -> a.mount().plugin());
+        Optional<String> plugin =
+                assessment().flatMap(a -> a.mount(path)).map(a -> a.mount().plugin());
         return assessment().stream()
                 .flatMap(a -> a.snapshot().mounts().stream())
                 .filter(m -> m.path().type() == path.type() && !m.path().equals(path))

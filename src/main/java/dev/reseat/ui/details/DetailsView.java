@@ -118,10 +118,7 @@ public final class DetailsView extends VBox {
                         ? List.of("details-sharing", "details-facts", "details-past")
                         : List.of("details-past");
         return content instanceof NodeFacts || content instanceof MountFacts
-                ? (int)
-                        all.stream()
-                                .takeWhile(c -> !below.contains(c.id()))
-                                .count()
+                ? (int) all.stream().takeWhile(c -> !below.contains(c.id())).count()
                 : 0;
     }
 

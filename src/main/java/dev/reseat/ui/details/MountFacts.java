@@ -165,7 +165,8 @@ record MountFacts(
         Optional<Action> back = panel.revive(assessed, words, kind);
         Optional<Action> repair = repair(panel, back.isPresent() && !heals);
         Optional<Action> move = upgrade.map(version -> panel.upgrade(path(), version));
-        return card.with(Stream.of(back, repair, move).flatMap(Optional::stream).toArray(Action[]::new));
+        return card.with(
+                Stream.of(back, repair, move).flatMap(Optional::stream).toArray(Action[]::new));
     }
 
     /// The reload that the evidence recommends. Where only a restart helps, there is none.

@@ -8,7 +8,8 @@ import javafx.scene.layout.VBox;
 public final class PluginTestRead extends VBox {
     /// @param mount the one to try it on; may have no value
     public PluginTestRead(DetailsModel model, ObservableValue<MountPath> mount) {
-        getChildren().add(new TestReadPart("reload-test", "details.test.why.all", model.pluginRead));
+        getChildren()
+                .add(new TestReadPart("reload-test", "details.test.why.all", model.pluginRead));
         mount.subscribe(now -> {
             if (now != null) {
                 model.testPluginOf(now);

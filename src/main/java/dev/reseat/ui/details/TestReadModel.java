@@ -1,7 +1,5 @@
 package dev.reseat.ui.details;
 
-import java.util.function.Function;
-import java.util.List;
 import dev.reseat.session.Connection;
 import dev.reseat.session.KeptTestReads;
 import dev.reseat.ui.state.UiServices;
@@ -13,9 +11,11 @@ import dev.reseat.vault.Node;
 import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.TestRead;
 import dev.reseat.vault.TestResult;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 
 /// The read that tests the shown mount. Tries it on request, and saves one that works. FX thread only.
 final class TestReadModel extends BackgroundQuery<TestReadModel.Shown> {
@@ -74,7 +74,8 @@ final class TestReadModel extends BackgroundQuery<TestReadModel.Shown> {
         }
         newest.remove(subject);
         if (path.isEmpty()) {
-            reads.share(subject.on(), subject.mount(), Optional.empty(), others.apply(subject.mount()));
+            reads.share(
+                    subject.on(), subject.mount(), Optional.empty(), others.apply(subject.mount()));
             say(subject, Messages.text("details.test.none"), Tone.NEUTRAL);
             return;
         }
@@ -94,7 +95,8 @@ final class TestReadModel extends BackgroundQuery<TestReadModel.Shown> {
         }
     }
 
-    private TestResult result(Subject subject, NodeAddress node, TestRead read, List<MountPath> also) {
+    private TestResult result(
+            Subject subject, NodeAddress node, TestRead read, List<MountPath> also) {
         TestResult result = subject.on().cluster().test(node, read);
         if (result instanceof TestResult.Works && read.equals(newest.get(subject))) {
             reads.share(subject.on(), subject.mount(), Optional.of(read), also);

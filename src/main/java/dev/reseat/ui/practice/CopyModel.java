@@ -1,6 +1,5 @@
 package dev.reseat.ui.practice;
 
-import java.util.function.Supplier;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.session.Connection;
 import dev.reseat.ui.kit.FileQuestion;
@@ -13,6 +12,7 @@ import dev.reseat.vault.Assessment;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.property.ReadOnlyStringProperty;

@@ -1,15 +1,15 @@
 package dev.reseat.ui.reload;
 
-import dev.reseat.vault.MountPath;
-import javafx.scene.Node;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.ui.kit.Action;
+import dev.reseat.vault.MountPath;
 import dev.reseat.vault.Namespace;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import javafx.beans.value.ObservableValue;
+import javafx.scene.Node;
 
 /// What the Reload panel needs from its window.
 public interface PanelHost {

@@ -1,14 +1,8 @@
 package dev.reseat.ui.reload;
 
-import javafx.scene.layout.Priority;
-import java.util.stream.Stream;
-import java.util.Optional;
-import java.util.LinkedHashSet;
-import java.util.Set;
-import dev.reseat.reload.ScopeWords;
 import dev.reseat.reload.ReloadPlan;
-import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
+import dev.reseat.reload.ScopeWords;
 import dev.reseat.session.Scope;
 import dev.reseat.ui.kit.PanelWidgets;
 import dev.reseat.ui.kit.Segmented;
@@ -16,12 +10,16 @@ import dev.reseat.ui.kit.Visibility;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.vault.Node;
 import dev.reseat.vault.ServerTraits.Standbys;
+import java.util.LinkedHashSet;
 import java.util.List;
-import javafx.beans.property.IntegerProperty;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 import javafx.scene.control.ChoiceBox;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
@@ -54,11 +52,20 @@ final class PlanOptionsView extends VBox {
         this.version = version;
         getStyleClass().add("reload-part");
         PlanOptions options = model.options();
-        target = new Segmented("reload-target", List.of("mounts", "plugin"), options.targetProperty());
+        target =
+                new Segmented(
+                        "reload-target", List.of("mounts", "plugin"), options.targetProperty());
         target.label(texts("reload.what.mounts", "reload.what.plugin"));
-        scope = new Segmented("reload-scope", List.of("local", "global", "each"), options.scopeProperty());
+        scope =
+                new Segmented(
+                        "reload-scope",
+                        List.of("local", "global", "each"),
+                        options.scopeProperty());
         Segmented pace =
-                new Segmented("reload-pace", List.of("careful", "one", "together"), options.paceProperty());
+                new Segmented(
+                        "reload-pace",
+                        List.of("careful", "one", "together"),
+                        options.paceProperty());
         pace.label(texts("reload.oneFirst", "reload.oneAtATime", "reload.together"));
         pace.setMaxWidth(USE_PREF_SIZE);
         node.setAccessibleText(Messages.text("reload.node"));
@@ -79,7 +86,9 @@ final class PlanOptionsView extends VBox {
         how = PanelWidgets.row("reload-line", sentence, change);
         pacePart =
                 PanelWidgets.column(
-                        "reload-part", PanelWidgets.section(Messages.text("reload.how.pace")), pace);
+                        "reload-part",
+                        PanelWidgets.section(Messages.text("reload.how.pace")),
+                        pace);
         getChildren().setAll(order, version, how, pacePart);
     }
 

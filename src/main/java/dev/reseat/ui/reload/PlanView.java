@@ -1,9 +1,5 @@
 package dev.reseat.ui.reload;
 
-import javafx.beans.property.ReadOnlyStringProperty;
-import javafx.beans.property.ReadOnlyStringWrapper;
-import javafx.beans.property.SimpleObjectProperty;
-import javafx.beans.property.ObjectProperty;
 import dev.reseat.reload.Check;
 import dev.reseat.reload.LeftOut;
 import dev.reseat.reload.PlannedMount;
@@ -20,6 +16,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.ReadOnlyStringProperty;
+import javafx.beans.property.ReadOnlyStringWrapper;
+import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -148,7 +148,11 @@ final class PlanView extends VBox {
         List<PlannedMount> all = plan.mounts();
         boolean offered =
                 all.stream().anyMatch(PlannedMount::changes)
-                        && all.stream().map(m -> List.of(m.path().type(), m.plugin())).distinct().count() == 1;
+                        && all.stream()
+                                        .map(m -> List.of(m.path().type(), m.plugin()))
+                                        .distinct()
+                                        .count()
+                                == 1;
         Visibility.show(test, offered);
         tested.set(offered ? all.getFirst().path() : null);
         long with = all.stream().filter(m -> m.testRead() != null).count();

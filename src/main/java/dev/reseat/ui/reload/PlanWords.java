@@ -1,6 +1,5 @@
 package dev.reseat.ui.reload;
 
-import dev.reseat.reload.ScopeWords;
 import dev.reseat.reload.Expectation;
 import dev.reseat.reload.PlannedConnection;
 import dev.reseat.reload.PlannedMount;
@@ -9,6 +8,7 @@ import dev.reseat.reload.Plurals;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.RunName;
+import dev.reseat.reload.ScopeWords;
 import dev.reseat.reload.Step;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.vault.PluginBuild;
@@ -278,7 +278,9 @@ public final class PlanWords {
                         ? Messages.text("reload.how.all", nodes.size())
                         : Messages.text(
                                 each ? "reload.how.each" : "reload.how.one",
-                                plan.nodes().size() == 1 ? ScopeWords.node(plan) : nodes.getFirst()));
+                                plan.nodes().size() == 1
+                                        ? ScopeWords.node(plan)
+                                        : nodes.getFirst()));
         sentences.add(
                 order(
                         plan,

@@ -1,7 +1,5 @@
 package dev.reseat.ui.reload;
 
-import dev.reseat.ui.text.Messages;
-import dev.reseat.session.Scope;
 import dev.reseat.profile.Remembered;
 import dev.reseat.reload.Check;
 import dev.reseat.reload.NextStep;
@@ -14,6 +12,7 @@ import dev.reseat.reload.Verdict;
 import dev.reseat.session.Approval;
 import dev.reseat.session.Connection;
 import dev.reseat.session.Refusal;
+import dev.reseat.session.Scope;
 import dev.reseat.session.Started;
 import dev.reseat.ui.state.CurrentSnapshot;
 import dev.reseat.ui.state.FxValue;
@@ -22,6 +21,7 @@ import dev.reseat.ui.state.RunView;
 import dev.reseat.ui.state.Selection;
 import dev.reseat.ui.state.Threads;
 import dev.reseat.ui.state.UiServices;
+import dev.reseat.ui.text.Messages;
 import dev.reseat.vault.Assessment;
 import dev.reseat.vault.ClusterSnapshot;
 import dev.reseat.vault.MountPath;

@@ -1,6 +1,5 @@
 package dev.reseat.ui.reload;
 
-import dev.reseat.ui.text.Tone;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.ui.kit.Badge;
 import dev.reseat.ui.kit.EmptyState;
@@ -11,6 +10,7 @@ import dev.reseat.ui.state.RunView;
 import dev.reseat.ui.text.BadgeText;
 import dev.reseat.ui.text.CellStatus;
 import dev.reseat.ui.text.Messages;
+import dev.reseat.ui.text.Tone;
 import dev.reseat.ui.text.VerdictBadge;
 import java.util.Optional;
 import javafx.beans.value.ObservableValue;
@@ -63,7 +63,8 @@ public final class ReloadPanelView extends VBox {
         risks.setId("reload-risk-count");
         plan.riskCountProperty().subscribe(_ -> showRisks());
         empty.show(Messages.text("panel.empty"), Messages.text("panel.empty.advice"));
-        HBox heading = PanelWidgets.row("panel-heading", title, risks, PanelWidgets.space(), badge, clear);
+        HBox heading =
+                PanelWidgets.row("panel-heading", title, risks, PanelWidgets.space(), badge, clear);
         body.getChildren().setAll(empty);
         Visibility.show(clear, false);
         VBox.setVgrow(body, Priority.ALWAYS);

@@ -112,7 +112,8 @@ final class RunPage extends VBox {
         evidence =
                 new Fold("run-evidence", PanelWidgets.column("reload-parts", record, perNode, ids));
         ScrollPane scroll =
-                PanelWidgets.scroll(PanelWidgets.column("reload-body", cards, progress, scope, evidence));
+                PanelWidgets.scroll(
+                        PanelWidgets.column("reload-body", cards, progress, scope, evidence));
         VBox.setVgrow(scroll, Priority.ALWAYS);
         check = PanelWidgets.button("reload-check-again", "", this::checkAgain);
         report =

@@ -1,7 +1,5 @@
 package dev.reseat.ui.reload;
 
-import javafx.scene.layout.Priority;
-import javafx.scene.control.Label;
 import dev.reseat.reload.ReloadChoice.Pinning;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.ui.kit.PanelWidgets;
@@ -17,7 +15,9 @@ import java.util.function.Consumer;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.ChoiceBox;
 import javafx.scene.control.Hyperlink;
+import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
 /// Lets the user choose the version that the selected mounts move to, or register a new one.
@@ -45,8 +45,7 @@ final class VersionOptionsView extends VBox {
                 () ->
                         offered.map(VersionOptions::plugin)
                                 .ifPresent(p -> register.accept(p, v -> options.moveTo(p, v)));
-        link =
-                PanelWidgets.link("reload-version-new", Messages.text("reload.version.new"), add);
+        link = PanelWidgets.link("reload-version-new", Messages.text("reload.version.new"), add);
         HBox.setHgrow(choice, Priority.ALWAYS);
         getChildren().setAll(PlanOptionsView.row("reload.version", choice, link), note, pin);
     }

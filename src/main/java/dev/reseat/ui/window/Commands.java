@@ -1,7 +1,7 @@
 package dev.reseat.ui.window;
 
-import dev.reseat.session.Scope;
 import dev.reseat.session.Due;
+import dev.reseat.session.Scope;
 import dev.reseat.ui.kit.Icon;
 import dev.reseat.ui.kit.Theme;
 import dev.reseat.ui.namespaces.AllNamespacesModel;

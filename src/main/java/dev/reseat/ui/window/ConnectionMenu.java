@@ -49,9 +49,7 @@ final class ConnectionMenu extends MenuButton {
                         () -> model.services().windows().open(Optional.empty())));
         items.add(
                 PanelWidgets.menuItem(
-                        "shell-copy",
-                        Messages.text("copy.open"),
-                        () -> model.copies().open()));
+                        "shell-copy", Messages.text("copy.open"), () -> model.copies().open()));
         items.add(
                 PanelWidgets.menuItem(
                         "shell-manual",

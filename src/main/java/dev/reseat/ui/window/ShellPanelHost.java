@@ -1,22 +1,22 @@
 package dev.reseat.ui.window;
 
-import dev.reseat.ui.details.PluginTestRead;
-import dev.reseat.vault.MountPath;
-import javafx.scene.Node;
 import dev.reseat.reload.Plurals;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadTarget;
+import dev.reseat.ui.details.PluginTestRead;
 import dev.reseat.ui.kit.Action;
 import dev.reseat.ui.refresh.LiveState;
 import dev.reseat.ui.reload.PanelHost;
 import dev.reseat.ui.reload.version.NewVersionModel;
 import dev.reseat.ui.text.Messages;
+import dev.reseat.vault.MountPath;
 import dev.reseat.vault.Namespace;
 import dev.reseat.vault.signin.Environment;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import javafx.beans.value.ObservableValue;
+import javafx.scene.Node;
 
 /// Connects the Reload panel to the rest of the window.
 record ShellPanelHost(WindowModel shell, NewVersionModel newVersion) implements PanelHost {

@@ -1,10 +1,10 @@
 package dev.reseat.ui.window;
 
-import dev.reseat.ui.reload.ReloadModel;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.ui.details.DetailsView;
 import dev.reseat.ui.kit.Page;
 import dev.reseat.ui.kit.TabStops;
+import dev.reseat.ui.reload.ReloadModel;
 import dev.reseat.ui.reload.ReloadState;
 import dev.reseat.ui.search.Command;
 import java.util.List;

@@ -3,17 +3,17 @@ package dev.reseat.ui.details;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.reseat.vault.TestRead;
-import dev.reseat.session.KeptTestReads;
-import dev.reseat.ui.state.UiServices;
 import dev.reseat.fakes.FakeCluster;
 import dev.reseat.fakes.FakeServices;
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.session.Connection;
+import dev.reseat.session.KeptTestReads;
 import dev.reseat.ui.state.Preferences;
 import dev.reseat.ui.state.Threads;
+import dev.reseat.ui.state.UiServices;
 import dev.reseat.vault.MountPath;
 import dev.reseat.vault.NodeAddress;
+import dev.reseat.vault.TestRead;
 import dev.reseat.vault.TestResult;
 import dev.reseat.vault.signin.Environment;
 import java.time.Clock;
@@ -69,7 +69,8 @@ class TestReadModelTest {
                         Clock.fixed(SampleCluster.READ, ZoneOffset.UTC),
                         preferences,
                         (_, _, _) -> "");
-        Connection on = new Connection(cluster, "eu", Environment.PRODUCTION, SampleCluster.ADDRESS);
+        Connection on =
+                new Connection(cluster, "eu", Environment.PRODUCTION, SampleCluster.ADDRESS);
         KeptTestReads reads = new KeptTestReads(host.remembered());
         TestRead own = new TestRead("auth/corp-partners/roles/");
         reads.keep(on, partners, own);

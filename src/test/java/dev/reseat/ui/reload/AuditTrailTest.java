@@ -53,7 +53,8 @@ class AuditTrailTest {
                         new AuditTrail.Entry("4f1c2b9e-8d0a-4c1e-9f00-000000000000", ""),
                         new AuditTrail.Entry(
                                 "",
-                                "Batch 2: " + SampleCluster.READ
+                                "Batch 2: "
+                                        + SampleCluster.READ
                                                 .plusSeconds(1)
                                                 .truncatedTo(java.time.temporal.ChronoUnit.SECONDS)
                                         + " · sys/plugins/reload/backend · bao-0")),

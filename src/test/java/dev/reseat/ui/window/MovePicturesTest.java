@@ -43,8 +43,7 @@ class MovePicturesTest {
 
     private static void newVersion(SampleWindow window) {
         window.choose(THREE).arrange();
-        window
-                .press("#reload-version-new")
+        window.press("#reload-version-new")
                 .write("#version-number", "v0.9.3")
                 .write("#version-sum", "4f".repeat(32))
                 .write("#version-command", "corp-sso_v0.9.3");

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.reseat.vault.TestResult;
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.fakes.Trials;
@@ -17,6 +16,7 @@ import dev.reseat.ui.reload.ReloadPanelView;
 import dev.reseat.vault.Mount;
 import dev.reseat.vault.MountPath;
 import dev.reseat.vault.Rights;
+import dev.reseat.vault.TestResult;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -121,7 +121,8 @@ class PlanPanelTest {
             window.choose(SampleWindow.THREE).arrange();
             window.laidOut();
             window.laidOut();
-            assertSeenAtOnce(scene, "#reload-scope-global", "#reload-version", "#reload-risk-count");
+            assertSeenAtOnce(
+                    scene, "#reload-scope-global", "#reload-version", "#reload-risk-count");
             assertTrue(scene.lookup("#reload-risk-count").isVisible());
             assertTrue(scene.lookup("#reload-practise").isVisible(), "because of the risks");
         });
@@ -135,10 +136,14 @@ class PlanPanelTest {
             window.shown(1280, 800);
             window.choose(SampleWindow.THREE).arrange();
             String path = window.plan().mounts().getFirst().path() + "config";
-            window.press("#reload-test-read").write("#reload-test-path", path).press("#reload-test-try");
+            window.press("#reload-test-read")
+                    .write("#reload-test-path", path)
+                    .press("#reload-test-try");
             assertEquals(
                     List.of("auth/corp-partners/config", "auth/corp/config", "auth/corp-ci/config"),
-                    window.plan().mounts().stream().map(m -> String.valueOf(m.testRead())).toList());
+                    window.plan().mounts().stream()
+                            .map(m -> String.valueOf(m.testRead()))
+                            .toList());
         });
     }
 

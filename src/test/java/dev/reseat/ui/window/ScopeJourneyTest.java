@@ -5,9 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.reseat.vault.Namespace;
-import dev.reseat.vault.ClusterSnapshot;
-import dev.reseat.ui.search.PaletteRow;
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.FakeCluster;
 import dev.reseat.fakes.FakeRuns;
@@ -18,7 +15,10 @@ import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.Step;
 import dev.reseat.session.Scope;
 import dev.reseat.ui.reload.ReloadState;
+import dev.reseat.ui.search.PaletteRow;
+import dev.reseat.vault.ClusterSnapshot;
 import dev.reseat.vault.MountPath;
+import dev.reseat.vault.Namespace;
 import dev.reseat.vault.ServerTraits;
 import dev.reseat.vault.signin.Environment;
 import java.util.List;
@@ -86,7 +86,9 @@ class ScopeJourneyTest {
                     parts,
                     p ->
                             Scope.of(p.choice()) == scope
-                                    && plugin == p.choice().target() instanceof ReloadTarget.OfPlugin);
+                                    && plugin
+                                            == p.choice().target()
+                                                    instanceof ReloadTarget.OfPlugin);
             QuickRobot.fire("#reload-review");
             until(() -> robot.shows("#reload-confirm-send"));
             assertTrue(said("#reload-confirm-how").contains("Scope: " + label), label);

@@ -14,8 +14,7 @@ import org.junit.jupiter.api.TestFactory;
 @Tag("pictures")
 class ScopePicturesTest {
     private static Stream<DynamicTest> on(String name, ServerTraits traits, String... words) {
-        Supplier<SampleWindow> start =
-                () -> SampleWindow.staging(ScopeJourneyTest.sample(traits));
+        Supplier<SampleWindow> start = () -> SampleWindow.staging(ScopeJourneyTest.sample(traits));
         return Stream.of(
                 Gallery.small("scope-" + name, start, w -> w.choose(THREE), words),
                 Gallery.picture("scope-" + name, start, w -> w.choose(THREE), words));
