@@ -43,8 +43,8 @@ import org.jspecify.annotations.Nullable;
 /// Renders a page for a change ticket. It has the verdict, every cell with its evidence, and what is not proved. It also
 /// says how to find each request in the server's audit log.
 final class MarkdownReport {
-    private static final String FIND = "Find it in this node’s audit log by time and path.";
-    private static final String NO_ID = "The answer had no request ID. " + FIND;
+    private static final String FIND =
+            "Where a request has no request ID, find it in its node’s audit log by time and path.";
 
     private final MarkdownText out = new MarkdownText();
     private final ReloadPlan plan;
@@ -371,6 +371,9 @@ final class MarkdownReport {
 
     private void requests() {
         out.heading(2, "Requests");
+        if (plan.steps().stream().anyMatch(this::sentWithoutId)) {
+            out.paragraph(FIND);
+        }
         for (Step step : plan.steps()) {
             Instant at = sent.get(step.number());
             StepState state = run.steps().get(step.number());
@@ -387,6 +390,14 @@ final class MarkdownReport {
                                     ? ", not sent" + neverLeft(state) + "."
                                     : ", sent " + time.format(at) + ". " + answer(state)));
         }
+    }
+
+    private boolean sentWithoutId(Step step) {
+        StepState state = run.steps().get(step.number());
+        return sent.containsKey(step.number())
+                && !state.neverLeft()
+                && !(state instanceof StepState.Ended(_, Answer.Done d)
+                        && !d.requestId().isEmpty());
     }
 
     private String what(Step step) {
@@ -409,7 +420,7 @@ final class MarkdownReport {
     private String answer(StepState state) {
         return switch (state) {
             case StepState.Pending _ -> "";
-            case StepState.Out _ -> "No answer was recorded. " + FIND;
+            case StepState.Out _ -> "No answer was recorded.";
             case StepState.Ended e -> time.format(e.at()) + ": " + ended(e.answer());
         };
     }
@@ -420,17 +431,17 @@ final class MarkdownReport {
                     "status "
                             + d.status()
                             + (d.requestId().isEmpty()
-                                    ? ". " + NO_ID
+                                    ? ""
                                     : ", request_id " + words(d.requestId()))
                             + (d.warnings().isEmpty()
                                     ? ""
                                     : ". Warnings: " + words(String.join("; ", d.warnings())));
             case Answer.Failed f ->
-                    "failed with status " + f.status() + ": " + words(f.words()) + ". " + NO_ID;
-            case Answer.Refused r when r.held() -> words(r.words()) + ". " + NO_ID;
+                    "failed with status " + f.status() + ": " + words(f.words()) + ".";
+            case Answer.Refused r when r.held() -> words(r.words()) + ".";
             case Answer.Refused r ->
-                    "refused: " + words(r.words()) + " (" + words(r.proof()) + "). " + NO_ID;
-            case Answer.Lost l -> "lost: " + words(l.why()) + ". " + FIND;
+                    "refused: " + words(r.words()) + " (" + words(r.proof()) + ").";
+            case Answer.Lost l -> "lost: " + words(l.why()) + ".";
         };
     }
 

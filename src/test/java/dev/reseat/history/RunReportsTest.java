@@ -197,10 +197,8 @@ class RunReportsTest {
     void anAnswerWithoutARequestIdIsFoundByTimePathAndNode() {
         List<ReloadEvent> events = new ArrayList<>(Samples.canaryProved().subList(0, 3));
         String page = render(new Journal.Stored(Samples.plan(), events), ReportFormat.MARKDOWN);
-        assertTrue(
-                page.contains(
-                        "sent 2026-11-24 14:00:01 +02:00. No answer was recorded. Find it in this node’s audit log"),
-                page);
+        assertTrue(page.contains("sent 2026-11-24 14:00:01 +02:00. No answer was recorded."), page);
+        assertTrue(page.contains("find it in its node’s audit log by time and path"), page);
         assertTrue(page.contains("**unknown**") && page.contains("has no end"), page);
     }
 
@@ -358,5 +356,18 @@ class RunReportsTest {
                 render(new Journal.Stored(Samples.plan(), Samples.events()), format)
                         .endsWith("\n"));
         assertTrue(render(new Journal.Stored(Samples.plan(), List.of()), format).endsWith("\n"));
+    }
+
+    @Test
+    void aReportSaysOnceThatRequestsHaveNoId() {
+        Answer withoutId = new Answer.Failed(500, "internal error", List.of());
+        RecordedCalls two =
+                new RecordedCalls(
+                                Plans.changing(
+                                        Example.BAO_2_7, ReloadScope.LOCAL, Pace.ONE_BY_ONE, 2))
+                        .step(0, withoutId)
+                        .step(1, withoutId);
+        String page = render(closed(two), ReportFormat.MARKDOWN);
+        assertEquals(1, page.lines().filter(line -> line.contains("no request ID")).count(), page);
     }
 }
