@@ -13,6 +13,8 @@ import javafx.scene.layout.StackPane;
 final class BannerBar extends StackPane {
     private final Banners banners;
     private final CardStack stack;
+    private final ClickGuard guard = new ClickGuard(this);
+    private List<Object> offered = List.of();
     private List<String> texts = List.of();
     private int turn;
 
@@ -29,21 +31,41 @@ final class BannerBar extends StackPane {
         boolean isNew = !cards.isEmpty() && !texts.contains(now.getFirst());
         boolean answers = isNew && cards.getFirst().id().equals(Banners.ANSWER);
         boolean ended = isNew && Banners.endedBadly(cards.getFirst());
+        boolean blocks = isNew && Banners.blocks(cards.getFirst());
         if (!now.equals(texts)) {
             int same = texts.isEmpty() ? -1 : now.indexOf(texts.get(turn));
             boolean stays =
                     same >= 0
                             && !answers
                             && !ended
+                            && !blocks
                             && cards.getFirst().tone().compareTo(cards.get(same).tone()) <= 0;
-            // no other button may come under the pointer, unless the new message is graver
+            // no other button may come under the pointer, unless the new message is graver or
+            // blocks
             turn = stays ? same : 0;
             texts = now;
         }
         stack.show(cards.isEmpty() ? List.of() : List.of(shown(cards)));
+        cards.stream()
+                .skip(turn)
+                .findFirst()
+                .ifPresentOrElse(this::guard, () -> offered = List.of());
         // The window has just come up for it, and a screen reader reads only what has the focus.
         if (answers || (ended && banners.beforeSigningIn() && !isTyping())) {
             stack.getChildren().getFirst().requestFocus();
+        }
+    }
+
+    /// Guards the dangerous buttons of a card that has replaced another. A question about other addresses is another card.
+    private void guard(Card card) {
+        List<Object> now = List.of(card.actions(), Banners.blocks(card) ? card.text() : "");
+        if (!now.equals(offered)) {
+            offered = now;
+            guard.hold(
+                    card.actions().stream()
+                            .filter(Banners::dangerous)
+                            .flatMap(a -> stack.lookupAll("#" + a.id()).stream())
+                            .toList());
         }
     }
 

@@ -42,6 +42,10 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 final class Banners {
     static final String ANSWER = "shell-asked";
     private static final String LEFT = "run-left";
+    private static final String QUESTION = "shell-addresses";
+    private static final String SEND = "shell-addresses-use";
+    private static final String LOCAL = "shell-elsewhere-local";
+    private static final String STOP = "run-left-stop";
 
     private final WindowModel model;
     private final ExternalRequest asked;
@@ -84,12 +88,16 @@ final class Banners {
         List<Card> all = new ArrayList<>();
         // answers what the user did a moment ago
         asked.askedProperty().get().map(this::answer).ifPresent(all::add);
-        Stream.concat(unreadable(), background.allProperty().get().stream().map(this::left))
-                .sorted(Comparator.comparing(Card::tone).reversed())
-                .forEach(all::add);
+        List<Card> runs =
+                Stream.concat(unreadable(), background.allProperty().get().stream().map(this::left))
+                        .sorted(Comparator.comparing(Card::tone).reversed())
+                        .toList();
+        List<Card> calm = runs.stream().filter(c -> !endedBadly(c)).toList();
+        runs.stream().filter(Banners::endedBadly).forEach(all::add);
         if (model.live().stateProperty().get().tokenRefused()) {
             // explains everything that couldn't be read
             all.add(token());
+            all.addAll(calm);
             return all;
         }
         NodeAddresses addresses = model.addresses();
@@ -98,6 +106,7 @@ final class Banners {
             // without an answer, no other node is read
             all.add(question(open));
         }
+        all.addAll(calm);
         addresses.elsewhereProperty().get().map(this::elsewhere).ifPresent(all::add);
         List<Notice> unread = unread();
         closed.retainAll(unread);
@@ -148,6 +157,16 @@ final class Banners {
     /// Returns true for a reload that ended badly while nobody saw it.
     static boolean endedBadly(Card card) {
         return card.id().equals(LEFT) && card.tone().compareTo(Tone.ATTENTION) >= 0;
+    }
+
+    /// Returns true for the question without whose answer no other node is read.
+    static boolean blocks(Card card) {
+        return card.id().equals(QUESTION);
+    }
+
+    /// Returns true for a button that sends the token, lowers a protection or stops a reload.
+    static boolean dangerous(Action action) {
+        return Set.of(SEND, LOCAL, STOP).contains(action.id());
     }
 
     boolean beforeSigningIn() {
@@ -201,8 +220,7 @@ final class Banners {
                 run.stopped().isEmpty()
                         && run.steps().stream().anyMatch(StepState.Pending.class::isInstance);
         return more
-                ? card.with(
-                        Action.plain("run-left-stop", Messages.text("reload.stop"), going.stop()))
+                ? card.with(Action.plain(STOP, Messages.text("reload.stop"), going.stop()))
                 : card;
     }
 
@@ -260,9 +278,7 @@ final class Banners {
                         Messages.text("shell.elsewhere", place.value()))
                 .with(
                         Action.plain(
-                                "shell-elsewhere-local",
-                                Messages.text("shell.elsewhere.local"),
-                                addresses::local),
+                                LOCAL, Messages.text("shell.elsewhere.local"), addresses::local),
                         Action.close("shell-elsewhere-close", addresses::keepProduction));
     }
 
@@ -272,13 +288,13 @@ final class Banners {
         boolean unencrypted = open.stream().anyMatch(NodeAddress::unencrypted);
         String risk = unencrypted ? Messages.text("shell.addresses.unencrypted") : "";
         return Card.banner(
-                        "shell-addresses",
+                        QUESTION,
                         unencrypted ? Tone.ATTENTION : Tone.NEUTRAL,
                         Messages.text("shell.addresses", open.size(), names))
                 .with(Line.plain(risk))
                 .with(
                         Action.plain(
-                                "shell-addresses-use",
+                                SEND,
                                 Messages.text("shell.addresses.use"),
                                 () -> addresses.accept(open)),
                         Action.plain(

@@ -21,6 +21,8 @@ import java.util.List;
 import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.control.TextField;
+import javafx.scene.input.MouseButton;
+import javafx.scene.input.MouseEvent;
 import org.junit.jupiter.api.Test;
 
 @Headless
@@ -99,6 +101,65 @@ class BannersTest {
             window.cluster.name(new NodeAddress("http://10.0.0.5:8200"));
             window.shell.refresh();
             assertEquals(List.of(read), shown(window));
+        });
+    }
+
+    private static void point(Node at, double x) {
+        at.fireEvent(
+                new MouseEvent(
+                        MouseEvent.MOUSE_MOVED,
+                        x,
+                        10,
+                        x,
+                        10,
+                        MouseButton.NONE,
+                        0,
+                        false,
+                        false,
+                        false,
+                        false,
+                        false,
+                        false,
+                        false,
+                        false,
+                        false,
+                        false,
+                        null));
+    }
+
+    @Test
+    void aDangerousButtonThatReplacesAnotherTakesNoClickUntilThePointerHasMoved() {
+        Toolkit.run(() -> {
+            SampleWindow window = SampleWindow.staging(SampleCluster.reachable());
+            new Scene(window.parts.window(), 900, 640);
+            window.cluster.name(NODE);
+            window.shell.refresh();
+            Node bar = window.laidOut().lookup(".banners");
+            assertFalse(bar.lookup("#shell-addresses-use").isMouseTransparent());
+            point(bar, 800);
+
+            window.cluster.name(NODE, new NodeAddress("https://bao-8.eu.example.com:8200"));
+            window.shell.refresh();
+            Node send = window.laidOut().lookup("#shell-addresses-use");
+            assertTrue(send.isMouseTransparent(), "another question");
+            point(bar, 803);
+            assertTrue(send.isMouseTransparent());
+            point(bar, 830);
+            assertFalse(send.isMouseTransparent());
+        });
+    }
+
+    @Test
+    void theQuestionComesBeforeTreatAsLocalWhichTakesNoSecondClick() {
+        Toolkit.run(() -> {
+            SampleWindow window = PicturesTest.tunnel();
+            new Scene(window.parts.window(), 900, 640);
+            assertTrue(shown(window).getFirst().startsWith("Send your token"));
+            point(window.laidOut().lookup(".banners"), 800);
+
+            window.press("#shell-addresses-use");
+
+            assertTrue(window.laidOut().lookup("#shell-elsewhere-local").isMouseTransparent());
         });
     }
 
