@@ -7,6 +7,7 @@ import dev.reseat.reload.RunId;
 import dev.reseat.reload.Touched;
 import dev.reseat.reload.Verdict;
 import dev.reseat.vault.Namespace;
+import dev.reseat.vault.PluginBuild;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -18,7 +19,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.sqlite.SQLiteErrorCode;
 
 /// Contains all SQL of the journal. Used only on the journal's own thread.
@@ -32,14 +35,25 @@ final class JournalFile implements AutoCloseable {
                 ORDER BY number DESC LIMIT 1) END
             """;
 
+    /// The note of a run, and the distinct versions before and after, from its plan.
+    private static final String PLANNED =
+            """
+            , json_extract(plan, '$.origin.note')
+            , (SELECT group_concat(DISTINCT json_extract(m.value, '$.before.version')
+                  || '>' || json_extract(m.value, '$.expectation.to.version'))
+                FROM json_each(plan, '$.mounts') AS m WHERE m.type = 'object')
+            """;
+
     static final String RECENT =
             "SELECT id, begun_at, connection, address, s.namespace, what, verdict, sentence"
                     + DETAIL
+                    + PLANNED
                     + "FROM run JOIN summary AS s ON s.run = ordinal ORDER BY ordinal DESC LIMIT ?";
 
     private static final String TOUCHING =
             "SELECT id, begun_at, s.connection, s.address, s.namespace, what, verdict, sentence"
                     + DETAIL
+                    + PLANNED
                     + """
                     FROM touched AS t JOIN run ON ordinal = t.run JOIN summary AS s ON s.run = t.run
                     WHERE kind = ? AND t.address = ? AND t.namespace = ? AND name = ?
@@ -246,7 +260,23 @@ final class JournalFile implements AutoCloseable {
                 row.getString(6),
                 row.getString(7),
                 row.getString(8),
-                detail(row));
+                detail(row),
+                Objects.requireNonNullElse(row.getString(10), ""),
+                versions(Objects.requireNonNullElse(row.getString(11), "")));
+    }
+
+    /// Formats pairs such as `v1>v2,>v2` as `v1 → v2, unversioned → v2`.
+    private static String versions(String pairs) {
+        return Arrays.stream(pairs.split(",", -1))
+                .map(pair ->
+                        Arrays.stream(pair.split(">", -1))
+                                .map(version -> new PluginBuild(version, "").label())
+                                .distinct()
+                                .toList())
+                .filter(labels -> labels.size() == 2)
+                .map(labels -> String.join(" → ", labels))
+                .distinct()
+                .collect(Collectors.joining(", "));
     }
 
     private static Verdict.Detail detail(ResultSet row) throws SQLException {

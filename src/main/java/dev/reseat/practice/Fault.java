@@ -7,7 +7,7 @@ public enum Fault implements Option {
     LACKS_NEW_FILES(
             "lacks-new-files",
             "lacks the new file",
-            "It has no program that its mounts would newly start."),
+            "The new plugin binary is missing from its plugin directory."),
 
     SLOW("slow", "is slow", "It starts a plugin in six seconds and answers in half a second."),
 

@@ -72,6 +72,8 @@ public interface Journal extends AutoCloseable {
     ///
     /// @param begunAt 1970 if the stored time is damaged
     /// @param verdict the verdict's label; empty while there is none
+    /// @param note the ticket or note that the user entered; may be empty
+    /// @param versions the changes of its mounts, as `v0.9.1 → v0.9.2`; empty if none gets another version
     record Summary(
             RunId run,
             Instant begunAt,
@@ -79,5 +81,19 @@ public interface Journal extends AutoCloseable {
             String what,
             String verdict,
             String sentence,
-            Verdict.Detail detail) {}
+            Verdict.Detail detail,
+            String note,
+            String versions) {
+        /// Creates a row without a note or a change of version.
+        public Summary(
+                RunId run,
+                Instant begunAt,
+                Where where,
+                String what,
+                String verdict,
+                String sentence,
+                Verdict.Detail detail) {
+            this(run, begunAt, where, what, verdict, sentence, detail, "", "");
+        }
+    }
 }

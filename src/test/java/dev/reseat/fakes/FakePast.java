@@ -66,7 +66,9 @@ public final class FakePast implements RunHistory {
                         "corp-sso v0.9.2: " + stored.plan().mounts().size() + " mounts",
                         closed.map(c -> c.verdict().word().label()).orElse(""),
                         closed.map(c -> c.verdict().sentence()).orElse(""),
-                        closed.map(c -> c.verdict().detail()).orElse(Verdict.Detail.NONE)));
+                        closed.map(c -> c.verdict().detail()).orElse(Verdict.Detail.NONE),
+                        "CHG-4711",
+                        "v0.9.1 → v0.9.2"));
         return this;
     }
 

@@ -54,7 +54,7 @@ public final class FakePractice implements Practice {
                 new Entry(
                         "lacks-file",
                         "lacks the new file",
-                        "It has no program that its mounts would newly start."));
+                        "The new plugin binary is missing from its plugin directory."));
     }
 
     @Override

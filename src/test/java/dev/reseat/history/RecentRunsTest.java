@@ -43,7 +43,15 @@ class RecentRunsTest {
 
     private static Journal.Summary row(String run, String verdict, String sentence) {
         return new Journal.Summary(
-                new RunId(run), Samples.AT, WHERE, WHAT, verdict, sentence, Verdict.Detail.NONE);
+                new RunId(run),
+                Samples.AT,
+                WHERE,
+                WHAT,
+                verdict,
+                sentence,
+                Verdict.Detail.NONE,
+                Samples.plan().origin().note(),
+                "v0.9.1 → v0.9.2");
     }
 
     @Test
@@ -88,7 +96,16 @@ class RecentRunsTest {
                         + "'");
         try (SqliteJournal journal = place.open()) {
             List<Journal.Summary> runs = journal.recent(10);
-            assertEquals(List.of(row(Samples.LATER, "", ""), row(Samples.RUN, "", "")), runs);
+            Journal.Summary bare =
+                    new Journal.Summary(
+                            new RunId(Samples.LATER),
+                            Samples.AT,
+                            WHERE,
+                            WHAT,
+                            "",
+                            "",
+                            Verdict.Detail.NONE);
+            assertEquals(List.of(bare, row(Samples.RUN, "", "")), runs);
             assertEquals(
                     runs,
                     journal.touching(
@@ -128,7 +145,17 @@ class RecentRunsTest {
             assertTrue(
                     steps.toString().contains("SEARCH s USING INTEGER PRIMARY KEY"),
                     steps::toString);
-            assertTrue(!steps.toString().contains("TEMP B-TREE"), steps::toString);
+            assertTrue(!steps.toString().contains("ORDER BY"), steps::toString);
+        }
+    }
+
+    @Test
+    void aRowHasItsTicketAndTheChangeOfVersion() throws Exception {
+        try (SqliteJournal journal = place.open()) {
+            journal.begin(Samples.plan().noted("CHG-4711")).close();
+            Journal.Summary row = journal.recent(1).getFirst();
+            assertEquals("CHG-4711", row.note());
+            assertEquals("v0.9.1 → v0.9.2", row.versions());
         }
     }
 }

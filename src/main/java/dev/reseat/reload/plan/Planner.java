@@ -232,7 +232,7 @@ public final class Planner {
     private static Optional<String> cannotBeReloaded(
             Mount mount, NextStart next, ReloadTarget target, ServerTraits traits) {
         if (mount.singleton()) {
-            return Optional.of("Part of the server. It can’t be reloaded.");
+            return Optional.of("System mount. It can’t be reloaded.");
         }
         if (target instanceof ReloadTarget.OfPlugin) {
             return Optional.empty();

@@ -108,9 +108,6 @@ public record MountRow(
         if (connection != null) {
             return Messages.text("mounts.connection", mount().path());
         }
-        if (mount().singleton()) {
-            return Messages.text("mounts.singleton");
-        }
         return assessed.elsewhere() ? Messages.text("mounts.elsewhere", namespace) : "";
     }
 

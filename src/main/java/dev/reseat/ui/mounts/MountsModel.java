@@ -116,7 +116,7 @@ public final class MountsModel {
                                 "state", Set.of(Messages.text("mounts.state.lastReloadFailed")))));
     }
 
-    /// Counts only reloadable mounts, as the board does.
+    /// Counts mounts, not the connections below them, as the board does.
     private static List<Facet<MountRow>> facets() {
         return MountFilter.BUTTONS.stream()
                 .map(f ->
@@ -124,7 +124,7 @@ public final class MountsModel {
                                 f.id(),
                                 f.title(),
                                 r -> f.holds(r.assessed()),
-                                r -> r.connection() == null && !r.mount().singleton(),
+                                r -> r.connection() == null,
                                 !f.main()
                                         ? Facet.Place.VIEWS
                                         : f.rare() ? Facet.Place.BUTTON_IF_ANY : Facet.Place.BUTTON,
@@ -139,7 +139,7 @@ public final class MountsModel {
                 () -> table.show(List.of(), ""));
     }
 
-    /// Creates a row per mount, followed by the connections if it is a database engine.
+    /// Creates a row per reloadable mount, followed by the connections if it is a database engine.
     private static List<MountRow> rows(Assessment assessment) {
         ClusterSnapshot snapshot = assessment.snapshot();
         Map<MountPath, List<DatabaseConnection>> connections =
@@ -147,6 +147,9 @@ public final class MountsModel {
                         .collect(Collectors.groupingBy(DatabaseConnection::engine));
         List<MountRow> rows = new ArrayList<>();
         for (Assessed a : assessment.mounts()) {
+            if (a.mount().singleton()) {
+                continue;
+            }
             MountRow row = MountRow.of(a, assessment.all().isPresent());
             rows.add(row);
             if (!a.elsewhere()) {

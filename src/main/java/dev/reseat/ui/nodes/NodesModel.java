@@ -70,8 +70,10 @@ public final class NodesModel {
                         .worded(ids(NodeRole.values(), NodeRole::label)),
                 Column.words("seen", "nodes.seen", 116, (NodeRow r) -> r.seen().word())
                         .cells(Cells.badge(r -> Optional.of(r.seen())))
+                        .uncut()
                         .filtered()
-                        .worded(STATES),
+                        .worded(STATES)
+                        .written(NodesModel::exportedStatus),
                 Column.words("seal", "nodes.seal", 84, (NodeRow r) -> r.node().seal().label())
                         .filtered()
                         .worded(ids(SealStatus.values(), SealStatus::label)),
@@ -80,6 +82,7 @@ public final class NodesModel {
                         .ordered(
                                 r -> r.node().lastEcho(),
                                 Comparator.nullsFirst(Comparator.<Instant>reverseOrder()))
+                        .exportedAs("Last echo")
                         .field("last_echo")
                         .written(r -> r.node().lastEcho()),
                 Column.words("raft", "nodes.raft", 138, (NodeRow r) -> r.raft().text())
@@ -88,6 +91,12 @@ public final class NodesModel {
                         .cells(Cells.code(NodeRow::place))
                         .field("api_address")
                         .written(r -> r.node().published().value()));
+    }
+
+    /// Keeps the released word for a late heartbeat, because scripts read it.
+    private static String exportedStatus(NodeRow row) {
+        String word = row.seen().word();
+        return word.equals(Messages.text("node.lateEcho")) ? "late echo" : word;
     }
 
     private static List<View> views() {

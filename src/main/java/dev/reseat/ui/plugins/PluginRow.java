@@ -18,12 +18,14 @@ import org.jspecify.annotations.Nullable;
 /// @param running number of mounts with exactly this build, or of connections that use a database plugin; null if unknown
 /// @param trouble how many of these mounts are down or need a reload
 /// @param reloadable the reloadable mounts of this type and name, of any version
+/// @param used true if a mount or connection uses a version of it, or may do so
 /// @param declared true if it comes from the server's configuration
 record PluginRow(
         Plugin plugin,
         @Nullable Integer running,
         MountTrouble trouble,
         List<MountPath> reloadable,
+        boolean used,
         boolean pinned,
         boolean declared)
         implements Row {

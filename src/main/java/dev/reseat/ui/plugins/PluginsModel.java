@@ -41,10 +41,14 @@ public final class PluginsModel {
     private static final Map<String, List<String>> PINNED =
             Map.of("pinned", List.of(Messages.text("plugins.pinned"), "pinned"));
 
+    /// Id of the facet with which the table opens, because a catalog has many builtins that nobody mounts.
+    private static final String USED = "used";
+
     private final TableModel<PluginRow> table;
 
     public PluginsModel(CurrentSnapshot snapshots, UiServices host) {
         this.table = new TableModel<>("plugins", columns(), facets(), views(), host);
+        table.data().showFacet(USED);
         snapshots.follow(this::follow);
     }
 
@@ -63,6 +67,7 @@ public final class PluginsModel {
                         .written(r -> r.plugin().builtin()),
                 Column.words("mounts", "plugins.mounts", 112, PluginRow::mounts)
                         .cells(Cells.words(PluginRow::mounts, PluginRow::mountsTone))
+                        .uncut()
                         .ordered(
                                 r -> r.running() == null ? -1 : r.running(),
                                 Comparator.<Integer>naturalOrder())
@@ -96,7 +101,7 @@ public final class PluginsModel {
     private static List<View> views() {
         return List.of(
                 View.of(Messages.text("plugins.facet.external"), "external", ColumnFilters.NONE),
-                View.of(Messages.text("plugins.used"), "used", ColumnFilters.NONE),
+                View.of(Messages.text("plugins.used"), USED, ColumnFilters.NONE),
                 View.of(
                         Messages.text("plugins.view.ending"),
                         "all",
@@ -112,7 +117,7 @@ public final class PluginsModel {
                         "external",
                         Messages.text("plugins.facet.external"),
                         r -> !r.plugin().builtin()),
-                new Facet<>("used", Messages.text("plugins.used"), r -> !r.reloadable().isEmpty()));
+                new Facet<>(USED, Messages.text("plugins.used"), PluginRow::used));
     }
 
     private void follow(Optional<Assessment> assessment) {
@@ -134,6 +139,7 @@ public final class PluginsModel {
                                         new DetailsTarget.OfPlugin(
                                                 m.mount().path().type(), m.mount().plugin())));
         return catalog.plugins().stream()
+                .sorted(Comparator.comparing(Plugin::builtin))
                 .map(p ->
                         row(
                                 p,
@@ -165,7 +171,15 @@ public final class PluginsModel {
                         .filter(p -> p.version().equals(plugin.build().version()))
                         .isPresent();
         boolean declared = snapshot.catalog().known().filter(c -> c.declared(plugin)).isPresent();
-        return new PluginRow(plugin, count, MountTrouble.of(running), reloadable, pinned, declared);
+        boolean used =
+                plugin.type() == PluginType.DATABASE
+                        ? snapshot.databases()
+                                .known()
+                                .filter(d -> !d.using(plugin.name()).isEmpty())
+                                .isPresent()
+                        : !reloadable.isEmpty() || count == null;
+        return new PluginRow(
+                plugin, count, MountTrouble.of(running), reloadable, used, pinned, declared);
     }
 
     /// Counts the connections that use a catalog row; null if some engine doesn't list all of its connections.

@@ -34,7 +34,13 @@ public record Column<R>(
         boolean whole) {
     /// @param width in pixels at the default text size; the last column takes the remaining space
     /// @param copied true if copies and files have it even while it is hidden
-    record Look<R>(Supplier<TableCell<R, R>> cells, double width, boolean shown, boolean copied) {}
+    /// @param exported its title in copies and files
+    record Look<R>(
+            Supplier<TableCell<R, R>> cells,
+            double width,
+            boolean shown,
+            boolean copied,
+            String exported) {}
 
     /// A value of each row to compare by.
     ///
@@ -55,7 +61,7 @@ public record Column<R>(
                 id,
                 Messages.text(key),
                 text,
-                new Look<>(Cells.words(text), width, true, false),
+                new Look<>(Cells.words(text), width, true, false, Messages.text(key)),
                 new Key<>(text, Comparator.naturalOrder()),
                 id,
                 nothingWhereBlank(text),
@@ -97,17 +103,22 @@ public record Column<R>(
 
     /// Returns a copy with other cells.
     public Column<R> cells(Supplier<TableCell<R, R>> cells) {
-        return look(new Look<>(cells, look.width, look.shown, look.copied));
+        return look(new Look<>(cells, look.width, look.shown, look.copied, look.exported));
     }
 
     /// Returns a copy that is hidden until the user shows it.
     public Column<R> hidden() {
-        return look(new Look<>(look.cells, look.width, false, look.copied));
+        return look(new Look<>(look.cells, look.width, false, look.copied, look.exported));
     }
 
     /// Returns a copy that copies and files have even while it is hidden, because scripts expect it.
     public Column<R> copied() {
-        return look(new Look<>(look.cells, look.width, look.shown, true));
+        return look(new Look<>(look.cells, look.width, look.shown, true, look.exported));
+    }
+
+    /// Returns a copy that keeps an earlier title in copies and files, because scripts read it.
+    public Column<R> exportedAs(String earlier) {
+        return look(new Look<>(look.cells, look.width, look.shown, look.copied, earlier));
     }
 
     /// Returns a copy that sorts by another value than its text.

@@ -58,7 +58,7 @@ public enum CopyForm {
     private static <R> Stream<List<String>> lines(
             List<Column<R>> columns, List<R> rows, BiFunction<Column<R>, R, String> value) {
         return Stream.concat(
-                Stream.of(columns.stream().map(Column::title).toList()),
+                Stream.of(columns.stream().map(c -> c.look().exported()).toList()),
                 rows.stream().map(r -> columns.stream().map(c -> value.apply(c, r)).toList()));
     }
 

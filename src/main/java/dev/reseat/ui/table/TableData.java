@@ -148,6 +148,11 @@ public final class TableData<R extends Row> {
         return (int) some.stream().filter(facets.getFirst().counts()).count();
     }
 
+    /// Selects a facet, or the first one if there is none with this id.
+    public void showFacet(String id) {
+        facet.set(Math.max(0, facets.stream().map(Facet::id).toList().indexOf(id)));
+    }
+
     /// Clears all filters and shows the first facet.
     public void showAll() {
         clearFilters();

@@ -101,7 +101,7 @@ public final class TableModel<R extends Row> {
 
     public void choose(View view) {
         data.filterProperty().set(view.typed());
-        data.facetProperty().set(facet(view.facet()));
+        data.showFacet(view.facet());
         Map<String, Set<String>> columnFilters = new LinkedHashMap<>(view.columnFilters().words());
         columnFilters.keySet().retainAll(data.columns().stream().map(Column::id).toList());
         data.columnFiltersProperty().set(new ColumnFilters(columnFilters));

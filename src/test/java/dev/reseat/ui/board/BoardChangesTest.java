@@ -129,7 +129,7 @@ class BoardChangesTest {
 
     private List<String> late() {
         return board.scrolled().plan().nodeCards().stream()
-                .filter(n -> n.seen().word().equals("late echo"))
+                .filter(n -> n.seen().word().equals("late heartbeat"))
                 .map(NodeCard::name)
                 .toList();
     }

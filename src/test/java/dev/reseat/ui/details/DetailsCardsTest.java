@@ -311,7 +311,8 @@ class DetailsCardsTest extends DetailsSetup {
     void aSealedNodeAndALateEchoAreSaidFirst() {
         assertEquals(
                 "It is sealed and runs no plugins", first(with(SealStatus.SEALED, 0), node(2)));
-        assertEquals("Its last echo came 38 s ago", first(with(SealStatus.UNSEALED, 38), node(2)));
+        assertEquals(
+                "Its last heartbeat came 38 s ago", first(with(SealStatus.UNSEALED, 38), node(2)));
     }
 
     /// The third node in another state.

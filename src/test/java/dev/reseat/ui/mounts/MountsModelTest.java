@@ -111,11 +111,11 @@ class MountsModelTest {
     }
 
     @Test
-    void partsOfTheServerAreShownButCannotBeChosen() {
-        shown(SampleCluster.full());
-        assertEquals("Part of the server. It can’t be reloaded.", checkboxes.refusal(row("sys/")));
-        checkboxes.toggle(List.of(row("sys/"), row("kv/")));
-        assertEquals(Set.of(MountPath.secret("kv")), choice.mounts());
+    void mountsThatCannotBeReloadedAreHiddenSoThatAllCountsTheRowsOfMounts() {
+        assertFalse(shown(SampleCluster.full()).contains("sys/"));
+        assertEquals(
+                model.table().data().rows().stream().filter(r -> r.connection() == null).count(),
+                (long) model.table().data().countsProperty().get().getFirst());
     }
 
     @Test

@@ -68,7 +68,8 @@ class NodesModelTest {
         model.tick();
         assertEquals("reachable", row("bao-3").seen().word(), "nobody has read since");
         snapshots.publish(SampleCluster.full().withNodes(new Part.Known<>(SampleNodes.all(), now)));
-        assertEquals("late echo", row("bao-3").seen().word());
+        assertEquals("late heartbeat", row("bao-3").seen().word());
+        assertEquals("late echo", model.table().data().column("seen").value().apply(row("bao-3")));
     }
 
     @Test

@@ -9,7 +9,9 @@ import dev.reseat.fakes.SampleCluster;
 import dev.reseat.ui.state.CurrentSnapshot;
 import dev.reseat.ui.state.Selection;
 import dev.reseat.ui.state.Threads;
+import dev.reseat.ui.table.ColumnFilters;
 import dev.reseat.ui.table.RowCheckboxes;
+import dev.reseat.ui.table.View;
 import dev.reseat.vault.Databases;
 import dev.reseat.vault.MountPath;
 import dev.reseat.vault.Part;
@@ -91,5 +93,30 @@ class PluginsModelTest {
     void aDeprecatedBuiltinIsMarkedAndASupportedOneIsNot() {
         assertEquals("deprecated", row("ad", "").deprecationMark().orElseThrow().word());
         assertTrue(row("kv", "").deprecationMark().isEmpty());
+    }
+
+    private List<String> names() {
+        return model.table().data().rows().stream().map(r -> r.plugin().name()).toList();
+    }
+
+    @Test
+    void itOpensOnThePluginsInUseWithExternalOnesFirst() {
+        assertTrue(names().containsAll(List.of("corp-sso", "oracle-db", "kv")), names()::toString);
+        assertFalse(names().contains("mysql-database-plugin"));
+        List<Boolean> builtin =
+                model.table().data().rows().stream().map(r -> r.plugin().builtin()).toList();
+        assertEquals(builtin.stream().sorted().toList(), builtin);
+    }
+
+    @Test
+    void aSavedViewAndTheSearchStillReachUnusedPlugins() {
+        for (String facet : List.of("all", "")) {
+            model.table().data().showFacet("used");
+            model.table().choose(View.of("mine", facet, ColumnFilters.NONE));
+            assertTrue(names().contains("mysql-database-plugin"));
+        }
+        model.table().data().showFacet("used");
+        model.find("mysql-database-plugin");
+        assertTrue(names().contains("mysql-database-plugin"));
     }
 }

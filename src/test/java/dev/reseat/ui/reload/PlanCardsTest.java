@@ -150,7 +150,7 @@ class PlanCardsTest {
                 List.of(
                         "nomad v0.2.0 isn’t in the catalog, so a reload would take this mount down.",
                         "legacy-nomad/",
-                        "Part of the server. It can’t be reloaded.",
+                        "System mount. It can’t be reloaded.",
                         "sys/"),
                 texts(PlanCards.skipped(plan("kv", "legacy-nomad", "sys"))));
     }

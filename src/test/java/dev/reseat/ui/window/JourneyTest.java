@@ -37,7 +37,7 @@ class JourneyTest {
                         Screen.MOUNTS,
                         1200);
         window = parts.window();
-        until(() -> robot.shows("#mounts-table") && rows("#mounts-table") == 32);
+        until(() -> robot.shows("#mounts-table") && rows("#mounts-table") == 28);
         return parts.shell();
     }
 
@@ -55,7 +55,7 @@ class JourneyTest {
         robot.type(KeyCode.DOWN).type(KeyCode.SPACE);
         until(() -> model.choice().mounts().equals(Set.of(MountPath.auth("corp-partners"))));
         robot.type(KeyCode.ESCAPE);
-        until(() -> rows("#mounts-table") == 32);
+        until(() -> rows("#mounts-table") == 28);
         assertEquals(Set.of(MountPath.auth("corp-partners")), model.choice().mounts());
     }
 
@@ -160,7 +160,7 @@ class JourneyTest {
                 new DetailsTarget.OfMount(MountPath.auth("okta-legacy")),
                 model.opening().openedProperty().get().orElseThrow());
         robot.type(KeyCode.ESCAPE);
-        until(() -> rows("#mounts-table") == 32);
+        until(() -> rows("#mounts-table") == 28);
         assertTrue(
                 model.opening().openedProperty().get().isPresent(),
                 "the first Escape is the filter's");

@@ -66,6 +66,17 @@ class PastJourneyTest {
     }
 
     @Test
+    void theSearchFindsARunByItsTicketNumber() {
+        open(1200);
+        robot.push(QuickRobot.SHORTCUT, KeyCode.K);
+        robot.write("4711");
+        until(() -> robot.lookup("corp-sso v0.9.2: 3 mounts").tryQuery().isPresent());
+        robot.push(KeyCode.ENTER);
+        until(() -> robot.focused("#reload-evidence-table"));
+        assertEquals("partial", robot.text("#reload-evidence-verdict"));
+    }
+
+    @Test
     void recentRunsAreAKeyAwayAndLeadThereAndBack() {
         open(1200);
         robot.push(QuickRobot.SHORTCUT, KeyCode.Y);

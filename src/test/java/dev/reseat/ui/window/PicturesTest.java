@@ -143,12 +143,16 @@ class PicturesTest {
                         "addresses",
                         PicturesTest::tunnel,
                         w -> w.press("#banner-next"),
+                        "treats it as production"),
+                small(
+                        "addresses",
+                        PicturesTest::tunnel,
+                        _ -> {},
                         "Send your token to 3 more nodes?"),
-                small("addresses", PicturesTest::tunnel, _ -> {}, "treats it as production"),
                 Gallery.narrow(
                         "addresses-large-text",
                         PicturesTest::tunnel,
-                        w -> w.large().press("#banner-next"),
+                        SampleWindow::large,
                         "Send your token to 3 more nodes?"),
                 picture(
                         "addresses-node",
@@ -169,7 +173,7 @@ class PicturesTest {
         return SampleWindow.staging(full.withNodes(new Part.Known<>(nodes, SampleCluster.READ)));
     }
 
-    private static SampleWindow tunnel() {
+    static SampleWindow tunnel() {
         SampleWindow window = SampleWindow.staging(SampleCluster.full());
         window.shell.disconnect();
         window.cluster.name(
@@ -192,7 +196,10 @@ class PicturesTest {
         return Stream.of(
                 small("search", w -> w.popovers().search.open(), "Go to Board"),
                 picture("search-found", w -> search(w, "pay kv"), "payments/eu/kv/, kv"),
-                picture("search-past", w -> search(w, "yest"), "partial · Yesterday 14:02"),
+                picture(
+                        "search-past",
+                        w -> search(w, "yest"),
+                        "partial · CHG-4711 · Yesterday 14:02"),
                 small("keys", w -> w.popovers().shortcuts.open(), "Keyboard shortcuts"),
                 picture("keys", w -> w.popovers().shortcuts.open(), "Keyboard shortcuts"),
                 picture(

@@ -36,7 +36,9 @@ public final class AccessibleText {
                     Messages.text(
                             "board.say.plugin",
                             element.label(),
-                            p.card().badge().word(),
+                            p.card().available().isEmpty()
+                                    ? p.card().badge().word()
+                                    : p.card().badge().word() + ", " + p.card().available(),
                             p.card().database()
                                     ? p.card().detail()
                                     : counted(p.card().mounts().size(), p.card().trouble()),

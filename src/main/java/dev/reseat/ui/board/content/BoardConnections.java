@@ -8,9 +8,11 @@ import dev.reseat.vault.DatabaseConnection;
 import dev.reseat.vault.Databases;
 import dev.reseat.vault.MountPath;
 import dev.reseat.vault.Part;
+import dev.reseat.vault.PluginBuild;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -71,6 +73,18 @@ record BoardConnections(
         }
         boolean whole = part instanceof Part.Known<Databases>(Databases d, _) && whole(d);
         return Messages.text(whole ? "plugins.connections" : "board.connections.some", count);
+    }
+
+    /// Returns the versions of a database plugin that its connections run. Without a report, a connection runs what it is set to.
+    List<PluginBuild> running(PluginName plugin) {
+        return below.values().stream()
+                .flatMap(List::stream)
+                .filter(c -> c.asksFor().filter(plugin::equals).isPresent())
+                .map(BoardConnection::connection)
+                .map(c -> Objects.requireNonNullElse(c.running(), c.version()))
+                .filter(version -> !version.isEmpty())
+                .map(version -> new PluginBuild(version, ""))
+                .toList();
     }
 
     private static boolean whole(Databases databases) {

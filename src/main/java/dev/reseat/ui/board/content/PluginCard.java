@@ -7,7 +7,8 @@ import java.util.List;
 
 /// A plugin on the board, with one card for all its versions.
 ///
-/// @param badge of its versions; kept, because formatting texts anew was a quarter of the time of a frame
+/// @param badge the version that runs; kept, because formatting texts anew was a quarter of the time of a frame
+/// @param available names a higher version in the catalog; empty if there is none
 /// @param flags notes about it, most urgent first
 /// @param detail the line below the name, unless something is more urgent
 /// @param mounts those that match the filter, by path
@@ -17,6 +18,7 @@ public record PluginCard(
         PluginName name,
         boolean external,
         BadgeText badge,
+        String available,
         List<MountNote> flags,
         String detail,
         List<BoardMount> mounts,

@@ -43,27 +43,14 @@ record PluginCards(CatalogRows catalog, BoardConnections connections) {
         return List.copyOf(cards);
     }
 
-    /// Returns the badge of the versions. While the catalog is unread, that is what runs.
-    private static BadgeText badge(PluginVersions versions, List<BoardMount> mounts) {
-        BadgeText badge = versions.badge();
-        if (!versions.unread()) {
-            return badge;
-        }
-        List<String> running =
-                mounts.stream()
+    /// Returns the builds that the mounts or connections of a plugin report. Omits blank reports, which failed mounts give.
+    private List<PluginBuild> running(PluginName name, List<BoardMount> mounts) {
+        return name.database()
+                ? connections.running(name)
+                : mounts.stream()
                         .flatMap(m -> Stream.ofNullable(m.assessed().mount().running()))
-                        .map(PluginBuild::label)
-                        .distinct()
+                        .filter(b -> !b.version().isEmpty() || !b.sha256().isEmpty())
                         .toList();
-        return switch (running.size()) {
-            case 0 -> badge;
-            case 1 -> new BadgeText(running.getFirst(), badge.tone(), badge.why());
-            default ->
-                    new BadgeText(
-                            Messages.text("board.versions", running.size()),
-                            badge.tone(),
-                            badge.why());
-        };
     }
 
     /// Returns the card of the mounts whose plugins the server doesn't name. No catalog entry is missing for them.
@@ -75,8 +62,9 @@ record PluginCards(CatalogRows catalog, BoardConnections connections) {
                         Messages.text("board.unnamed"),
                         Tone.NEUTRAL,
                         Messages.text("details.plugin.unnamed")),
-                List.of(),
                 "",
+                List.of(),
+                Messages.text("shell.mounts", mounts.size()),
                 List.copyOf(mounts),
                 MountTrouble.of(mounts.stream().map(BoardMount::assessed).toList()),
                 true);
@@ -92,11 +80,14 @@ record PluginCards(CatalogRows catalog, BoardConnections connections) {
                 && catalog.of(name).isEmpty()) {
             return unnamed(name, mounts);
         }
-        String detail = versions.detail();
+        List<PluginBuild> running = running(name, mounts);
+        String detail =
+                mounts.isEmpty() ? versions.detail() : Messages.text("shell.mounts", mounts.size());
         return new PluginCard(
                 name,
                 external,
-                badge(versions, mounts),
+                versions.badge(running),
+                versions.available(running),
                 versions.flags(),
                 name.database() ? connections.detail(name, detail) : detail,
                 List.copyOf(mounts),

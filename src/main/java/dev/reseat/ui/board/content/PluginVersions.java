@@ -8,6 +8,7 @@ import dev.reseat.vault.Catalog;
 import dev.reseat.vault.Part;
 import dev.reseat.vault.Plugin;
 import dev.reseat.vault.PluginBuild;
+import dev.reseat.vault.Versions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -31,8 +32,33 @@ public record PluginVersions(
     }
 
     /// Returns true if its catalog entries aren't known.
-    boolean unread() {
+    private boolean unread() {
         return rows.isEmpty() && catalog.known().isEmpty();
+    }
+
+    /// Returns the badge with the version that runs. If none does, or the catalog has a warning, the catalog decides.
+    BadgeText badge(List<PluginBuild> running) {
+        BadgeText listed = badge();
+        List<String> labels = running.stream().map(PluginBuild::label).distinct().toList();
+        if (labels.isEmpty() || (!unread() && (rows.isEmpty() || !external))) {
+            return listed;
+        }
+        String word =
+                labels.size() == 1
+                        ? labels.getFirst()
+                        : Messages.text("board.versions", labels.size());
+        return new BadgeText(word, listed.tone(), listed.why());
+    }
+
+    /// Returns `v0.25.0 available` if the pinned or else the highest version is above one that runs. Otherwise empty.
+    String available(List<PluginBuild> running) {
+        String offered = pin.orElseGet(() -> newest(rows));
+        boolean higher =
+                !offered.isEmpty()
+                        && running.stream()
+                                .anyMatch(b ->
+                                        Versions.LOWEST_FIRST.compare(b.version(), offered) < 0);
+        return higher ? Messages.text("board.available", offered) : "";
     }
 
     BadgeText badge() {
@@ -54,7 +80,7 @@ public record PluginVersions(
         return new BadgeText(new PluginBuild(version, "").label(), Tone.NEUTRAL, "");
     }
 
-    /// The line below the name: all versions if there are several, otherwise the hash. Empty if the badge says enough.
+    /// The line below the name of an unused plugin: all versions if there are several, otherwise the hash. Empty if the badge says enough.
     String detail() {
         List<PluginBuild> builds =
                 rows.stream().filter(r -> !r.builtin()).map(Plugin::build).toList();

@@ -22,9 +22,8 @@ import java.util.stream.Stream;
 
 /// The texts on a card, before they are fitted into its width. Pure.
 ///
-/// @param many true if groups collapse because there are many mounts
 /// @param byNamespace true if the mounts stand below their namespaces, so that their names don't repeat it
-record CardContent(boolean dense, boolean many, boolean byNamespace) {
+record CardContent(boolean dense, boolean byNamespace) {
     /// Space for the icon before a group's name, in layout units.
     private static final double FOLD_ICON = 17;
 
@@ -114,16 +113,15 @@ record CardContent(boolean dense, boolean many, boolean byNamespace) {
         }
         CardLine second =
                 state.map(s -> new CardLine(Face.SMALL, s.word(), color(s)))
-                        .orElseGet(() -> new CardLine(Face.SMALL, detail(card), BoardColor.SUBTLE));
-        return List.of(name.with(List.of(Pill.of(badge))), second.with(icons));
-    }
-
-    /// Returns the versions or the hash, otherwise the number of mounts. That is more important among many.
-    private String detail(PluginCard card) {
-        int mounts = card.mounts().size();
-        return mounts > 0 && (many || card.detail().isEmpty())
-                ? Messages.text("shell.mounts", mounts)
-                : card.detail();
+                        .orElseGet(
+                                () -> new CardLine(Face.SMALL, card.detail(), BoardColor.SUBTLE));
+        CardLine first = name.with(List.of(Pill.of(badge)));
+        return status.run().isPresent() || card.available().isEmpty()
+                ? List.of(first, second.with(icons))
+                : List.of(
+                        first,
+                        second.with(icons),
+                        new CardLine(Face.SMALL, card.available(), BoardColor.MUTED));
     }
 
     private static BoardColor color(BadgeText text) {

@@ -67,7 +67,8 @@ record CardLines(double room, double unit, TextSizes sizes) {
     private List<Detail> broken(Detail wide) {
         return switch (wide) {
             case CardLine.Pill p ->
-                    wrap(Face.BADGE, p.text(), room - CardLine.Pill.ENDS * unit).stream()
+                    wrap(Face.BADGE, p.text(), Math.floor(room) - CardLine.Pill.ENDS * unit)
+                            .stream()
                             .<Detail>map(t -> new CardLine.Pill(t, p.tone()))
                             .toList();
             case CardLine.Words w ->

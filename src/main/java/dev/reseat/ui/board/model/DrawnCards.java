@@ -51,9 +51,7 @@ final class DrawnCards {
         BoardPicture picture = board.model().picture();
         CardContent content =
                 new CardContent(
-                        board.model().look().denseProperty().get(),
-                        picture.folds(),
-                        picture.all().byNamespace());
+                        board.model().look().denseProperty().get(), picture.all().byNamespace());
         return board.room().lines(element).fit(content.of(element, status));
     }
 }

@@ -50,7 +50,7 @@ record RunOnBoard(RunView view, RunRows rows, Instant now) {
 
     /// Marks a node that isn't reloaded, but starts the new program once it leads or returns.
     private Optional<RunBadge> needsFile(NodeCard node) {
-        return run().plan().lasting().stream()
+        return run().lasting().stream()
                 .filter(c -> c.code() == Check.Code.NEEDS_FILE && c.nodes().contains(node.name()))
                 .findFirst()
                 .map(c ->

@@ -11,6 +11,8 @@ import java.time.LocalDate;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Formats past runs: time, place and result.
 ///
@@ -50,17 +52,26 @@ public record PastWords(Clock clock) {
                 : Messages.text("past.place", where.connection(), where.namespace().label());
     }
 
-    /// Returns the text that the search shows next to what was reloaded: result, time and place.
+    /// Returns the text that the search shows and matches next to what was reloaded: result, ticket, time, place and versions.
     public String beside(Journal.Summary run) {
-        return Messages.text(
-                "past.beside", mark(run).word(), when(run.begunAt()), place(run.where()));
+        return joined(
+                " · ",
+                mark(run).word(),
+                run.note(),
+                when(run.begunAt()),
+                place(run.where()),
+                run.versions());
+    }
+
+    private static String joined(String between, String... parts) {
+        return Stream.of(parts).filter(p -> !p.isEmpty()).collect(Collectors.joining(between));
     }
 
     String accessible(Journal.Summary run) {
         BadgeText mark = mark(run);
         return Messages.text(
                 "past.accessible",
-                run.what(),
+                joined(", ", run.what(), run.versions(), run.note()),
                 when(run.begunAt()),
                 mark.word(),
                 mark.why(),

@@ -21,6 +21,7 @@ import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.TableCell;
+import javafx.scene.control.TableColumn;
 import javafx.scene.control.TableRow;
 import javafx.scene.control.TableView;
 import javafx.scene.input.KeyCode;
@@ -40,6 +41,10 @@ final class RecentRunsPane extends VBox {
     private final Label counts = PanelWidgets.label("", "page-counts");
     private final StackPane body = new StackPane();
     private final TableView<Summary> table = new TableView<>();
+    private final TableColumn<Summary, Summary> versions =
+            Cells.column(Messages.text("past.versions"), 150, Cells.code(Summary::versions));
+    private final TableColumn<Summary, Summary> ticket =
+            Cells.column(Messages.text("past.ticket"), 150, Cells.words(Summary::note));
     private final EmptyState empty = new EmptyState(Icon.HISTORY);
 
     RecentRunsPane(ReloadModel model, PastModel past) {
@@ -67,8 +72,10 @@ final class RecentRunsPane extends VBox {
         table.setAccessibleText(Messages.text("past.recent"));
         table.setColumnResizePolicy(TableView.CONSTRAINED_RESIZE_POLICY_FLEX_LAST_COLUMN);
         add("past.when", 142, Cells.words(s -> past.words().when(s.begunAt())));
-        add("past.verdict", 146, Cells.badge(s -> Optional.of(PastWords.mark(s))));
+        add("past.verdict", 146, Cells.badge(s -> Optional.of(PastWords.mark(s)))).setMinWidth(146);
         add("past.what", WHAT, Cells.code(Summary::what));
+        table.getColumns().add(versions);
+        table.getColumns().add(ticket);
         add("past.where", WHERE, Cells.words(this::where));
         Cells.growWithText(table);
         table.setRowFactory(_ -> new RunRow());
@@ -80,8 +87,11 @@ final class RecentRunsPane extends VBox {
         });
     }
 
-    private void add(String title, double width, Supplier<TableCell<Summary, Summary>> cells) {
-        table.getColumns().add(Cells.column(Messages.text(title), width, cells));
+    private TableColumn<Summary, Summary> add(
+            String title, double width, Supplier<TableCell<Summary, Summary>> cells) {
+        TableColumn<Summary, Summary> column = Cells.column(Messages.text(title), width, cells);
+        table.getColumns().add(column);
+        return column;
     }
 
     /// Adds the address for other clusters, because connection names can repeat.
@@ -120,11 +130,17 @@ final class RecentRunsPane extends VBox {
     private void select(List<Summary> runs) {
         @Nullable Summary before = table.getSelectionModel().getSelectedItem();
         int place = Math.max(0, table.getSelectionModel().getSelectedIndex());
+        versions.setVisible(runs.stream().anyMatch(r -> !r.versions().isEmpty()));
+        ticket.setVisible(runs.stream().anyMatch(r -> !r.note().isEmpty()));
+        // more columns leave each less room
         Cells.makeTall(
                 table,
-                runs.stream()
-                        .anyMatch(
-                                r -> !Cells.fits(r.what(), WHAT) || !Cells.fits(where(r), WHERE)));
+                versions.isVisible()
+                        || ticket.isVisible()
+                        || runs.stream()
+                                .anyMatch(r ->
+                                        !Cells.fits(r.what(), WHAT)
+                                                || !Cells.fits(where(r), WHERE)));
         table.getItems().setAll(runs);
         int same =
                 IntStream.range(0, runs.size())

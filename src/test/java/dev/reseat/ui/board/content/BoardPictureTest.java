@@ -96,4 +96,14 @@ class BoardPictureTest {
         assertTrue(many.stream().filter(g -> g.size() > 60).allMatch(BoardGroup::folds));
         assertTrue(many.stream().anyMatch(g -> g.size() > 60));
     }
+
+    @Test
+    void theCardOfAnExternalPluginSaysWhatRunsAndCountsItsMounts() {
+        PluginCard card =
+                of(SampleCluster.full(), "corp-partners", MountFilter.ALL).plugins().getFirst();
+
+        assertEquals(
+                List.of("v0.9.1", "v0.9.2 available", "1 mount"),
+                List.of(card.badge().word(), card.available(), card.detail()));
+    }
 }

@@ -48,4 +48,18 @@ class PluginVersionsTest {
         PluginVersions pinned = known(List.of(row("v1.0.0", false), ROW), true, "v0.9.2");
         assertEquals("v0.9.2", pinned.badge().word());
     }
+
+    @Test
+    void theBadgeSaysWhatRunsAndAHigherVersionIsOnlyAvailable() {
+        Plugin newest = row("v0.25.0", false);
+        PluginVersions versions = known(List.of(newest, ROW), true, "");
+        List<PluginBuild> old = List.of(ROW.build(), ROW.build());
+        assertEquals("v0.9.2", versions.badge(old).word());
+        assertEquals("v0.25.0 available", versions.available(old));
+        assertEquals("2 versions", versions.badge(List.of(ROW.build(), newest.build())).word());
+        assertEquals("", versions.available(List.of(newest.build())));
+        assertEquals("v0.25.0", versions.badge(List.of()).word());
+        assertEquals("", known(List.of(newest, ROW), true, "v0.9.2").available(old));
+        assertEquals("not in catalog", known(List.of(), true, "").badge(old).word());
+    }
 }
