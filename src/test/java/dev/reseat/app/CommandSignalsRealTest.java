@@ -114,11 +114,9 @@ class CommandSignalsRealTest {
                 command.destroyForcibly().waitFor();
                 millis = round == 0 ? (System.nanoTime() - began) / 1_000_000 : millis;
                 System.out.println(
-                        "killed after "
-                                + moment
-                                + " of "
-                                + millis
-                                + " ms: "
+                        (round == 0
+                                        ? "not killed: "
+                                        : "killed after " + moment + " of " + millis + " ms: ")
                                 + check(server, user, round, audited));
                 MOUNTS.forEach(path -> server.setUp().tune(path, "v1.0.0"));
                 server.api().post(RELOAD, Map.of("plugin", old.name())).ok();

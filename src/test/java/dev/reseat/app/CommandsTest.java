@@ -264,6 +264,26 @@ class CommandsTest {
     }
 
     @Test
+    void addressesThatOnlyTheClusterNamesGetTheTokenOnlyByOption() throws IOException {
+        CommandUser user = user();
+        try (HeldServer balancer = new HeldServer(started.getLast().activeAddress(), false)) {
+            user.at(balancer.address(), started.getLast().token());
+            Result refused =
+                    user.json("reload --due --yes")
+                            .refused(3, "RISK_NOT_ACCEPTED")
+                            .says("--trust-node " + started.getLast().addresses().getLast());
+            assertEquals(List.of("UNSEEN_NODES"), refused.texts("/accept"));
+
+            String trusted =
+                    " --trust-node "
+                            + String.join(" --trust-node ", refused.texts("/untrustedNodes"));
+            assertEquals(
+                    List.of(),
+                    user.json("reload --due --dry-run" + trusted).ends(0).texts("/untrustedNodes"));
+        }
+    }
+
+    @Test
     void aSavedCopyCanHaveABadDay() throws IOException {
         Path file = folder.resolve("copy.json");
         try (PracticeCluster practice =

@@ -17,13 +17,20 @@ import java.util.concurrent.CountDownLatch;
 /// address in its answers, so that it leads back here.
 final class HeldServer implements AutoCloseable {
     private final URI node;
+    private final boolean hides;
     private final ServerSocket server;
     private final CountDownLatch go = new CountDownLatch(1);
     private final CountDownLatch cut = new CountDownLatch(1);
     private final List<String> reloads = new CopyOnWriteArrayList<>();
 
     HeldServer(URI node) throws IOException {
+        this(node, true);
+    }
+
+    /// @param hides false to leave the node's own address in its answers, like a load balancer
+    HeldServer(URI node, boolean hides) throws IOException {
         this.node = node;
+        this.hides = hides;
         server = listen(Integer.toString(node.getPort()).length());
         Thread.startVirtualThread(this::accept);
     }
@@ -122,7 +129,9 @@ final class HeldServer implements AutoCloseable {
             for (int n = in.read(bytes); n >= 0; n = in.read(bytes)) {
                 String said = new String(bytes, 0, n, StandardCharsets.ISO_8859_1);
                 out.write(
-                        said.replace(":" + node.getPort(), ":" + server.getLocalPort())
+                        said.replace(
+                                        ":" + node.getPort(),
+                                        ":" + (hides ? server.getLocalPort() : node.getPort()))
                                 .getBytes(StandardCharsets.ISO_8859_1));
             }
         } catch (IOException e) {
