@@ -90,7 +90,11 @@ final class LogFilter {
                     case WARNING -> Says.WARNING;
                     case INFO -> Says.OTHER;
                 };
-        boolean sharedProcess = line.module().size() > 2 && external.contains(line.module().get(1));
+        // Such a process may serve other people only, so its chatter is dropped.
+        boolean sharedProcess =
+                says != Says.OTHER
+                        && line.module().size() > 2
+                        && external.contains(line.module().get(1));
         return starter(line)
                 .or(() -> rolledBack(line))
                 .or(() -> sharedProcess ? Optional.of(NONE) : Optional.empty())

@@ -114,6 +114,9 @@ final class LogWatch {
         private final LogFilter filter;
         private final Set<LogFilter.Kept> seen = new HashSet<>();
 
+        /// Mounts whose first error is kept, however many errors came before.
+        private final Set<Integer> explained = new HashSet<>();
+
         Listener(Step step, int node, LogFilter filter) {
             this.step = step;
             this.node = node;
@@ -122,6 +125,10 @@ final class LogWatch {
 
         @Override
         public void line(LogLine line) {
+            if (line.kind() == LogLine.Kind.HANDOVER) {
+                // It may last until the next step, whose streams would never see this line.
+                leave();
+            }
             filter.keep(line).ifPresent(this::record);
         }
 
@@ -131,7 +138,13 @@ final class LogWatch {
                     return;
                 }
                 Budget budget = new Budget(node, line.says());
-                if (line.says() != Says.RESTART && kept.merge(budget, 1, Integer::sum) > MOST) {
+                boolean cause =
+                        line.says() == Says.ERROR
+                                && line.mount() != LogFilter.NONE
+                                && explained.add(line.mount());
+                if (line.says() != Says.RESTART
+                        && kept.merge(budget, 1, Integer::sum) > MOST
+                        && !cause) {
                     // Nobody misses the chatter of many plugins that start.
                     if (line.says() != Says.OTHER) {
                         miss(node, "only its first " + MOST + " errors and warnings are kept");
@@ -154,7 +167,7 @@ final class LogWatch {
         @Override
         public void ended(String why) {
             synchronized (LogWatch.this) {
-                if (current()) {
+                if (current() || streams.containsKey(node)) {
                     miss(node, why);
                 }
             }

@@ -328,7 +328,12 @@ final class Watcher {
             giveUp(mount, "not probed, because many mounts hang");
             return true;
         }
+        boolean logged = cell(mount).log().namesRestart();
         reader.probe(mount, patience);
+        if (!logged && cell(mount).log().namesRestart()) {
+            // That probe left before the line, so the old process may have answered it.
+            reader.probe(mount, patience);
+        }
         if (!late && seen instanceof MountReading.Own && untold(mount) && probedAgain.add(mount)) {
             // The plugin was on its way out: it restarts, or somebody unmounts it.
             probedSinceTheEnd.remove(mount);

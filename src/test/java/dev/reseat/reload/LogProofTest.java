@@ -16,8 +16,11 @@ import dev.reseat.vault.LogLine.Level;
 import dev.reseat.vault.MountReading;
 import dev.reseat.vault.Namespace;
 import dev.reseat.vault.PluginType;
+import dev.reseat.vault.Probe;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -269,5 +272,54 @@ class LogProofTest {
         cluster.whenReloadArrives(() -> restartEverywhere(cluster));
 
         assertEquals(0, stage.run(cluster, plan).cells().counts().proved());
+    }
+
+    @Test
+    void aProbeThatLeftBeforeTheLineVerifiesNothing() throws Exception {
+        ReloadPlan plan = plan(ReloadScope.LOCAL, 1);
+        ScriptedCluster cluster = cluster(plan);
+        AtomicBoolean sent = new AtomicBoolean();
+        AtomicBoolean restarted = new AtomicBoolean();
+        cluster.whenReloadArrives(() -> sent.set(true));
+        cluster.probes((_, _, _) -> {
+            if (restarted.get()) {
+                return new Probe.Down(500, "it exits");
+            }
+            if (sent.get()) {
+                restarted.set(true);
+                cluster.log("bao-0", reloaded("docs_0", "docs-0/", null));
+            }
+            return new Probe.Serves();
+        });
+
+        stage.run(cluster, plan);
+
+        List<ReloadEvent> events = stage.journal.events();
+        int probes = events.indexOf(stage.journal.events(ReloadEvent.Logged.class).getFirst()) + 1;
+        assertEquals(
+                2,
+                events.stream()
+                        .skip(probes)
+                        .limit(2)
+                        .filter(ReloadEvent.Probed.class::isInstance)
+                        .count());
+        assertEquals(0, ReloadRun.of(plan, events).cells().counts().proved());
+    }
+
+    @Test
+    void noStreamOpensAgainAfterAHandoverHasBegun() throws Exception {
+        ReloadPlan plan = named(Plans.sameBinary(BAO_2_7, ReloadScope.LOCAL, Pace.ONE_BY_ONE, 2));
+        List<Integer> open = new CopyOnWriteArrayList<>();
+
+        run(
+                plan,
+                c -> {
+                    open.add(c.openLogs());
+                    c.log(
+                            "bao-0",
+                            of("core", Kind.HANDOVER, Level.INFO, "entering candidate state"));
+                });
+
+        assertEquals(List.of(1, 0), open);
     }
 }
