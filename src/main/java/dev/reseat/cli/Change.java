@@ -22,6 +22,7 @@ import dev.reseat.session.Choices;
 import dev.reseat.session.Doubt;
 import dev.reseat.session.Due;
 import dev.reseat.session.ExitCode;
+import dev.reseat.session.Health;
 import dev.reseat.session.Refusal;
 import dev.reseat.session.Rehearsed;
 import dev.reseat.session.Session;
@@ -46,9 +47,10 @@ final class Change {
     private final ClusterOptions where;
     private final ApprovalOptions options;
     private final Session session;
-    private final Assessment now;
     private final List<Doubt> doubts = new ArrayList<>();
+    private Assessment now;
     private boolean rehearse;
+    private boolean leavesConcerns;
 
     /// Work on this computer that follows the user's approval.
     interface Preparation {
@@ -78,6 +80,18 @@ final class Change {
 
     Assessment now() {
         return now;
+    }
+
+    /// Reads until every mount has been probed. Blocks.
+    Assessment probeAll() {
+        now = session.probeAll();
+        return now;
+    }
+
+    /// Names what will need attention even if the change goes well.
+    void leaves(List<Health.Concern> concerns) {
+        leavesConcerns = !concerns.isEmpty();
+        concerns.stream().map(Enum::name).forEach(out.document().putArray("concerns")::add);
     }
 
     Cluster cluster() {
@@ -134,9 +148,9 @@ final class Change {
 
     /// Ends a command that has nothing to do.
     int nothing(String why) {
-        out.say(Tone.GOOD, why);
+        out.say(leavesConcerns ? Tone.WARNING : Tone.GOOD, why);
         out.document().putNull("plan");
-        return out.end(PLAN, ExitCode.DONE);
+        return out.end(PLAN, leavesConcerns ? ExitCode.ATTENTION : ExitCode.DONE);
     }
 
     int make(ReloadChoice choice) throws Failure {
@@ -151,7 +165,7 @@ final class Change {
         boolean rehearses = rehearse && rehearsable(plan);
         if (options.dryRun) {
             out.say("Dry run: nothing was sent.");
-            return out.end(PLAN, plan.leftOut().isEmpty() ? ExitCode.DONE : ExitCode.ATTENTION);
+            return out.end(PLAN, covers(plan) ? ExitCode.DONE : ExitCode.ATTENTION);
         }
         String name = confirm(plan);
         preparation.run();
@@ -180,6 +194,10 @@ final class Change {
                 yield end(begun.progress(), events);
             }
         };
+    }
+
+    private boolean covers(ReloadPlan plan) {
+        return plan.leftOut().isEmpty() && !leavesConcerns;
     }
 
     /// Refuses a plan before the user is asked, if the answer couldn't change that.
@@ -349,7 +367,7 @@ final class Change {
             new NextCommands(call, where, options, after).print();
         }
         boolean saved = Report.deliver(call, new Journal.Stored(run.plan(), all), options.report);
-        boolean whole = done && run.plan().leftOut().isEmpty();
+        boolean whole = done && covers(run.plan());
         return out.end(
                 Report.FORMAT,
                 !whole

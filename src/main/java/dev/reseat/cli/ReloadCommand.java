@@ -237,22 +237,23 @@ final class ReloadCommand extends Subcommand {
 
     private int reloadDue(Invocation call, Change change, Optional<Scope> wanted, Pace speed)
             throws Failure {
-        Assessment now = change.now();
+        Assessment now = change.probeAll();
         List<MountPath> found = Due.mounts(now);
-        List<String> unknown = new Health(now).unknownDue();
-        unknown.forEach(call.output()::note);
+        Health health = new Health(now);
+        health.gaps().forEach(call.output()::note);
         if (now.down() > 0) {
             call.output()
                     .note(
                             "--due leaves out %s that reseat status shows as down."
                                     .formatted(Plurals.of(now.down(), "mount")));
         }
-        if (found.isEmpty() && !unknown.isEmpty()) {
-            throw new Failure(
-                    Failure.Code.UNREAD, "Reseat can’t tell whether a mount needs a reload.");
-        }
+        List<Health.Concern> remaining = Due.remaining(health);
+        change.leaves(remaining);
         if (found.isEmpty()) {
-            return change.nothing("Nothing needs a reload.");
+            return change.nothing(
+                    remaining.isEmpty()
+                            ? "Nothing needs a reload."
+                            : "Nothing was reloaded, but the cluster needs attention. See reseat status --check.");
         }
         change.doubtDue();
         return reload(

@@ -34,11 +34,21 @@ public final class Due {
         return now.due() == 0 ? List.of() : due(now).map(a -> a.mount().path()).toList();
     }
 
+    /// Returns why mounts may still need a reload after all due ones had theirs.
+    public static List<Health.Concern> remaining(Health health) {
+        return health.concerns().stream()
+                .filter(c ->
+                        c == Health.Concern.UNREAD
+                                || (c == Health.Concern.DOWN && health.now().down() > 0))
+                .toList();
+    }
+
     private static Stream<Assessed> due(Assessment now) {
         return now.mounts().stream().filter(a -> a.due() && !a.mount().singleton());
     }
 
-    /// Returns a doubt for each failed or interrupted run that has left mounts due. The newest run about a mount decides. Blocks.
+    /// Returns a doubt for each failed or interrupted run that has left mounts due, or can't be read. The newest run about a mount
+    /// decides. Blocks.
     public static List<Doubt> doubts(Assessment now, Connection on, RunHistory history)
             throws JournalException {
         List<Journal.Summary> rows =
@@ -53,8 +63,17 @@ public final class Due {
         List<Assessed> open = new ArrayList<>(due(now).toList());
         List<Doubt> doubts = new ArrayList<>();
         for (int i = 0; i < rows.size() && !open.isEmpty(); i++) {
-            history.runs(List.of(rows.get(i)))
-                    .forEach(run -> decide(run, now, on, open).ifPresent(doubts::add));
+            Journal.Summary row = rows.get(i);
+            Optional<ReloadRun> run = history.runs(List.of(row)).findFirst();
+            if (run.isPresent()) {
+                decide(run.get(), now, on, open).ifPresent(doubts::add);
+            } else if (!good(row)) {
+                doubts.add(
+                        new Doubt(
+                                Doubt.Code.LEFT_SET,
+                                "The reload %s can’t be read from the history. It may have left mounts set to a version that doesn’t start."
+                                        .formatted(row.run())));
+            }
         }
         return doubts;
     }

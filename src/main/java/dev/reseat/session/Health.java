@@ -45,13 +45,7 @@ public record Health(Assessment now) {
                     now.mounts().stream()
                             .anyMatch(a -> a.state() instanceof MountState.NoCatalogRow);
             case NODE_DOWN -> !ExpectedNodes.absent(snapshot).isEmpty();
-            case UNREAD ->
-                    !unknownDue().isEmpty()
-                            || !unheard().isEmpty()
-                            || snapshot.everywhere()
-                                    .known()
-                                    .filter(e -> e.nodeByGap().isEmpty() && e.unprobed() == 0)
-                                    .isEmpty();
+            case UNREAD -> !gaps().isEmpty();
         };
     }
 
@@ -69,7 +63,7 @@ public record Health(Assessment now) {
     }
 
     /// Returns a sentence for each reason why more mounts may be due than are known.
-    public List<String> unknownDue() {
+    private List<String> unknownDue() {
         ClusterSnapshot snapshot = now.snapshot();
         List<String> gaps = new ArrayList<>();
         gap("the catalog", snapshot.catalog()).ifPresent(gaps::add);

@@ -13,6 +13,8 @@ import dev.reseat.vault.Rights;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.DriverManager;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -110,6 +112,25 @@ class CommandRunsTest {
                 user.json("reload --due --yes").refused(3, "RISK_NOT_ACCEPTED").texts("/accept"));
         assertEquals("it's 42", next(user, failed, "CONTINUE").ends(0).text("/plan/origin/note"));
         user.run("reload --due --yes").ends(0).says("Nothing needs a reload.");
+    }
+
+    @Test
+    void aFailedRunThatCannotBeReadIsStillADoubt() throws SQLException {
+        CommandUser user = at(Flavour.OPENBAO_2_7_2, BadDay.ONE_NODE_FAILING);
+        Result failed = user.json("reload --due --yes --accept FAILS_ON_NODE").ends(3);
+        assertFalse(user.run("reload --due --yes").ends(3).out().contains("Nothing needs"));
+        started.getLast().copyPrograms("bao-3");
+        next(user, failed, "HEAL").ends(0);
+        try (var journal =
+                        DriverManager.getConnection("jdbc:sqlite:" + folder.resolve("journal.db"));
+                var sql = journal.createStatement()) {
+            sql.execute(
+                    "INSERT INTO event SELECT run, max(number) + 1, '{}' FROM event GROUP BY run");
+        }
+        user.json("reload --due --yes")
+                .refused(3, "RISK_NOT_ACCEPTED")
+                .says("can’t be read from the history")
+                .says("--accept LEFT_SET");
     }
 
     @Test

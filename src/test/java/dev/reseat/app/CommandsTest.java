@@ -16,6 +16,8 @@ import dev.reseat.session.Doubt;
 import dev.reseat.session.Health;
 import dev.reseat.session.Refusal;
 import dev.reseat.vault.Assessment;
+import dev.reseat.vault.ClusterSnapshot;
+import dev.reseat.vault.ExternalMounts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -101,6 +103,45 @@ class CommandsTest {
                         .json("status")
                         .texts("/concerns")
                         .contains("DOWN"));
+    }
+
+    @Test
+    void dueNeedsAttentionWhileAMountIsDown() {
+        Result dry =
+                at(Flavour.VAULT_1_15, BadDay.STORAGE_STUCK).json("reload --due --dry-run").ends(3);
+        assertEquals("reseat-plan/1", dry.text("/format"), dry::err);
+        assertEquals(List.of("DOWN"), dry.texts("/concerns"));
+    }
+
+    @Test
+    void dueNeedsAttentionIfNodesAreUnread() throws IOException {
+        CommandUser user = user();
+        try (HeldServer balancer = new HeldServer(started.getLast().activeAddress(), false)) {
+            Result dry =
+                    user.at(balancer.address(), started.getLast().token())
+                            .json("reload --due --dry-run --accept UNSEEN_NODES")
+                            .ends(3);
+            assertEquals("reseat-plan/1", dry.text("/format"), dry::err);
+            assertEquals(List.of("UNREAD"), dry.texts("/concerns"));
+        }
+    }
+
+    @Test
+    void aNamespaceThatWasNotCheckedIsAConcern() {
+        started.add(CommandUser.oneNode("one", List.of("billing/")));
+        try (Operator operator =
+                Operator.at(started.getLast().activeAddress(), started.getLast().token())) {
+            ClusterSnapshot read = operator.read();
+            assertEquals(List.of(), new Health(Assessment.of(read)).concerns());
+            ClusterSnapshot locked =
+                    read.withExternal(
+                            read.everywhere()
+                                    .map(all ->
+                                            new ExternalMounts(
+                                                    all.rows(), List.of("team/: locked"))));
+            assertEquals(
+                    List.of(Health.Concern.UNREAD), new Health(Assessment.of(locked)).concerns());
+        }
     }
 
     private CommandUser atCopy(List<String> paths) {
