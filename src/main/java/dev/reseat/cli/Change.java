@@ -50,6 +50,7 @@ final class Change {
     private final List<Doubt> doubts = new ArrayList<>();
     private Assessment now;
     private boolean rehearse;
+    private Optional<Pace> askedPace = Optional.empty();
     private boolean leavesConcerns;
 
     /// Work on this computer that follows the user's approval.
@@ -72,9 +73,8 @@ final class Change {
             throws Failure {
         options.check();
         Session session = call.connect(where, !options.dryRun);
-        if (options.logs) {
-            session.connection().cluster().allowLogs(true);
-        }
+        // Overrides the window's switch, which the user of a command doesn't see.
+        session.connection().cluster().allowLogs(options.logs || call.practice().isPresent());
         return new Change(call, where, options, session);
     }
 
@@ -100,6 +100,12 @@ final class Change {
 
     Change rehearsing(boolean wanted) {
         rehearse = wanted;
+        return this;
+    }
+
+    /// Notes the pace that the user named, for the next commands.
+    Change paced(Optional<Pace> asked) {
+        askedPace = asked;
         return this;
     }
 
@@ -364,7 +370,7 @@ final class Change {
             after.run()
                     .checkedAgain()
                     .ifPresent(check -> out.say(EventWords.checkedAgain(check, run.plan())));
-            new NextCommands(call, where, options, after).print();
+            new NextCommands(call, where, options, rehearse, askedPace, after).print();
         }
         boolean saved = Report.deliver(call, new Journal.Stored(run.plan(), all), options.report);
         boolean whole = done && covers(run.plan());

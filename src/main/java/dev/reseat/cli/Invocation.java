@@ -35,6 +35,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ArrayNode;
@@ -62,6 +63,7 @@ final class Invocation implements AutoCloseable {
         this.runs = host.runs(folders, new OnlyWhenChanging());
         this.signals = new Signals(output, this::abort);
         closing.push(runs::close);
+        host.onSignal(signals::received);
     }
 
     /// Keeps a command that only reads from removing what a rehearsal has left.
@@ -169,9 +171,6 @@ final class Invocation implements AutoCloseable {
     Session connect(ClusterOptions where, boolean changing) throws Failure {
         where.check();
         changes = changing;
-        if (changing) {
-            host.onSignal(signals::received);
-        }
         // Opening the journal takes as long as signing in.
         CompletableFuture<List<ReloadRun>> interrupted =
                 CompletableFuture.supplyAsync(this::interrupted, Thread::startVirtualThread);
@@ -294,7 +293,14 @@ final class Invocation implements AutoCloseable {
 
     /// Waits for the request that is out, with no time limit. Revokes a token that only this command has.
     private void leave(Cluster cluster) {
-        runs.finish();
+        CompletableFuture<Void> finished =
+                CompletableFuture.runAsync(runs::finish, Thread::startVirtualThread);
+        // Every run is busy for a moment after its verdict.
+        finished.copy().completeOnTimeout(null, 1, TimeUnit.SECONDS).join();
+        if (runs.busy()) {
+            output.warn(Signals.WAITS);
+        }
+        finished.join();
         if (cluster.ownsToken()) {
             cluster.revokeToken()
                     .ifPresent(why ->

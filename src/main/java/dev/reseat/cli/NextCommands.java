@@ -4,6 +4,7 @@ import dev.reseat.cli.Output.Tone;
 import dev.reseat.reload.NextMove;
 import dev.reseat.reload.NextStep;
 import dev.reseat.reload.NextStep.Kind;
+import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.session.Aftermath;
@@ -21,7 +22,12 @@ import tools.jackson.databind.node.ObjectNode;
 
 /// Prints what can follow a run as commands, the recommended one first.
 record NextCommands(
-        Invocation call, ClusterOptions where, ApprovalOptions approval, Aftermath after) {
+        Invocation call,
+        ClusterOptions where,
+        ApprovalOptions approval,
+        boolean rehearse,
+        Optional<Pace> pace,
+        Aftermath after) {
 
     private record Next(String kind, String purpose, ShellCommand command, boolean recommended) {}
 
@@ -100,6 +106,9 @@ record NextCommands(
         }
         if (step != null && form != Kind.STEP_DOWN) {
             step.nodes().forEach(n -> command.option("--node", n.name()));
+        }
+        if (form == Kind.RETRY || form == Kind.CONTINUE) {
+            command.flag("--rehearse", rehearse).option("--pace", pace.map(Words::of).orElse(null));
         }
         where.repeatIn(command);
         approval.repeatIn(command);

@@ -4,6 +4,7 @@ import dev.reseat.vault.HiddenCharacters;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.stream.Collectors;
 import tools.jackson.core.json.JsonWriteFeature;
 import tools.jackson.databind.json.JsonMapper;
@@ -26,7 +27,8 @@ final class Output {
     /// Number of lines at the end of the screen that the next output replaces.
     private int drawn;
 
-    private boolean ended;
+    /// The exit code, once the command has ended.
+    private OptionalInt ended = OptionalInt.empty();
 
     enum Tone {
         PLAIN(""),
@@ -85,6 +87,19 @@ final class Output {
         print(erased() + painted(Tone.PLAIN, text), true);
     }
 
+    /// Prints a warning, also after the end: then to standard error.
+    synchronized void warn(String text) {
+        if (ended.isPresent()) {
+            host.err(harmless(text));
+        } else {
+            say(Tone.WARNING, text);
+        }
+    }
+
+    synchronized boolean ended() {
+        return ended.isPresent();
+    }
+
     /// Prints rows with aligned columns.
     void table(List<Map.Entry<Tone, List<String>>> rows) {
         Map<Integer, Integer> widths = new HashMap<>();
@@ -139,7 +154,7 @@ final class Output {
     }
 
     private void print(String line, boolean toError) {
-        if (ended) {
+        if (ended.isPresent()) {
             return;
         }
         if (toError) {
@@ -156,10 +171,14 @@ final class Output {
         return end("reseat-refusal/1", failure.exitCode());
     }
 
-    /// Prints the document. Nothing is printed after it.
+    /// Prints the document. Only warnings are printed after it.
     ///
-    /// @return the exit code
+    /// @return the exit code of the first call, because a signal can end a command whose own thread goes on
     synchronized int end(String format, int exitCode) {
+        if (ended.isPresent()) {
+            return ended.getAsInt();
+        }
+        ended = OptionalInt.of(exitCode);
         if (json) {
             ObjectNode whole =
                     document.objectNode().put("format", format).put("exitCode", exitCode);
@@ -168,9 +187,8 @@ final class Output {
             // ASCII passes every terminal and every code page.
             JsonMapper mapper =
                     JsonMapper.builder().enable(JsonWriteFeature.ESCAPE_NON_ASCII).build();
-            print(mapper.writerWithDefaultPrettyPrinter().writeValueAsString(whole), false);
+            host.out(mapper.writerWithDefaultPrettyPrinter().writeValueAsString(whole));
         }
-        ended = true;
         return exitCode;
     }
 }

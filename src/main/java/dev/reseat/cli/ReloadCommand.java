@@ -148,9 +148,10 @@ final class ReloadCommand extends Subcommand {
         // The servers' own word for it is local.
         Optional<Scope> wanted =
                 Words.parse("scope", "local".equals(scope) ? "this-node" : scope, Scope.values());
-        Pace speed = Words.parse("pace", pace, Pace.values()).orElse(Choices.USUAL_PACE);
+        Optional<Pace> asked = Words.parse("pace", pace, Pace.values());
+        Pace speed = asked.orElse(Choices.USUAL_PACE);
         Optional<PluginType> kind = Words.parse("plugin type", type, PluginType.values());
-        Change change = Change.connect(call, where, approval).rehearsing(rehearse);
+        Change change = Change.connect(call, where, approval).rehearsing(rehearse).paced(asked);
         if (stepDown) {
             return change.make(Choices.of(new ReloadTarget.ActiveNode()));
         }

@@ -5,6 +5,9 @@ import java.util.Optional;
 
 /// Turns Ctrl+C and SIGTERM into *Stop after this step*, and the second one into *Stop checking*. None cuts a request. Thread-safe.
 final class Signals {
+    static final String WAITS =
+            "Reseat still waits for the server’s answer, because a dropped request can leave mounts down.";
+
     private final Output output;
     private final Runnable abort;
     private int received;
@@ -27,13 +30,21 @@ final class Signals {
         received++;
         if (changing) {
             tellRun();
-            output.say(
-                    Output.Tone.WARNING,
-                    received == 1
-                            ? "Stopping after this step. The current request will finish."
-                            : "No longer checking the nodes. Reseat still waits for the answer, because a dropped request can leave mounts down.");
+            output.warn(effect());
         }
         return changing;
+    }
+
+    private String effect() {
+        if (output.ended()) {
+            return WAITS;
+        }
+        if (received == 1) {
+            return "Stopping after this step. The current request will finish.";
+        }
+        return run.isPresent()
+                ? "No longer checking the nodes. " + WAITS
+                : "Reseat still waits for this step, so that it leaves nothing behind.";
     }
 
     /// Lets the command go on to its end after a signal, because a change is about to begin.

@@ -90,7 +90,7 @@ class AutomationRealTest {
                     user.json("reload --plugin lab --to v1.2.0 --rehearse --yes")
                             .ends(3)
                             .texts("/accept"));
-            shell.run(examples.next());
+            assertEquals(3, shell.end(shell.start(examples.next())), shell::printed);
             JsonNode failed = JsonMapper.shared().readTree(folder.resolve("run.json"));
             assertEquals(
                     "3 GO_BACK",

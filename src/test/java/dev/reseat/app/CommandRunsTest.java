@@ -9,14 +9,18 @@ import dev.reseat.fakes.Shipped;
 import dev.reseat.practice.BadDay;
 import dev.reseat.practice.Flavour;
 import dev.reseat.practice.PracticeCluster;
+import dev.reseat.profile.json.JsonFile;
 import dev.reseat.vault.Rights;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -26,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /// Commands that change a practice cluster, and the commands that they print for the next step.
 @Tag("slow") // waits for what a real server would take
@@ -117,7 +122,10 @@ class CommandRunsTest {
     @Test
     void aFailedRunThatCannotBeReadIsStillADoubt() throws SQLException {
         CommandUser user = at(Flavour.OPENBAO_2_7_2, BadDay.ONE_NODE_FAILING);
-        Result failed = user.json("reload --due --yes --accept FAILS_ON_NODE").ends(3);
+        Result failed =
+                user.json("reload --due --yes --accept FAILS_ON_NODE --rehearse --pace careful")
+                        .ends(3)
+                        .says(" --rehearse --pace careful --yes");
         assertFalse(user.run("reload --due --yes").ends(3).out().contains("Nothing needs"));
         started.getLast().copyPrograms("bao-3");
         next(user, failed, "HEAL").ends(0);
@@ -187,11 +195,36 @@ class CommandRunsTest {
 
     @Test
     void ctrlCDuringARehearsalLetsItCleanUpAndSendsNoReload() {
-        CommandUser user = at(Flavour.VAULT_2_0, BadDay.ALL_WELL).interruptsAt("Rehearsing");
-        user.json("reload --due --rehearse --yes").refused(3, "WITHDRAWN");
+        CommandUser user = at(Flavour.VAULT_2_0, BadDay.ALL_WELL).interruptsAt("Rehearsing", 2);
+        user.json("reload --due --rehearse --yes")
+                .refused(3, "WITHDRAWN")
+                .says("still waits for this step");
         Result after = user.json("status");
         assertEquals("2", after.text("/counts/due"));
         assertFalse(after.toString().contains(Rights.REHEARSAL), after::toString);
+    }
+
+    @Test
+    void aSignalAfterTheResultIsAnswered() {
+        at(Flavour.VAULT_2_0, BadDay.ALL_WELL)
+                .interruptsAt("reseat-run/1")
+                .json("reload --mount auth/corp --yes")
+                .ends(0)
+                .says("still waits for the server’s answer");
+    }
+
+    @Test
+    void onlyTheOptionLetsACommandReadLogs() throws IOException {
+        CommandUser user = at(Flavour.OPENBAO_2_7_2, BadDay.ALL_WELL);
+        URI address = started.getLast().activeAddress();
+        try (InputStream health = address.resolve("/v1/sys/health").toURL().openStream()) {
+            String id = JsonMapper.shared().readTree(health).path("cluster_id").asString();
+            new JsonFile(folder.resolve("looks.json"))
+                    .write(Map.of("node logs cluster " + id + " " + address, "true"));
+        }
+        String reload = "reload --mount auth/corp --yes";
+        assertFalse(user.json(reload).ends(0).out().contains("\"logged\""));
+        user.json(reload + " --logs").ends(0).says("\"logged\"");
     }
 
     @Test

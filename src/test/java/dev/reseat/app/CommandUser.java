@@ -102,11 +102,17 @@ final class CommandUser {
 
     /// Presses Ctrl+C when a line with this text is printed.
     CommandUser interruptsAt(String text) {
+        return interruptsAt(text, 1);
+    }
+
+    CommandUser interruptsAt(String text, int times) {
         reader =
                 line -> {
                     if (line.contains(text)) {
                         reader = _ -> {};
-                        signal.run();
+                        for (int i = 0; i < times; i++) {
+                            signal.run();
+                        }
                     }
                 };
         return this;
@@ -124,12 +130,15 @@ final class CommandUser {
     Result run(List<String> arguments) {
         Computer computer = new Computer();
         int code = Commands.run(arguments, computer);
+        computer.exits.forEach(exit -> assertEquals(exit, code, "both threads end with one code"));
         return new Result(code, String.join("\n", computer.out), String.join("\n", computer.err));
     }
 
     private final class Computer extends CommandHost implements Host.Keyboard {
         final List<String> out = Collections.synchronizedList(new ArrayList<>());
         final List<String> err = Collections.synchronizedList(new ArrayList<>());
+
+        final List<Integer> exits = new ArrayList<>();
 
         Computer() {
             super(CommandUser.this.environment);
@@ -170,7 +179,8 @@ final class CommandUser {
 
         @Override
         public void exit(int code) {
-            throw new AssertionError("a command in a test must not end the process");
+            // The command's thread goes on, as it does while a process ends.
+            exits.add(code);
         }
 
         @Override

@@ -228,6 +228,12 @@ class CommandsTest {
         user.types(started.getLast().token()).run("status").ends(0);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"status", "reload --due --dry-run", "reload --due"})
+    void aSignalBeforeAChangeEndsWithOneDocumentAndItsCode(String line) {
+        user().interruptsAt("OpenBao 2.7.2 at").json(line).refused(1, "INTERRUPTED");
+    }
+
     @Test
     void aDryRunHasThePlanAndSendsNothing() {
         Result dry =
