@@ -46,7 +46,7 @@ class PracticeCopyTest {
             until(() -> plan(program.app.reload().stateProperty().get()).isPresent());
             ReloadPlan planned = plan(program.app.reload().stateProperty().get()).orElseThrow();
 
-            Toolkit.run(() -> model.copies().open(Optional.of(planned)));
+            Toolkit.run(() -> model.copies().open());
             fire("#copy-start");
             until(() -> complete(copy(model).flatMap(OpenConnection::seen)));
             OpenConnection copy = copy(model).orElseThrow();

@@ -74,7 +74,10 @@ class ClipboardTest {
     @Test
     void aRequestIsPastedWithoutTheToken() {
         Toolkit.run(() -> shown.model().choice().set(Set.of(MountPath.auth("corp"))));
-        hands.click(shown.node("#reload-steps-and-requests"));
+        // by key, because the link may be scrolled out of sight
+        Node steps = shown.node("#reload-steps-and-requests");
+        Toolkit.run(() -> steps.requestFocus());
+        hands.keys(KeyCode.SPACE);
         for (String form : List.of("curl", "vault", "bao", "http", "json")) {
             Node menu = shown.node("#reload-copy");
             Toolkit.run(() -> menu.requestFocus());

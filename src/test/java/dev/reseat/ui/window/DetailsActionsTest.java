@@ -155,6 +155,22 @@ class DetailsActionsTest {
     }
 
     @Test
+    void aMountWithANewerVersionInTheCatalogOffersTheMove() {
+        Toolkit.run(() -> {
+            Catalog catalog = SampleCluster.full().catalog().known().orElseThrow();
+            List<Plugin> rows = new ArrayList<>(catalog.plugins());
+            rows.add(Example.row("auth/corp/", "corp-sso", Example.build("v0.9.3")));
+            SampleWindow window =
+                    window(SampleCluster.reachable().withCatalog(Example.known(new Catalog(rows, catalog.pins()))));
+            MountPath ci = MountPath.auth("corp-ci");
+            window.open(new DetailsTarget.OfMount(ci)).press("#details-upgrade");
+
+            assertEquals("v0.9.3", window.plan().choice().version());
+            assertEquals(List.of(ci), window.plan().mounts().stream().map(m -> m.path()).toList());
+        });
+    }
+
+    @Test
     void aServerWithoutVersionsIsOfferedNoNewOne() {
         Toolkit.run(() -> {
             for (boolean versions : List.of(true, false)) {
