@@ -161,7 +161,9 @@ class DetailsActionsTest {
             List<Plugin> rows = new ArrayList<>(catalog.plugins());
             rows.add(Example.row("auth/corp/", "corp-sso", Example.build("v0.9.3")));
             SampleWindow window =
-                    window(SampleCluster.reachable().withCatalog(Example.known(new Catalog(rows, catalog.pins()))));
+                    window(
+                            SampleCluster.reachable()
+                                    .withCatalog(Example.known(new Catalog(rows, catalog.pins()))));
             MountPath ci = MountPath.auth("corp-ci");
             window.open(new DetailsTarget.OfMount(ci)).press("#details-upgrade");
 

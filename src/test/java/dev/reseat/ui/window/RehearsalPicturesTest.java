@@ -61,7 +61,7 @@ class RehearsalPicturesTest {
                         "rehearsal-refused",
                         () -> allowed(Example.BAO_2_6),
                         w -> w.choose(THREE),
-                        "1 check passed · 4 notes"),
+                        "1 check passed · 5 notes"),
                 small(
                         "rehearsal-begun",
                         RehearsalPicturesTest::allowed,
