@@ -209,11 +209,9 @@ public final class ReloadRun {
 
     /// The checks of the plan that still hold. A new active node has already started what was left for later.
     public List<Check> lasting() {
-        return plan.lasting().stream()
-                .filter(c ->
-                        c.code() != Check.Code.STARTS_LATER
-                                || takenOver().filter(t -> t.asked() != null).isEmpty())
-                .toList();
+        return takenOver().filter(t -> t.asked() != null).isEmpty()
+                ? plan.lasting()
+                : ChecksAfterFailover.of(this);
     }
 
     /// Returns true if every request of the plan was sent, and none was refused.

@@ -56,7 +56,8 @@ final class VerdictSentences {
         why = why.substring(0, 1).toUpperCase(Locale.ROOT) + why.substring(1);
         if (first instanceof Step.SetVersion s) {
             return "%s, so it’s unknown whether %s was %s."
-                    .formatted(why, s.subject(plan), s.change());
+                            .formatted(why, s.subject(plan), s.change())
+                    + failover();
         }
         List<CellRef> places =
                 touched.stream().filter(p -> run.steps().get(run.stepOf(p)).unanswered()).toList();
@@ -65,10 +66,11 @@ final class VerdictSentences {
         if (open.stream().noneMatch(c -> c.seen() != null && c.probe() != null)) {
             long mounts = places.stream().map(CellRef::mount).distinct().count();
             return "%s, so it’s unknown whether %s %s reloaded."
-                    .formatted(
-                            why,
-                            places.isEmpty() ? "anything" : mounts(places),
-                            mounts > 1 ? "were" : "was");
+                            .formatted(
+                                    why,
+                                    places.isEmpty() ? "anything" : mounts(places),
+                                    mounts > 1 ? "were" : "was")
+                    + failover();
         }
         long proved = open.stream().filter(c -> c.state() instanceof CellState.Proved).count();
         if (proved == open.size() && !run.activeChanged()) {
@@ -214,10 +216,21 @@ final class VerdictSentences {
                         : nodes + " of " + Plurals.of(plan.nodes().size(), "node");
         boolean each = done < all || nodes < plan.nodes().size();
         return ((each
-                                ? "Stopped after " + far + ". "
-                                : "Stopped before the last node had every mount. ")
-                        + seen())
-                .strip();
+                                        ? "Stopped after " + far + ". "
+                                        : "Stopped before the last node had every mount. ")
+                                + seen())
+                        .strip()
+                + (run.stopped().filter(s -> s.cause() == ReloadEvent.Cause.GATE).isPresent()
+                        ? ""
+                        : failover());
+    }
+
+    /// Names a new active node on servers whose standbys run no plugins, with a leading space. Empty without one.
+    String failover() {
+        return run.takenOver()
+                .filter(t -> run.activeChanged() && t.asked() != null)
+                .map(t -> " " + t.node() + " has become the active node.")
+                .orElse("");
     }
 
     /// Says first what wasn't seen.
@@ -234,7 +247,7 @@ final class VerdictSentences {
                                                 + plan.origin().unlisted()
                                                 + ".";
         String seen = seen();
-        return first + " " + (seen.isEmpty() ? "The server reports success." : seen);
+        return first + " " + (seen.isEmpty() ? "The server reports success." : seen) + failover();
     }
 
     /// Returns true if nothing else than a missing active node can leave the run unconfirmed.

@@ -83,7 +83,7 @@ public final class Verdicts {
                 || (anyAnswer(a -> a instanceof Answer.Failed) && !run.activeChanged())
                 || touched.stream().anyMatch(run::behind)
                 || !run.outside().down().isEmpty()) {
-            return verdict(PARTIAL, sentences.trouble());
+            return verdict(PARTIAL, sentences.trouble() + sentences.failover());
         }
         if (!run.finished()) {
             return verdict(PARTIAL, held(Detail.UNFINISHED), sentences.unfinished());

@@ -26,6 +26,7 @@ import dev.reseat.vault.Part;
 import dev.reseat.vault.Probe;
 import dev.reseat.vault.VaultFailure;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -350,5 +351,49 @@ class TakeoverTest {
                         .nodes()
                         .getFirst()
                         .name());
+    }
+
+    private static List<Check> needFile(ReloadRun run) {
+        return run.lasting().stream().filter(c -> c.code() == Check.Code.NEEDS_FILE).toList();
+    }
+
+    @Test
+    void aNewActiveNodeThatRunsTheVersionIsNotSaidToNeedIt() throws Exception {
+        ReloadPlan checked = CheckedPlans.local(CheckedPlans.tuned(VAULT_1_20));
+        ScriptedCluster cluster = cluster(checked).whenReloadArrives(() -> active.set("bao-1"));
+
+        Check left = needFile(stage.run(cluster, checked)).getFirst();
+
+        assertEquals(List.of("bao-2"), left.nodes());
+        assertTrue(left.text().startsWith("bao-2 needs docs v2.0.0"), left.text());
+    }
+
+    @Test
+    void aNewActiveNodeOnWhichTheMountIsDownStillNeedsTheFile() throws Exception {
+        ReloadPlan checked = CheckedPlans.local(CheckedPlans.tuned(VAULT_1_20));
+        ScriptedCluster cluster =
+                cluster(checked)
+                        .whenReloadArrives(() -> active.set("bao-1"))
+                        .probes((node, _, _) -> node.equals("bao-1") ? DEAD : RecordedCalls.SERVES);
+
+        assertEquals(
+                List.of("bao-1", "bao-2"),
+                needFile(stage.run(cluster, checked)).getFirst().nodes());
+    }
+
+    @Test
+    void aLostAnswerThatNobodyCouldCheckStillNamesTheNewActiveNode() {
+        ReloadRun run =
+                ReloadRun.of(
+                        plan,
+                        List.of(
+                                new ReloadEvent.Intended(1, Instant.EPOCH, 0),
+                                new ReloadEvent.Sent(2, Instant.EPOCH, 0),
+                                new ReloadEvent.TakenOver(
+                                        3, Instant.EPOCH, "bao-1", Example.address("bao-1"))));
+
+        String said = Verdicts.of(run).sentence();
+
+        assertTrue(said.endsWith("reloaded. bao-1 has become the active node."), said);
     }
 }
