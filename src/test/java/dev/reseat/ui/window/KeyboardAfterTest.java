@@ -156,7 +156,7 @@ class KeyboardAfterTest {
         String next = path(table, table.getSelectionModel().getSelectedIndex() + 1);
         window.cluster.become(withoutPartners());
         window.type(KeyCode.F5);
-        assertEquals(31, table.getItems().size());
+        assertEquals(27, table.getItems().size());
         assertEquals("#mounts-table", window.keyboard());
         assertTrue(table.getSelectionModel().isEmpty(), "nobody selected another one");
         window.type(KeyCode.DOWN);

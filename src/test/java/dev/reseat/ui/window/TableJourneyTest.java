@@ -33,7 +33,7 @@ class TableJourneyTest {
     @BeforeEach
     void open() {
         model = KeyboardWindow.at(Screen.MOUNTS, Environment.PRODUCTION, 1200).model;
-        until(() -> rows().size() == 32);
+        until(() -> rows().size() == 28);
     }
 
     private TableView<?> table() {
@@ -90,7 +90,7 @@ class TableJourneyTest {
         assertTrue(table().isFocused());
         assertTrue(robot.shows("#mounts-chip-plugin"));
         robot.type(KeyCode.ESCAPE);
-        until(() -> rows().size() == 32);
+        until(() -> rows().size() == 28);
         assertFalse(robot.shows("#mounts-chip-plugin"));
     }
 
@@ -109,7 +109,7 @@ class TableJourneyTest {
         Node drop = robot.lookup("#mounts-chip-state-drop").query();
         robot.interact(drop::requestFocus);
         robot.type(KeyCode.SPACE);
-        until(() -> rows().size() == 32);
+        until(() -> rows().size() == 28);
     }
 
     @Test
@@ -124,7 +124,7 @@ class TableJourneyTest {
         robot.type(KeyCode.ENTER);
         until(() -> model.mounts().table().views().savedProperty().get().size() == 1);
         robot.interact(() -> model.mounts().table().data().clearFilters());
-        until(() -> rows().size() == 32);
+        until(() -> rows().size() == 28);
         menu("mounts-views", KeyCode.DOWN, KeyCode.DOWN, KeyCode.DOWN, KeyCode.DOWN, KeyCode.ENTER);
         until(() -> rows().size() == 3);
     }

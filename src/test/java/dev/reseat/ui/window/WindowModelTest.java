@@ -109,6 +109,7 @@ class WindowModelTest {
     void aReadingThatEndsAfterTheConnectionShowsNothing() {
         QueuedTasks waiting = new QueuedTasks();
         WindowModel model = model(new Threads(Runnable::run, waiting));
+        waiting.runAll();
         model.connect().signIn();
         waiting.runNext();
         model.disconnect();
