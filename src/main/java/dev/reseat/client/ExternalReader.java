@@ -32,6 +32,7 @@ final class ExternalReader {
     private final InstantSource clock;
     private final Set<String> gaps = new ConcurrentSkipListSet<>();
     private final Map<String, String> nodeByGap = new ConcurrentHashMap<>();
+    private final Set<String> forbidden = ConcurrentHashMap.newKeySet();
     private final Set<NodeAddress> silent = ConcurrentHashMap.newKeySet();
 
     private record Place(Node node, Namespace namespace) {}
@@ -66,7 +67,7 @@ final class ExternalReader {
             Part<List<Node>> nodes, Function<Place, List<Part<List<Mount>>>> tables) {
         List<Node> asked = asked(nodes);
         List<Place> places = new ArrayList<>();
-        for (Namespace n : new NamespacesInReach(connection).find(traits, gaps)) {
+        for (Namespace n : new NamespacesInReach(connection, gaps, forbidden).find(traits)) {
             asked.forEach(node -> places.add(new Place(node, n)));
         }
         List<List<Row>> rows =
@@ -80,7 +81,11 @@ final class ExternalReader {
                                                 .flatMap(table -> rows(place, table))
                                                 .toList());
         return new ExternalMounts(
-                rows.stream().flatMap(List::stream).toList(), List.copyOf(gaps), nodeByGap);
+                rows.stream().flatMap(List::stream).toList(),
+                List.copyOf(gaps),
+                nodeByGap,
+                0,
+                forbidden);
     }
 
     private boolean own() {
@@ -154,7 +159,14 @@ final class ExternalReader {
                 silent.add(place.node().asked());
                 unread(place.node(), why);
             }
-            default -> gaps.add(place.namespace().label() + ": " + why.brief());
+            default -> {
+                String gap = place.namespace().label() + ": " + why.brief();
+                gaps.add(gap);
+                if (why instanceof VaultFailure.Denied
+                        && !place.namespace().equals(connection.namespace())) {
+                    forbidden.add(gap);
+                }
+            }
         }
     }
 }

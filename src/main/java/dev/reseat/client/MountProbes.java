@@ -94,7 +94,8 @@ final class MountProbes {
                 listed.rows().stream().map(this::newest).toList(),
                 listed.gaps(),
                 listed.nodeByGap(),
-                places.size() - results.size());
+                places.size() - results.size(),
+                listed.forbidden());
     }
 
     private Row newest(Row row) {

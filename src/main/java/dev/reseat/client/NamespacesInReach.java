@@ -4,18 +4,22 @@ import dev.reseat.vault.Namespace;
 import dev.reseat.vault.NamespaceTree;
 import dev.reseat.vault.NamespaceTree.Child;
 import dev.reseat.vault.ServerTraits;
+import dev.reseat.vault.VaultFailure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
 /// Finds all namespaces that the token can see, including those above and next to its own.
-record NamespacesInReach(HttpConnection connection) {
+///
+/// @param gaps receives a clause for each part that couldn't be listed
+/// @param forbidden receives those of them for which the token has no right
+record NamespacesInReach(HttpConnection connection, Set<String> gaps, Set<String> forbidden) {
     /// Each costs two requests per node, and so lines in the audit log.
     static final int MOST = 200;
 
     /// Starts at the root, or at the highest parent that the token may list.
-    Set<Namespace> find(ServerTraits traits, Set<String> gaps) {
+    Set<Namespace> find(ServerTraits traits) {
         Namespace here = connection.namespace();
         Set<Namespace> found = new TreeSet<>(Set.of(here));
         if (!traits.namespaces()) {
@@ -24,10 +28,10 @@ record NamespacesInReach(HttpConnection connection) {
         NamespaceReader reader = new NamespaceReader(connection.client(), connection.at(), MOST);
         for (Namespace top : fromRoot(here)) {
             try {
-                take(reader.below(top), found, gaps);
+                take(reader.below(top), found);
                 return found;
             } catch (RequestFailedException u) {
-                gaps.add(below(top) + u.why().brief());
+                unlisted(top, u.why());
             }
         }
         return found;
@@ -43,11 +47,15 @@ record NamespacesInReach(HttpConnection connection) {
         return way;
     }
 
-    private static String below(Namespace parent) {
-        return "namespaces below " + parent.label() + ": ";
+    private void unlisted(Namespace parent, VaultFailure why) {
+        String gap = "namespaces below " + parent.label() + ": " + why.brief();
+        gaps.add(gap);
+        if (why instanceof VaultFailure.Denied || why instanceof VaultFailure.TokenRefused) {
+            forbidden.add(gap);
+        }
     }
 
-    private static void take(NamespaceTree tree, Set<Namespace> found, Set<String> gaps) {
+    private void take(NamespaceTree tree, Set<Namespace> found) {
         found.add(tree.top());
         Set<Namespace> locked = new TreeSet<>();
         for (Child child : tree.below()) {
@@ -60,7 +68,7 @@ record NamespacesInReach(HttpConnection connection) {
         }
         tree.closed().stream()
                 .filter(c -> !locked.contains(c.namespace()))
-                .forEach(c -> gaps.add(below(c.namespace()) + c.why().brief()));
+                .forEach(c -> unlisted(c.namespace(), c.why()));
         if (tree.cut()) {
             gaps.add("namespaces after the first " + MOST);
         }

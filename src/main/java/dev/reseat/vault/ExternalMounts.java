@@ -2,6 +2,7 @@ package dev.reseat.vault;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /// Mounts with external plugins in all namespaces that the token can see, as each node runs them.
 ///
@@ -9,18 +10,24 @@ import java.util.Map;
 /// @param gaps a clause for each thing that could not be read
 /// @param nodeByGap the name of the node, for each gap that is about a whole node
 /// @param unprobed number of rows that haven't had their turn, because each reading probes only some
+/// @param forbidden the gaps about other namespaces that the token has no right to see
 public record ExternalMounts(
-        List<Row> rows, List<String> gaps, Map<String, String> nodeByGap, int unprobed) {
+        List<Row> rows,
+        List<String> gaps,
+        Map<String, String> nodeByGap,
+        int unprobed,
+        Set<String> forbidden) {
     public static final ExternalMounts NONE = new ExternalMounts(List.of(), List.of());
 
     public ExternalMounts {
         rows = List.copyOf(rows);
         gaps = List.copyOf(gaps);
         nodeByGap = Map.copyOf(nodeByGap);
+        forbidden = Set.copyOf(forbidden);
     }
 
     public ExternalMounts(List<Row> rows, List<String> gaps, Map<String, String> nodeByGap) {
-        this(rows, gaps, nodeByGap, 0);
+        this(rows, gaps, nodeByGap, 0, Set.of());
     }
 
     public ExternalMounts(List<Row> rows, List<String> gaps) {

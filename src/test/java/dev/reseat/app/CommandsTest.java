@@ -24,6 +24,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -127,7 +128,7 @@ class CommandsTest {
     }
 
     @Test
-    void aNamespaceThatWasNotCheckedIsAConcern() {
+    void aNamespaceThatWasNotCheckedIsAConcernUnlessTheTokenMayNotSeeIt() {
         started.add(CommandUser.oneNode("one", List.of("billing/")));
         try (Operator operator =
                 Operator.at(started.getLast().activeAddress(), started.getLast().token())) {
@@ -141,6 +142,19 @@ class CommandsTest {
                                                     all.rows(), List.of("team/: locked"))));
             assertEquals(
                     List.of(Health.Concern.UNREAD), new Health(Assessment.of(locked)).concerns());
+            List<String> denied =
+                    List.of("namespaces below root: the token lacks list on sys/namespaces");
+            ClusterSnapshot confined =
+                    read.withExternal(
+                            read.everywhere()
+                                    .map(all ->
+                                            new ExternalMounts(
+                                                    all.rows(),
+                                                    denied,
+                                                    Map.of(),
+                                                    0,
+                                                    Set.copyOf(denied))));
+            assertEquals(List.of(), new Health(Assessment.of(confined)).concerns());
         }
     }
 

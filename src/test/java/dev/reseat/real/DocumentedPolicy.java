@@ -1,5 +1,6 @@
 package dev.reseat.real;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import dev.reseat.reload.ReloadRun;
@@ -10,6 +11,7 @@ import dev.reseat.servers.RaftCluster;
 import dev.reseat.vault.Assessment;
 import dev.reseat.vault.MountPath;
 import dev.reseat.vault.MountState;
+import java.util.Set;
 
 /// A new version, reloaded with the rights of one token.
 final class DocumentedPolicy {
@@ -25,6 +27,10 @@ final class DocumentedPolicy {
         cluster.setUp().tune(MOUNT, "v1.1.0");
         try (Operator operator = Operator.at(cluster.active().address(), token)) {
             Assessment assessment = Assessment.of(operator.read());
+            // A pipeline with this token must be able to pass `status --check`.
+            assertEquals(
+                    Set.copyOf(assessment.snapshot().external().gaps()),
+                    assessment.snapshot().external().forbidden());
             // Other tests have mounts on this cluster too.
             assertInstanceOf(
                     MountState.NeedsReload.class,
