@@ -25,7 +25,7 @@ final class NodeRoutePart extends VBox {
         address.setId("details-route-address");
         address.getStyleClass().add("code");
         address.setPromptText("https://localhost:8201");
-        address.setAccessibleText(Messages.text("details.route"));
+        address.setAccessibleText(Messages.text("details.route.say"));
         address.setMinWidth(0);
         address.setOnAction(_ -> model.give(address.getText()));
         HBox.setHgrow(address, Priority.ALWAYS);

@@ -10,6 +10,7 @@ import dev.reseat.ui.table.TableModel;
 import dev.reseat.ui.table.View;
 import dev.reseat.ui.text.CommonAddress;
 import dev.reseat.ui.text.Messages;
+import dev.reseat.ui.text.NodeBadge;
 import dev.reseat.vault.Assessment;
 import dev.reseat.vault.Node;
 import dev.reseat.vault.NodeRole;
@@ -69,8 +70,8 @@ public final class NodesModel {
                         .filtered()
                         .worded(ids(NodeRole.values(), NodeRole::label)),
                 Column.words("seen", "nodes.seen", 116, (NodeRow r) -> r.seen().word())
-                        .cells(Cells.badge(r -> Optional.of(r.seen())))
-                        .uncut()
+                        .cells(Cells.badge(r -> Optional.of(NodeBadge.brief(r.node(), r.seen()))))
+                        .uncut(r -> NodeBadge.brief(r.node(), r.seen()).word())
                         .filtered()
                         .worded(STATES)
                         .written(NodesModel::exportedStatus),
@@ -87,8 +88,9 @@ public final class NodesModel {
                         .written(r -> r.node().lastEcho()),
                 Column.words("raft", "nodes.raft", 138, (NodeRow r) -> r.raft().text())
                         .ordered(r -> r.raft().behind(), Comparator.<Long>naturalOrder()),
-                Column.code("address", "nodes.address", 222, NodeRow::address)
+                Column.code("address", "nodes.address", 90, NodeRow::address)
                         .cells(Cells.code(NodeRow::place))
+                        .uncut(NodeRow::place)
                         .field("api_address")
                         .written(r -> r.node().published().value()));
     }

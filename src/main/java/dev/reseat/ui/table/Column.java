@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// @param value what JSON and CSV contain: a number, a time or another text; null for an empty cell
 /// @param choice the values for its filter; null for a column without a filter
 /// @param words the values that are the program's own words
-/// @param whole true to make room for what tells its texts apart
+/// @param whole the drawn texts for which it makes room; null if it keeps its width
 public record Column<R>(
         String id,
         String title,
@@ -31,7 +31,7 @@ public record Column<R>(
         Function<R, @Nullable Object> value,
         @Nullable Key<R, String> choice,
         FixedWords words,
-        boolean whole) {
+        @Nullable Function<R, String> whole) {
     /// @param width in pixels at the default text size; the last column takes the remaining space
     /// @param copied true if copies and files have it even while it is hidden
     /// @param exported its title in copies and files
@@ -67,7 +67,7 @@ public record Column<R>(
                 nothingWhereBlank(text),
                 null,
                 FixedWords.NONE,
-                false);
+                null);
     }
 
     /// Like [#words], but in the monospaced font for paths, versions and hashes.
@@ -159,7 +159,12 @@ public record Column<R>(
 
     /// Returns a copy that makes room for what tells its texts apart.
     public Column<R> uncut() {
-        return new Column<>(id, title, text, look, key, field, value, choice, words, true);
+        return uncut(text);
+    }
+
+    /// Like [#uncut()], for cells that draw another text than the copied one.
+    public Column<R> uncut(Function<R, String> drawn) {
+        return new Column<>(id, title, text, look, key, field, value, choice, words, drawn);
     }
 
     public boolean hasFilter() {

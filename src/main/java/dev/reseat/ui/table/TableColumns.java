@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Synchronizes a table's columns with their model. Dragging a header moves a column, and dragging its edge resizes it.
 ///
-/// The last column takes the remaining space. If that is too little to read, it keeps its own width and the table scrolls
-/// horizontally.
+/// The last column takes the remaining space. If that is too little to read, or cuts texts that must stay whole, it keeps its own
+/// width and the table scrolls horizontally.
 final class TableColumns<R extends Row> {
     /// Height of a row at the default text size, in pixels. The stylesheet makes rows grow with the text.
     private static final double USUAL_ROW = 30.16;
@@ -242,7 +242,8 @@ final class TableColumns<R extends Row> {
         }
         TableColumn<R, ?> last = shown.getLast();
         double own = Math.max(last.getMinWidth(), last.getPrefWidth());
-        boolean room = left >= Math.min(own, READABLE * scale);
+        boolean whole = letters.getValue().containsKey(Objects.requireNonNullElse(id(last), ""));
+        boolean room = left >= (whole ? own : Math.min(own, READABLE * scale));
         features.setColumnWidth(last, room ? left : own);
         applying = false;
         // a new policy recreates the header edges, including one that the user is dragging

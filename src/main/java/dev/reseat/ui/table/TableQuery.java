@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -33,7 +34,7 @@ record TableQuery<R extends Row>(
                     rows,
                     rows.stream().map(r -> text(r, columns)).toList(),
                     columns.stream()
-                            .filter(Column::whole)
+                            .filter(c -> c.whole() != null)
                             .collect(Collectors.toMap(Column::id, c -> letters(rows, c))));
         }
 
@@ -46,7 +47,8 @@ record TableQuery<R extends Row>(
         }
 
         private static <R> TellingLetters letters(List<R> rows, Column<R> column) {
-            return TellingLetters.of(rows.stream().map(column.text()).toList());
+            return TellingLetters.of(
+                    rows.stream().map(Objects.requireNonNull(column.whole())).toList());
         }
     }
 

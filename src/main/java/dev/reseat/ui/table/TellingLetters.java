@@ -18,7 +18,7 @@ record TellingLetters(int all, int most) {
     /// @param rows the text of each row
     static TellingLetters of(Collection<String> rows) {
         int[] lengths = rows.stream().mapToInt(String::length).sorted().toArray();
-        int most = lengths.length == 0 ? LEAST : lengths[(lengths.length - 1) * 9 / 10];
+        int most = lengths.length == 0 ? LEAST : lengths[Math.ceilDiv(lengths.length * 9, 10) - 1];
         Set<String> texts = Set.copyOf(rows);
         return new TellingLetters(of(texts, LONG), of(texts, Math.min(LONG, most)));
     }

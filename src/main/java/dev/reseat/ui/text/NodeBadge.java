@@ -87,6 +87,13 @@ public final class NodeBadge {
                         || node.trouble() instanceof VaultFailure.AddressShared);
     }
 
+    /// Shortens a node's badge for a table, where a badge can't take a second line.
+    public static BadgeText brief(Node node, BadgeText badge) {
+        return lacksRoute(node) && !badge.bad()
+                ? new BadgeText(Messages.text("node.noRoute.brief"), badge.tone(), badge.why())
+                : badge;
+    }
+
     /// Returns the nodes that serve, as far as the cluster tells, but have no route from here.
     public static List<Node> withoutRoute(ClusterSnapshot snapshot) {
         Instant readAt = snapshot.nodes().whenRead().orElse(Instant.EPOCH);

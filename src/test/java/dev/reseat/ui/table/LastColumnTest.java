@@ -111,4 +111,21 @@ class LastColumnTest {
             assertFalse(table.getColumns().stream().mapToDouble(TableColumn::getWidth).sum() > 400);
         });
     }
+
+    @Test
+    void textsThatMustStayWholeAreScrolledToAndNotCut() {
+        Toolkit.run(() -> {
+            String address = "vault-0, contacted at https://127.0.0.1:8200";
+            TableModel<Stone> model = Stones.table(FakeServices.preferences());
+            model.columns().order(List.of("kind", "name"));
+            RowTable<Stone> table = Stones.view(model, new Selection());
+            model.data().show(List.of(new Stone(address, "mill", 1)));
+            Scene scene = Pictures.scene(table, Theme.LIGHT, 280, 200);
+            scene.snapshot(null);
+            scene.snapshot(null);
+            assertEquals("name", TableColumns.id(table.getVisibleLeafColumns().getLast()));
+            assertTrue(last(table) > 200, "room for two lines: " + last(table));
+            assertTrue(scrolls(table));
+        });
+    }
 }

@@ -101,6 +101,11 @@ class RoutePicturesTest {
                         },
                         "Use https, because your token goes to this address too."),
                 picture(
+                        "route-nodes",
+                        RoutePicturesTest::window,
+                        w -> w.go(Screen.NODES),
+                        "no route"),
+                picture(
                         "route-plan",
                         RoutePicturesTest::window,
                         RoutePicturesTest::choose,
