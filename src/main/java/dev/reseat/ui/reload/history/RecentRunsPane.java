@@ -37,6 +37,9 @@ final class RecentRunsPane extends VBox {
     private static final double WHAT = 240;
     private static final double WHERE = 290;
 
+    /// Room for a long path in two lines, in pixels.
+    private static final double WHAT_LEAST = 180;
+
     private final PastModel past;
     private final Label counts = PanelWidgets.label("", "page-counts");
     private final StackPane body = new StackPane();
@@ -73,7 +76,7 @@ final class RecentRunsPane extends VBox {
         table.setColumnResizePolicy(TableView.CONSTRAINED_RESIZE_POLICY_FLEX_LAST_COLUMN);
         add("past.when", 142, Cells.words(s -> past.words().when(s.begunAt())));
         add("past.verdict", 146, Cells.badge(s -> Optional.of(PastWords.mark(s)))).setMinWidth(146);
-        add("past.what", WHAT, Cells.code(Summary::what));
+        add("past.what", WHAT, Cells.code(Summary::what)).setMinWidth(WHAT_LEAST);
         table.getColumns().add(versions);
         table.getColumns().add(ticket);
         add("past.where", WHERE, Cells.words(this::where));
