@@ -32,7 +32,7 @@ class ClipboardTest {
         shown = new Shown(SampleCluster.full()).go(Screen.MOUNTS);
         Eyes.until("the table", () -> Shown.table().isFocused());
         // the keyboard may have come before the rows, and then none is selected
-        Eyes.until("its rows", () -> Shown.table().getItems().size() == 32);
+        Eyes.until("its rows", () -> Shown.table().getItems().size() == 28);
         Toolkit.run(() -> Shown.table().getSelectionModel().clearAndSelect(0));
     }
 

@@ -53,7 +53,7 @@ class SavingTest {
         List<FileQuestion.Asked> asked = saveAs("mounts-2026-11-24.csv", 0);
         shown.go(Screen.MOUNTS);
         hands.keys(KeyCode.CONTROL, KeyCode.E);
-        Eyes.until("it is said", () -> said().startsWith("32 rows"));
+        Eyes.until("it is said", () -> said().startsWith("28 rows"));
         assertEquals(1, asked.size(), "asked once");
         assertEquals("mounts-2026-11-24.csv", asked.getFirst().proposed());
         assertTrue(asked.getFirst().saves());

@@ -32,7 +32,7 @@ class TableHeadsTest {
     @BeforeEach
     void open() {
         shown = new Shown(SampleCluster.full(), remembered).go(Screen.MOUNTS);
-        Eyes.until("all mounts", () -> Shown.table().getItems().size() == 32);
+        Eyes.until("all mounts", () -> Shown.table().getItems().size() == 28);
     }
 
     private Node head(String column) {

@@ -32,7 +32,7 @@ class TableMouseTest {
 
     private void open() {
         open(SampleCluster.full());
-        Eyes.until("all mounts", () -> Shown.table().getItems().size() == 32);
+        Eyes.until("all mounts", () -> Shown.table().getItems().size() == 28);
     }
 
     private void open(ClusterSnapshot snapshot) {
@@ -147,7 +147,7 @@ class TableMouseTest {
         hands.click(shown.node("#mounts-filter-by-plugin"));
         Node lines = shown.node("#mounts-filter-lines");
         hands.click(Toolkit.on(() -> lines.lookup(".tick")));
-        Eyes.until("some are left out", () -> Shown.table().getItems().size() < 32);
+        Eyes.until("some are left out", () -> Shown.table().getItems().size() < 28);
         int left = Toolkit.on(() -> Shown.table().getItems().size());
         hands.click(shown.node(".page-title"));
         Eyes.until("no filter", () -> Shown.look("#mounts-filter-lines").isEmpty());
