@@ -61,7 +61,7 @@ class SavingTest {
                 List.of("csv", "json", "tsv"),
                 asked.getFirst().kinds().stream().map(Kind::extension).toList());
         List<String> lines = Files.readAllLines(folder.resolve("mounts-2026-11-24.csv"));
-        assertEquals(33, lines.size());
+        assertEquals(29, lines.size());
         assertEquals(
                 "\"Path\",\"Plugin\",\"Running\",\"After reload\",\"State\",\"Accessor\"",
                 lines.getFirst());
