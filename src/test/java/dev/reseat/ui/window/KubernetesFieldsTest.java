@@ -23,6 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /// The names of a saved connection through Kubernetes, with mouse and keyboard.
+@Headless
 class KubernetesFieldsTest {
     private static final SavedConnection SAVED =
             SavedConnection.of(
