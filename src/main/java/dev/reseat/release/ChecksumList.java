@@ -2,6 +2,7 @@ package dev.reseat.release;
 
 import dev.reseat.vault.TextFile;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -17,33 +18,58 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-/// A release's list of SHA-256 sums, as `sha256sum` writes it on Linux or `sha256` on BSD.
+/// A release's list of SHA-256 or SHA-512 sums, as `sha256sum`, BSD's `sha256` or PowerShell's `Get-FileHash` writes it.
 final class ChecksumList {
     /// In bytes; enough for 7,000 files.
     private static final int LARGEST = 1_000_000;
 
-    private static final Pattern GNU =
-            Pattern.compile("(?i)\\\\?(?:sha256:)?(?<sum>[0-9a-f]{64})(?:\\s++\\*?(?<file>.+))?");
-    private static final Pattern BSD =
-            Pattern.compile("(?i)\\\\?SHA2?-?256 ?\\((?<file>.+)\\) ?= ?(?<sum>[0-9a-f]{64})");
-    private static final Pattern NAME = Pattern.compile("(?i)sha-?256|sha\\d*sums?|checksum");
+    /// In digits. Only its length tells the algorithm of a sum.
+    private static final int SHA256_LENGTH = 64;
+
+    private static final String SHA = "SHA(?:2-|-)?(?:256|512)";
+    private static final String SUM = "(?<sum>[0-9a-f]{64}|[0-9a-f]{128})";
+    private static final List<Pattern> FORMS =
+            Stream.of(
+                            "\\\\?(?:" + SHA + "[:\\s]\\s*+)?" + SUM + "(?:\\s++\\*?(?<file>.+))?",
+                            "\\\\?" + SHA + " ?\\((?<file>.+)\\) ?= ?" + SUM)
+                    .map(form -> Pattern.compile(form, Pattern.CASE_INSENSITIVE))
+                    .toList();
+
+    private static final Pattern NAME =
+            Pattern.compile(
+                    "(?i)sha\\d*sum|checksum|(?<![a-z])(?:sha-?\\d+|md5|b[23]|blake\\w*|sums?|hash(?:es)?|digests?)(?:sums?)?(?![a-z\\d])");
+
+    /// These algorithms have sums of the same lengths.
+    private static final Pattern OTHER_ALGORITHM =
+            Pattern.compile(
+                    "(?i)(?:^|[._-])(?:(?:b[23]|blake\\w*)(?:sums?)?|sha3-?\\d+\\w*)(?:\\.txt)?$");
+
+    /// A sum in any form. The 40 digits of SHA-1 need more signs, because release notes name commits with as many.
+    private static final Pattern ANY_SUM =
+            Pattern.compile(
+                    "(?im)[0-9a-f]{56}|^[0-9a-f]{32,40}(?: [ *]|\\s*$)|^\\W*(?:md5|sha-?\\d+)\\b.{0,300}[0-9a-f]{32}");
 
     private final String name;
     private final List<Line> lines;
     private final Set<String> sums = new HashSet<>();
     private final Map<String, Set<String>> sumsByFile = new HashMap<>();
 
-    record Line(String file, String sha256) {}
+    record Line(String file, String sum) {
+        boolean sha256() {
+            return sum.length() == SHA256_LENGTH;
+        }
+    }
 
     private ChecksumList(String name, List<Line> lines) {
         this.name = name;
         this.lines = lines;
         for (Line line : lines) {
-            sums.add(line.sha256());
+            sums.add(line.sum());
             sumsByFile
                     .computeIfAbsent(FileNames.published(line.file()), _ -> new HashSet<>())
-                    .add(line.sha256());
+                    .add(line.sum());
         }
     }
 
@@ -56,9 +82,16 @@ final class ChecksumList {
         return lines;
     }
 
-    /// Reads a file. Empty if it has no SHA-256 sum, or can't be read.
+    boolean hasSha512() {
+        return !lines.stream().allMatch(Line::sha256);
+    }
+
+    /// Reads a file. Empty if it has no SHA-256 or SHA-512 sum, or can't be read.
     static Optional<ChecksumList> read(Path file) {
         String name = FileNames.of(file);
+        if (OTHER_ALGORITHM.matcher(name).find()) {
+            return Optional.empty();
+        }
         try {
             List<Line> lines =
                     TextFile.decode(TextFile.bytes(file, LARGEST))
@@ -73,22 +106,32 @@ final class ChecksumList {
 
     /// A sum without a name is that of the file after which the list is named: `a.zip.sha256`.
     private static Optional<Line> line(String text, String list) {
-        Matcher gnu = GNU.matcher(text);
-        Matcher found = gnu.matches() ? gnu : BSD.matcher(text);
-        if (!found.matches()) {
-            return Optional.empty();
+        for (Pattern form : FORMS) {
+            Matcher found = form.matcher(text);
+            if (found.matches()) {
+                String file = found.group("file");
+                if (file == null || file.equals("-")) {
+                    file = list.replaceFirst("(?i)[._-](?:" + SHA + "|checksum).*", "");
+                }
+                String sum = found.group("sum").toLowerCase(Locale.ROOT);
+                return Optional.of(new Line(FileNames.shown(file), sum));
+            }
         }
-        String file =
-                Optional.ofNullable(found.group("file"))
-                        .filter(name -> !name.equals("-"))
-                        .orElseGet(() -> list.replaceFirst("(?i)[._-](?:sha-?256|checksum).*", ""));
-        return Optional.of(
-                new Line(FileNames.shown(file), found.group("sum").toLowerCase(Locale.ROOT)));
+        return Optional.empty();
     }
 
     /// Returns true if a file is named like a list.
     static boolean named(Path file) {
         return NAME.matcher(FileNames.of(file)).find();
+    }
+
+    /// Returns true if a text has a checksum of any algorithm in any form, or can't be read.
+    static boolean mayHoldSums(Path text) {
+        try (InputStream in = TextFile.open(text)) {
+            return ANY_SUM.matcher(TextFile.decode(in.readNBytes(LARGEST))).find();
+        } catch (IOException _) {
+            return true;
+        }
     }
 
     /// Reads the lists in a file's folder. A folder that can't be listed has none.
@@ -106,9 +149,19 @@ final class ChecksumList {
         return all;
     }
 
-    /// Returns true if the list has this sum for the file. A file that it doesn't name may have been renamed.
-    boolean confirms(String file, String sha256) {
-        return sumsByFile.getOrDefault(FileNames.published(file), sums).contains(sha256);
+    /// Returns true if the list has a sum of the file, and no algorithm contradicts. A file that it doesn't name may have been renamed.
+    ///
+    /// @param actual the file's sum by each algorithm that the list uses
+    boolean confirms(String file, List<String> actual) {
+        Set<String> stated = sumsByFile.get(FileNames.published(file));
+        if (stated == null) {
+            return actual.stream().anyMatch(sums::contains);
+        }
+        return stated.stream()
+                .map(String::length)
+                .allMatch(length ->
+                        actual.stream()
+                                .anyMatch(sum -> sum.length() == length && stated.contains(sum)));
     }
 
     boolean names(String file) {

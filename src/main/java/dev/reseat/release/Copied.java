@@ -11,12 +11,23 @@ import java.util.HexFormat;
 /// The size and checksum of what was copied from a stream.
 record Copied(long size, String sha256) {
     static Copied from(InputStream in, OutputStream out) throws IOException {
+        MessageDigest digest = digest("SHA-256");
+        long size = in.transferTo(new DigestOutputStream(out, digest));
+        return new Copied(size, HexFormat.of().formatHex(digest.digest()));
+    }
+
+    /// Reads a stream to its end. Only checksum lists need this sum.
+    static String sha512(InputStream in) throws IOException {
+        MessageDigest digest = digest("SHA-512");
+        in.transferTo(new DigestOutputStream(OutputStream.nullOutputStream(), digest));
+        return HexFormat.of().formatHex(digest.digest());
+    }
+
+    private static MessageDigest digest(String algorithm) {
         try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            long size = in.transferTo(new DigestOutputStream(out, digest));
-            return new Copied(size, HexFormat.of().formatHex(digest.digest()));
+            return MessageDigest.getInstance(algorithm);
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
+            throw new IllegalStateException("every JDK has " + algorithm, e);
         }
     }
 }

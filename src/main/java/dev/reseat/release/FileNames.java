@@ -18,7 +18,7 @@ final class FileNames {
 
     /// Endings of the files in a release that aren't the program itself.
     private static final String ENDINGS =
-            "zip|tar|t?gz|t?xz|t?bz2|zst|7z|rar|deb|rpm|apk|msi|dmg|pkg|sig|asc|pem|crt|cert|bundle|jsonl?|sbom|spdx|txt|md|sha256";
+            "zip|tar|t?gz|t?xz|t?bz2|zst|7z|rar|deb|rpm|apk|msi|dmg|pkg|sig|asc|pem|crt|cert|bundle|jsonl?|sbom|spdx|txt|md|sha256|sha512";
 
     private static final Pattern NO_PROGRAM = Pattern.compile("(?i)\\.(?:" + ENDINGS + ")$");
     private static final Pattern OTHER_SYSTEM =

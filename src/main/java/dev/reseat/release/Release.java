@@ -28,7 +28,7 @@ public final class Release {
     /// Reads files, and compares them with the checksum lists among them. If there is none, uses the lists beside them. Blocks.
     ///
     /// @param files at least one
-    /// @throws ReleaseException if they hold no program, or one of them is damaged or contradicts its list
+    /// @throws ReleaseException if they hold no program, or one of them is damaged or contradicts its list, or a list can't be used
     public static Release read(List<Path> files) throws ReleaseException {
         List<ShippedFile> shipped = new ArrayList<>();
         List<ShippedFile> others = new ArrayList<>();
@@ -45,15 +45,20 @@ public final class Release {
             list.ifPresent(found -> listed.addAll(linuxLines(file, found)));
         }
         List<Program> programs = new ArrayList<>();
+        List<ChecksumList> skipped = new ArrayList<>(lists);
         for (ShippedFile file : shipped) {
-            programs.addAll(new Comparison(file, lists).programs());
+            Comparison comparison = new Comparison(file, lists);
+            programs.addAll(comparison.programs());
+            skipped.removeAll(comparison.used());
+        }
+        if (!shipped.isEmpty() && !skipped.isEmpty()) {
+            throw Comparison.notListed(skipped.getFirst(), shipped.getFirst());
         }
         if (shipped.isEmpty() && listed.isEmpty()) {
             throw new ReleaseException(Code.NO_PROGRAM, noProgram(others, lists));
         }
         for (ShippedFile other : others) {
-            // The user meant to have the download checked.
-            if (lists.isEmpty() && ChecksumList.named(other.path()) && !signs(other)) {
+            if (meantAsList(other)) {
                 throw new ReleaseException(Code.NOT_LISTED, noSums(other));
             }
         }
@@ -76,26 +81,33 @@ public final class Release {
     private static List<Program> linuxLines(ShippedFile file, ChecksumList list) {
         Program.Source source = new Program.Source(file, 0, FileKind.TEXT);
         return list.lines().stream()
-                .filter(line -> FileNames.mayBeLinuxProgram(line.file()))
-                .map(line ->
-                        new Program(line.file(), line.sha256(), Platform.UNKNOWN, "", source, ""))
+                .filter(line -> line.sha256() && FileNames.mayBeLinuxProgram(line.file()))
+                .map(line -> new Program(line.file(), line.sum(), Platform.UNKNOWN, "", source, ""))
                 .toList();
+    }
+
+    /// Returns true if the user gave the file to have the download checked.
+    private static boolean meantAsList(ShippedFile file) {
+        return !signs(file)
+                && (ChecksumList.named(file.path())
+                        || (file.kind() == FileKind.TEXT && ChecksumList.mayHoldSums(file.path())));
     }
 
     /// Some signatures are plain Base64, so only their names tell.
     private static boolean signs(ShippedFile file) {
         return file.kind() == FileKind.SIGNATURE
-                || file.name().matches("(?i).*\\.(?:sig|asc|pem|bundle|json)");
+                || file.name()
+                        .matches("(?i).*\\.(?:sig|asc|pem|crt|cert|bundle|sigstore)(?:\\.json)?");
     }
 
     private static String noProgram(List<ShippedFile> others, List<ChecksumList> lists) {
         if (others.isEmpty()) {
-            return ("%s is a checksum list without a line for a Linux program. The catalog needs the sum of the"
-                            + " program, not of its archive, so choose the archive.")
+            return ("%s is a checksum list without the SHA-256 of a Linux program. The catalog needs that,"
+                            + " so choose the archive or the program too.")
                     .formatted(lists.getFirst().name());
         }
         ShippedFile file = others.getFirst();
-        if (ChecksumList.named(file.path()) && !signs(file)) {
+        if (meantAsList(file)) {
             return noSums(file);
         }
         FileKind kind =
@@ -104,7 +116,7 @@ public final class Release {
     }
 
     private static String noSums(ShippedFile list) {
-        return "%s is %s, and Reseat finds no SHA-256 sums in it. Download it again, or choose the program or archive alone."
+        return "%s is %s, and Reseat finds no list of SHA-256 or SHA-512 sums in it. Choose such a list, or the program or archive alone."
                 .formatted(list.name(), list.kind().noun());
     }
 

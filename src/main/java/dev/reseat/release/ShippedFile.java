@@ -13,7 +13,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Enumeration;
+import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.zip.CRC32;
 import java.util.zip.CheckedInputStream;
 import java.util.zip.GZIPInputStream;
@@ -39,6 +42,9 @@ record ShippedFile(Path path, FileKind kind) {
 
     private static final int END64 = 0x06064b50;
     private static final int LOCATOR = 0x07064b50;
+
+    /// [ZipFile] tells this cause only in its message.
+    private static final Pattern UNKNOWN_METHOD = Pattern.compile("bad compression method: (\\d+)");
 
     /// Receives each file of an archive, or the file itself if it is no archive.
     interface Visitor {
@@ -83,9 +89,12 @@ record ShippedFile(Path path, FileKind kind) {
         return FileNames.of(path);
     }
 
-    String sha256() throws ReleaseException {
-        try (InputStream in = TextFile.open(path)) {
-            return Copied.from(in, OutputStream.nullOutputStream()).sha256();
+    /// Returns the SHA-256 of the whole file, and its SHA-512 if that is wanted.
+    List<String> sums(boolean withSha512) throws ReleaseException {
+        try (InputStream in = TextFile.open(path);
+                InputStream again = TextFile.open(path)) {
+            String sha256 = Copied.from(in, OutputStream.nullOutputStream()).sha256();
+            return withSha512 ? List.of(sha256, Copied.sha512(again)) : List.of(sha256);
         } catch (IOException e) {
             throw unreadable(path, String.valueOf(e.getMessage()));
         }
@@ -104,6 +113,13 @@ record ShippedFile(Path path, FileKind kind) {
             if (!kind.opens() || !Files.isReadable(path)) {
                 throw unreadable(path, String.valueOf(e.getMessage()));
             }
+            Matcher method = UNKNOWN_METHOD.matcher(String.valueOf(e.getMessage()));
+            if (method.find()) {
+                throw new ReleaseException(
+                        Code.UNREADABLE,
+                        "%s is compressed with %s, which Reseat can’t unpack. Extract the program first."
+                                .formatted(name(), methodName(method.group(1))));
+            }
             throw new ReleaseException(
                     Code.DAMAGED,
                     "%s is %s, but it’s incomplete%s. Download it again."
@@ -114,6 +130,19 @@ record ShippedFile(Path path, FileKind kind) {
                                             ? ", damaged or encrypted"
                                             : " or damaged"));
         }
+    }
+
+    /// The numbers are those of PKWARE's zip specification.
+    private static String methodName(String number) {
+        return switch (number) {
+            case "9" -> "Deflate64";
+            case "12" -> "bzip2";
+            case "14" -> "LZMA";
+            case "93" -> "Zstandard";
+            case "95" -> "xz";
+            case "98" -> "PPMd";
+            default -> "zip’s method " + number;
+        };
     }
 
     private void zip(Visitor visitor) throws IOException, ReleaseException {

@@ -28,7 +28,10 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
@@ -154,11 +157,82 @@ class ReleaseTest {
         assertRefused(Code.NOT_LISTED, "has no line for " + ZIP_NAME, ARCHIVE, older);
         assertEquals(List.of(Finding.Code.SUM_UNCHECKED), codes(program(ARCHIVE)));
         assertRefused(Code.NOT_LISTED, "is a web page", ARCHIVE, file("SHA256SUMS", "<html>"));
+    }
+
+    private static String sha512(byte[] content) throws NoSuchAlgorithmException {
+        return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-512").digest(content));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "corp-sso_1.2.0_linux_arm64.zip.sha512, '%s'",
+        "SHA512SUMS, '%s  %s'",
+        "CHECKSUM, 'SHA512 (%2$s) = %1$s'",
+        "hashes.txt, 'Algorithm  Hash  Path%n---------  ----  ----%nSHA512     %S   C:\\Users\\Ada L\\%s'",
+    })
+    void sha512ConfirmsOrRefuses(String name, String form) throws Exception {
+        Item right = file(name, String.format(Locale.ROOT, form, sha512(ZIP), ZIP_NAME));
+        assertEquals(List.of(Finding.Code.SUM_CONFIRMED), codes(program(ARCHIVE, right)));
+        assertEquals(List.of(Finding.Code.SUM_CONFIRMED), codes(program(ARCHIVE)));
+
+        Item wrong = file(name, String.format(Locale.ROOT, form, "a".repeat(128), ZIP_NAME));
+        assertRefused(Code.OTHER_SUM, name, ARCHIVE, wrong);
+        assertRefused(Code.OTHER_SUM, name, ARCHIVE);
+    }
+
+    @Test
+    void sha512MayBeThatOfTheProgramInsideButNeverReachesTheCatalog() throws Exception {
+        Item list = file("sums", sha512(PROGRAM) + "  corp-sso");
+        Program program = program(ARCHIVE, list);
+        assertEquals(List.of(Finding.Code.SUM_CONFIRMED), codes(program));
+        assertEquals(sha256(PROGRAM), program.sha256());
+        assertRefused(Code.NO_PROGRAM, "without the SHA-256", list);
+    }
+
+    @Test
+    void aRightListDoesNotExcuseAnotherThatTheUserGave() {
+        Item right = file("SHA256SUMS", ARCHIVE.line());
+        String wrong = "a".repeat(128) + "  ";
+        assertRefused(Code.OTHER_SUM, "in b", ARCHIVE, right, file("b", wrong + ZIP_NAME));
+        assertRefused(Code.OTHER_SUM, "in b", ARCHIVE, right, file("b", wrong + "corp-sso"));
+        assertRefused(Code.NOT_LISTED, "b has no line", ARCHIVE, right, file("b", wrong + "x.zip"));
+        assertRefused(Code.NOT_LISTED, "web page", ARCHIVE, right, file("SHA512SUMS", "<html>"));
         assertRefused(
-                Code.NOT_LISTED,
-                "no SHA-256 sums",
+                Code.OTHER_SUM,
+                "in b",
                 ARCHIVE,
-                file("SHA512SUMS", "a".repeat(128) + "  " + ZIP_NAME));
+                file("b", ARCHIVE.line() + "\n" + wrong + ZIP_NAME));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "a.txt, 'SHA256  %s  C:\\Users\\Ada\\Down...', 64",
+        "a.txt, 'Algorithm : SHA256%nHash      : %s', 64",
+        "a.txt, 'SHA256 hash of a.zip:%n%s%nCertUtil: done', 64",
+        "a.csv, '\"SHA256\",\"%s\",\"a.zip\"', 64",
+        "a.txt, '%s  a.zip', 96",
+        "a.txt, '%s  a.zip', 40",
+        "a.txt, 'MD5 (a.zip) = %s', 32",
+        "a.zip.md5, 'x%s', 0",
+        "a.zip.sha512, '%s', 0",
+        "B2SUMS, '%s  corp-sso', 128",
+        "checksums.json, '{\"a.zip\": \"%s\"}', 64",
+    })
+    void checksumsThatCannotBeUsedAreRefused(String name, String form, int digits) {
+        Item sums = file(name, String.format(Locale.ROOT, form, "a".repeat(digits)));
+        assertRefused(Code.NOT_LISTED, name, ARCHIVE, sums);
+    }
+
+    @Test
+    void otherFilesOfAReleaseAreOnlyNamedAsUnused() throws Exception {
+        Release release =
+                read(
+                        ARCHIVE,
+                        LICENSE,
+                        file("hashicorp-notes.md", "* " + "a".repeat(40) + " Mend the login"),
+                        file("corp-sso.sbom.json", "{\"sha256\": \"" + OTHER_SUM + "\"}"),
+                        file("checksums.txt.sigstore.json", "{}"));
+        assertEquals(4, release.unused().size());
     }
 
     @Test
@@ -316,6 +390,14 @@ class ReleaseTest {
         byte[] damaged = zip(INSIDE);
         damaged[directory(damaged) + 16] ^= 1;
         assertRefused(Code.DAMAGED, "damaged", file("a.zip", damaged));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"9, Deflate64", "12, bzip2", "77, method 77"})
+    void aZipWithAnUnknownMethodIsNotCalledDamaged(byte method, String name) {
+        byte[] packed = zip(INSIDE);
+        packed[directory(packed) + 10] = method;
+        assertRefused(Code.UNREADABLE, name + ", which Reseat can’t unpack", file("a.zip", packed));
     }
 
     private static int directory(byte[] zip) {
