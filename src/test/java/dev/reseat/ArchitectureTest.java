@@ -27,6 +27,7 @@ import dev.reseat.reload.rehearsal.Rehearsal;
 import dev.reseat.session.Runs;
 import dev.reseat.session.Session;
 import dev.reseat.tunnel.AskPassProgram;
+import dev.reseat.tunnel.ChildProcesses;
 import dev.reseat.vault.Cluster;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
@@ -344,6 +345,19 @@ class ArchitectureTest {
                                 target(owner(name("java.lang.System"))).and(target(name("err"))))
                         .because(
                                 "a request may be out, and standard output belongs to the command line"));
+    }
+
+    @Test
+    void programsStartInOnePlace() {
+        holds(
+                noClasses()
+                        .that()
+                        .doNotBelongToAnyOf(ChildProcesses.class)
+                        .should()
+                        .accessTargetWhere(
+                                target(owner(nameMatching("java.lang.(ProcessBuilder|Runtime)")))
+                                        .and(target(nameMatching("start.*|exec"))))
+                        .because("no child may inherit RESEAT_SECRET"));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.reseat.app;
 
+import dev.reseat.tunnel.ChildProcesses;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.util.ArrayList;
@@ -40,10 +41,10 @@ record Browser(List<List<String>> programs) {
         command.add(link);
         try {
             Process started =
-                    new ProcessBuilder(command)
-                            .redirectOutput(Redirect.DISCARD)
-                            .redirectError(Redirect.DISCARD)
-                            .start();
+                    ChildProcesses.start(
+                            new ProcessBuilder(command)
+                                    .redirectOutput(Redirect.DISCARD)
+                                    .redirectError(Redirect.DISCARD));
             return !started.waitFor(SECONDS, TimeUnit.SECONDS) || started.exitValue() == 0;
         } catch (IOException e) {
             return false;

@@ -4,6 +4,7 @@ import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
 
+import dev.reseat.tunnel.ChildProcesses;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.lang.foreign.Arena;
@@ -72,10 +73,10 @@ final class StartFailure {
     private static void startFirst(List<List<String>> commands) {
         for (List<String> command : commands) {
             try {
-                new ProcessBuilder(command)
-                        .redirectOutput(Redirect.DISCARD)
-                        .redirectError(Redirect.DISCARD)
-                        .start();
+                ChildProcesses.start(
+                        new ProcessBuilder(command)
+                                .redirectOutput(Redirect.DISCARD)
+                                .redirectError(Redirect.DISCARD));
                 return;
             } catch (IOException _) {
                 // This program isn't installed.

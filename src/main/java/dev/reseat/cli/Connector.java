@@ -16,6 +16,7 @@ import dev.reseat.profile.Remembered;
 import dev.reseat.profile.SavedConnection;
 import dev.reseat.profile.SavedRoute;
 import dev.reseat.session.Connection;
+import dev.reseat.tunnel.ChildProcesses;
 import dev.reseat.tunnel.Installation;
 import dev.reseat.tunnel.TunnelFailure;
 import dev.reseat.tunnel.Tunnels;
@@ -42,8 +43,7 @@ import java.util.stream.Collectors;
 
 /// Signs in to the cluster that the options name. Blocks.
 final class Connector {
-    /// The variable with the password or token of a saved connection, or of a cluster in Kubernetes.
-    static final String SECRET = "RESEAT_SECRET";
+    static final String SECRET = ChildProcesses.SECRET;
 
     private final Host host;
     private final Output output;

@@ -1,5 +1,6 @@
 package dev.reseat.client;
 
+import dev.reseat.tunnel.ChildProcesses;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
@@ -17,9 +18,10 @@ final class PortOwner {
     static String of(int port) {
         try {
             Process lsof =
-                    new ProcessBuilder("lsof", "-nP", "-iTCP:" + port, "-sTCP:LISTEN", "-Fpc")
-                            .redirectError(ProcessBuilder.Redirect.DISCARD)
-                            .start();
+                    ChildProcesses.start(
+                            new ProcessBuilder(
+                                            "lsof", "-nP", "-iTCP:" + port, "-sTCP:LISTEN", "-Fpc")
+                                    .redirectError(ProcessBuilder.Redirect.DISCARD));
             try {
                 return lsof.waitFor(SECONDS, TimeUnit.SECONDS)
                         ? name(

@@ -1,5 +1,6 @@
 package dev.reseat.profile;
 
+import dev.reseat.tunnel.ChildProcesses;
 import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.TextFile;
 import dev.reseat.vault.Token;
@@ -97,7 +98,7 @@ record CliTokenHelper(String command) implements TokenHelper {
         builder.environment().put("VAULT_ADDR", server.value());
         builder.environment().put("BAO_ADDR", server.value());
         builder.redirectError(ProcessBuilder.Redirect.DISCARD);
-        Process helper = builder.start();
+        Process helper = ChildProcesses.start(builder);
         try {
             try (OutputStream to = helper.getOutputStream()) {
                 to.write(input.getBytes(StandardCharsets.UTF_8));

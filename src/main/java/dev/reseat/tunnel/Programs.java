@@ -122,7 +122,7 @@ final class Programs {
         try {
             // On Windows, a process without inherited streams gets a hidden console of its own,
             // which Ctrl+C doesn't reach.
-            Process process = builder.start();
+            Process process = ChildProcesses.start(builder);
             if (WINDOWS) {
                 process.getOutputStream().close();
             }

@@ -16,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -55,6 +56,17 @@ class ProgramsTest {
         List<String> arguments = List.of("a b", "$HOME", "*", "'; exit 3", "");
 
         assertEquals(arguments, output(programs.start("kubectl", arguments, Map.of(), true)));
+    }
+
+    @Test
+    void reseatsSecretStaysBehind() throws IOException {
+        user.install("kubectl", "echo \"$RESEAT_SECRET|$KUBECONFIG\"");
+        Map<String, String> environment = new HashMap<>(user.environment());
+        environment.putAll(Map.of("RESEAT_SECRET", "s.token", "KUBECONFIG", "mine"));
+
+        assertEquals(
+                List.of("|mine"),
+                output(new Programs(environment).start("kubectl", List.of(), Map.of(), true)));
     }
 
     @Test
