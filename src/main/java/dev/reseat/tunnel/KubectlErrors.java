@@ -1,8 +1,11 @@
 package dev.reseat.tunnel;
 
 import dev.reseat.tunnel.TunnelFailure.Kind;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /// Turns kubectl's error into one sentence. kubectl exits with 1 for every cause, so only its text tells them apart.
 ///
@@ -10,15 +13,49 @@ import java.util.regex.Pattern;
 /// @param right the verb and resource that the command needs first
 record KubectlErrors(String context, String namespace, String right) {
     private static final Pattern MISSING_POD = Pattern.compile("pods \"([^\"]+)\" not found");
-    private static final Pattern MISSING_HELPER = Pattern.compile("executable (\\S+) not found");
+
+    /// Finds a helper that isn't in `PATH` or at its path, or whose script or kubectl plugin has lost its program.
+    private static final Pattern MISSING_HELPER =
+            Pattern.compile(
+                    "executable (?!file )(.+?) (?:not found|failed with exit code 12[67]\\b)"
+                            + "|exec: fork/exec (.+?): (?:no such file|The system cannot find)"
+                            + "|unknown command \"(.+?)\" for \"kubectl\"");
+
+    private static final Pattern UNUSABLE_HELPER =
+            Pattern.compile("exec: fork/exec (.+?): (permission denied|exec format error)");
 
     TunnelFailure explain(String output) {
+        // The API server reports this of a kubelet, in words that otherwise mean itself or the
+        // login.
+        if (has(output, "error dialing backend")) {
+            return failure(
+                    Kind.NO_POD,
+                    "The API server of %s can’t reach the kubelet of this pod, so check the pod’s Kubernetes node.",
+                    output);
+        }
         Matcher helper = MISSING_HELPER.matcher(output);
         if (helper.find()) {
+            String name =
+                    IntStream.rangeClosed(1, helper.groupCount())
+                            .mapToObj(helper::group)
+                            .filter(Objects::nonNull)
+                            .collect(Collectors.joining());
+            String advice =
+                    has(name, "[/\\\\]")
+                            ? "correct its path in your kubeconfig"
+                            : "add its folder to PATH";
             return new TunnelFailure(
                     Kind.NO_PROGRAM,
-                    "kubectl can’t find its credential helper %s, so install it or add its folder to PATH."
-                            .formatted(helper.group(1)),
+                    "kubectl can’t find its credential helper %s, so install it or %s."
+                            .formatted(name, advice),
+                    output);
+        }
+        Matcher unusable = UNUSABLE_HELPER.matcher(output);
+        if (unusable.find()) {
+            return new TunnelFailure(
+                    Kind.NO_PROGRAM,
+                    "kubectl can’t start its credential helper %s (%s), so install it again."
+                            .formatted(unusable.group(1), unusable.group(2)),
                     output);
         }
         if (has(output, "standard input is not a terminal")) {

@@ -13,7 +13,7 @@ public final class TunnelFailure extends IOException {
         /// The login has expired, or was refused.
         LOGIN,
         NO_NAMESPACE,
-        /// The pod doesn't exist, or isn't running.
+        /// The pod doesn't exist, isn't running, or its kubelet doesn't answer.
         NO_POD,
         FORBIDDEN,
         /// The API server or the bastion doesn't answer.
