@@ -28,6 +28,7 @@ type pod struct {
 	Namespace, Name, UID string
 	Port, Target         int32 // the port inside the pod, and the loopback port that stands for it
 	Manifest             object
+	KubeletDown          bool
 }
 
 type state struct {
@@ -174,6 +175,10 @@ func (s server) routes() http.Handler {
 	// The WebSocket's GET has no route, so kubectl falls back to SPDY.
 	route("POST "+inside+"/pods/{pod}/portforward", "create", "pods/portforward",
 		withPod(func(w http.ResponseWriter, r *http.Request, p pod) {
+			if p.KubeletDown {
+				refuse(w, 500, "", "error dialing backend: dial tcp 127.0.0.1:10250: connect: connection refused")
+				return
+			}
 			portforward.ServePortForward(w, r, s, p.Name, p.UID, &portforward.V4Options{},
 				time.Hour, 30*time.Second, portforward.SupportedProtocols)
 		}))

@@ -27,7 +27,7 @@ final class Carrier implements AutoCloseable {
 
     private final @Nullable Tunnel tunnel;
     private Opener opener;
-    private @Nullable Open open;
+    private volatile @Nullable Open open;
     private @Nullable Pods pods;
     private int users;
 
@@ -43,6 +43,7 @@ final class Carrier implements AutoCloseable {
     private record Open(
             TunnelSockets.Entrance shared,
             Own own,
+            Runnable retry,
             Runnable close,
             @Nullable Pods pods,
             @Nullable Opener again) {}
@@ -77,10 +78,11 @@ final class Carrier implements AutoCloseable {
     }
 
     private static Open forwards(PodForwards forwards, Tunnel.Kubernetes to, ServerAddress server) {
-        Pods pods = new Pods(to, server.address(), forwards.pods());
+        Pods pods = new Pods(to, server.address(), forwards);
         return new Open(
                 host -> forwards.shared(pods.at(host)),
                 host -> forwards.own(pods.at(host)),
+                forwards::retry,
                 forwards::close,
                 pods,
                 null);
@@ -90,6 +92,7 @@ final class Carrier implements AutoCloseable {
         return new Open(
                 _ -> proxy.shared(),
                 _ -> proxy.own(),
+                proxy::retry,
                 proxy::close,
                 null,
                 () -> proxy(proxy.again()));
@@ -112,6 +115,11 @@ final class Carrier implements AutoCloseable {
             throw new TunnelFailure(TunnelFailure.Kind.CANCELED, "The connection was ended.");
         }
         return open;
+    }
+
+    /// Lets the next read start a helper process whose login has failed. Doesn't block.
+    void retry() {
+        Optional.ofNullable(open).map(Open::retry).ifPresent(Runnable::run);
     }
 
     Optional<Tunnel> tunnel() {

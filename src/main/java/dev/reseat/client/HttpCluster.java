@@ -157,6 +157,7 @@ final class HttpCluster implements Cluster {
     @Override
     public void forgetKept() {
         caches = caches.forgotten(clock);
+        connection.http().network().carrier().retry();
     }
 
     @Override

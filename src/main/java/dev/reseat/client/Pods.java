@@ -1,5 +1,6 @@
 package dev.reseat.client;
 
+import dev.reseat.tunnel.PodForwards;
 import dev.reseat.tunnel.TunnelFailure;
 import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.Tunnel;
@@ -9,18 +10,19 @@ import java.util.stream.Stream;
 import okhttp3.HttpUrl;
 
 /// Gives each pod of a cluster an address, such as `https://vault-1.prod.pod:8200`. Only a forward leads there. The connection's
-/// own address leads to one of the pods. Thread-safe.
+/// own address leads to the named pod, or to the next one if that is down. Thread-safe.
 final class Pods {
     private final Tunnel.Kubernetes tunnel;
     private final NodeAddress service;
+    private final PodForwards forwards;
     private final List<String> listed;
     private volatile int entry;
 
-    /// @param listed the pods that Kubernetes names; at least the entered one
-    Pods(Tunnel.Kubernetes tunnel, NodeAddress service, List<String> listed) {
+    Pods(Tunnel.Kubernetes tunnel, NodeAddress service, PodForwards forwards) {
         this.tunnel = tunnel;
         this.service = service;
-        this.listed = List.copyOf(listed);
+        this.forwards = forwards;
+        this.listed = forwards.pods();
     }
 
     List<String> listed() {
@@ -41,39 +43,43 @@ final class Pods {
         return new NodeAddress(base.scheme() + "://" + pod + suffix() + ":" + base.port());
     }
 
-    /// Finds the pod of a listed node. With host networking, only its cluster address has the pod's name. Other pods of the
-    /// namespace never get the token, whatever the cluster says.
+    /// Finds the pod of a listed node. With host networking, the node has its machine's host name, and its cluster address has the
+    /// pod's name or the machine's IP. Other pods of the namespace never get the token, whatever the cluster says.
     Optional<NodeAddress> of(String hostname, String clusterAddress) {
-        return Stream.of(hostname, clusterAddress.split("[.:]", 2)[0])
+        String host = clusterAddress.replaceFirst(":\\d+$", "").replaceAll("[\\[\\]]", "");
+        // Machines come first, because they can be named like pods.
+        return forwards.podOn(host)
+                .or(() -> forwards.podOn(hostname))
+                .or(() ->
+                        Stream.of(hostname, host.split("\\.", 2)[0])
+                                .filter(this::belongs)
+                                .findFirst())
                 .filter(this::belongs)
-                .findFirst()
                 .map(this::address);
     }
 
     private boolean belongs(String pod) {
         return listed.contains(pod)
-                || (Tunnel.Kubernetes.podProblem(pod).isEmpty()
-                        && set(pod).equals(set(tunnel.pod())));
-    }
-
-    /// The name of a pod's StatefulSet.
-    private static String set(String pod) {
-        return pod.replaceFirst("-\\d+$", "-");
+                || (Tunnel.Kubernetes.podProblem(pod).isEmpty() && tunnel.includes(pod));
     }
 
     /// Returns the pod that a host stands for.
     ///
-    /// @throws TunnelFailure for any other host, because addresses that the nodes publish are never dialed
+    /// @throws TunnelFailure for a pod of another cluster, and for any other host: addresses that nodes publish are never dialed
     String at(String host) throws TunnelFailure {
         if (host.equals(service.host())) {
             return listed.get(entry);
         }
         if (host.endsWith(suffix())) {
-            return host.substring(0, host.length() - suffix().length());
+            String pod = host.substring(0, host.length() - suffix().length());
+            if (belongs(pod)) {
+                return pod;
+            }
         }
         throw new TunnelFailure(
                 TunnelFailure.Kind.NO_POD,
-                "No pod in %s belongs to %s.".formatted(tunnel.namespace(), host));
+                "No pod of %s in %s belongs to %s."
+                        .formatted(tunnel.cluster(), tunnel.namespace(), host));
     }
 
     private String suffix() {

@@ -13,6 +13,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -23,6 +25,7 @@ final class Kubectl {
     private static final Duration LIMIT = Duration.ofSeconds(45);
 
     private static final int LONGEST_OUTPUT = 64 << 20;
+    private static final int USUAL_PODS = 5;
     private static final Pattern FORWARDING =
             Pattern.compile("Forwarding from 127\\.0\\.0\\.1:(\\d{1,5}) -> \\d+$");
 
@@ -86,7 +89,7 @@ final class Kubectl {
         return pods;
     }
 
-    /// Returns the cluster of the tunnel's pod; without the right to list, that pod alone.
+    /// Returns the cluster of the tunnel's pod, as far as the user may see its pods.
     Installation installation(Tunnel.Kubernetes tunnel) throws TunnelFailure {
         TunnelFailure.refuse(tunnel.problem());
         var errors = new KubectlErrors(tunnel.context(), tunnel.namespace(), "get pods");
@@ -97,16 +100,34 @@ final class Kubectl {
             if (e.kind() != Kind.FORBIDDEN) {
                 throw e;
             }
-            List<String> get =
-                    in(
-                            tunnel.context(),
-                            tunnel.namespace(),
-                            "get",
-                            "pod/" + tunnel.pod(),
-                            "--output=json");
-            pods = new PodList(json(get, errors));
+            pods = byName(tunnel, errors);
         }
         return pods.around(tunnel.pod()).orElseThrow(() -> errors.noPod(tunnel.pod(), ""));
+    }
+
+    /// Asks for the first pods of the StatefulSet too, so that there is another entry if the named pod is down.
+    private PodList byName(Tunnel.Kubernetes tunnel, KubectlErrors errors) throws TunnelFailure {
+        Stream<String> siblings =
+                Tunnel.Kubernetes.setOf(tunnel.pod()).stream()
+                        .flatMap(
+                                set -> IntStream.range(0, USUAL_PODS).mapToObj(i -> set + "-" + i));
+        try {
+            return get(tunnel, Stream.concat(Stream.of(tunnel.pod()), siblings), errors);
+        } catch (TunnelFailure e) {
+            if (e.kind() != Kind.FORBIDDEN) {
+                throw e;
+            }
+            // A role can name single pods.
+            return get(tunnel, Stream.of(tunnel.pod()), errors);
+        }
+    }
+
+    private PodList get(Tunnel.Kubernetes at, Stream<String> pods, KubectlErrors errors)
+            throws TunnelFailure {
+        List<String> get =
+                in(at.context(), at.namespace(), "get", "--ignore-not-found", "--output=json");
+        pods.distinct().forEach(pod -> get.add("pod/" + pod));
+        return new PodList(json(get, errors));
     }
 
     /// @param shared true to end a forward that has lost its pod or its API server, which kubectl doesn't always do

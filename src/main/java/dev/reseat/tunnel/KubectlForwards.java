@@ -5,20 +5,26 @@ import java.net.InetSocketAddress;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /// Keeps one `kubectl port-forward` for each pod. A forward to a replaced pod ends at its next connection, and is restarted.
 final class KubectlForwards implements PodForwards {
     private final Kubectl kubectl;
     private final Tunnel.Kubernetes tunnel;
-    private final List<Pod> pods;
+    private final List<String> names;
+    private final Set<String> tried = ConcurrentHashMap.newKeySet();
     private final LoginGate gate = new LoginGate(System::nanoTime);
     private final Map<String, SharedLine> shared = new HashMap<>();
+    private volatile List<Pod> pods;
     private boolean closed;
 
     private KubectlForwards(Kubectl kubectl, Tunnel.Kubernetes tunnel, List<Pod> pods) {
         this.kubectl = kubectl;
         this.tunnel = tunnel;
         this.pods = pods;
+        this.names = pods.stream().map(Pod::name).toList();
     }
 
     /// Finds the pods, which also lets a credential helper log in, and then starts all forwards without waiting for them.
@@ -35,7 +41,19 @@ final class KubectlForwards implements PodForwards {
 
     @Override
     public List<String> pods() {
-        return pods.stream().map(Pod::name).toList();
+        return names;
+    }
+
+    @Override
+    public Optional<String> podOn(String host) {
+        List<Pod> there = pods.stream().filter(pod -> pod.hosts().contains(host)).toList();
+        return there.size() == 1 ? Optional.of(there.getFirst().name()) : Optional.empty();
+    }
+
+    @Override
+    public synchronized void retry() {
+        gate.retry();
+        shared.values().forEach(SharedLine::retry);
     }
 
     @Override
@@ -58,8 +76,22 @@ final class KubectlForwards implements PodForwards {
                 _ ->
                         new SharedLine(
                                 "The forward to " + pod,
-                                () -> gate.forReads(() -> forward(pod, true)),
+                                () -> gate.forReads(() -> forReads(pod)),
                                 System::nanoTime));
+    }
+
+    /// Lists pods with host networking again when a forward restarts, because a replaced pod can be on another machine.
+    private Line forReads(String pod) throws TunnelFailure {
+        boolean again = !tried.add(pod);
+        Line line = forward(pod, true);
+        if (again && pods.stream().anyMatch(each -> !each.hosts().isEmpty())) {
+            try {
+                pods = kubectl.installation(tunnel).pods();
+            } catch (TunnelFailure _) {
+                // The forward works, and most pods return to their machine.
+            }
+        }
+        return line;
     }
 
     /// A pod that wasn't listed is taken to have the port of its siblings.

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /// Keeps starts from asking the user twice at once, or again and again. Each kubectl and ssh logs in by itself.
 ///
 /// Starts run one at a time, and in parallel only just after one has succeeded. After a failed login, starts for reads pause
-/// for a minute. After three they stop, until a start for a change succeeds or the user connects again.
+/// for a minute. After three they stop, until a start for a change succeeds or the user asks for another try.
 final class LoginGate {
     static final Duration FRESH = Duration.ofSeconds(10);
     static final Duration PAUSE = Duration.ofMinutes(1);
@@ -35,6 +35,11 @@ final class LoginGate {
     /// Never pauses, because the user has asked for the change.
     Line forChange(SharedLine.Start start) throws TunnelFailure {
         return pass(() -> noted(start));
+    }
+
+    /// Allows one more start for reads at once, because the user may have logged in again.
+    synchronized void retry() {
+        refusal = null;
     }
 
     synchronized void loggedIn() {
@@ -68,6 +73,10 @@ final class LoginGate {
         } catch (TunnelFailure e) {
             if (e.needsUser() && !Thread.currentThread().isInterrupted()) {
                 refused(e);
+            } else if (e.kind() == TunnelFailure.Kind.NO_POD) {
+                // The API server has taken the login. Other starts needn't wait for this pod's next
+                // try.
+                loggedIn();
             }
             throw e;
         }

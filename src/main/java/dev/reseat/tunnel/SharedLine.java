@@ -31,6 +31,7 @@ final class SharedLine implements AutoCloseable {
     private long nextStart;
     private boolean closed;
     private volatile boolean restarted;
+    private volatile @Nullable TunnelFailure lastCause;
 
     /// @param name such as "The forward to vault-0"
     SharedLine(String name, Start start, LongSupplier nanos) {
@@ -53,16 +54,29 @@ final class SharedLine implements AutoCloseable {
                             : line.get())
                     .local();
         } catch (TimeoutException _) {
-            throw new TunnelFailure(
-                    Kind.UNREACHABLE, name + " has ended, and hasn’t started again yet.");
+            // A start that fails slowly tells its cause to no read, so the next ones repeat it.
+            TunnelFailure cause = lastCause;
+            throw cause == null
+                    ? new TunnelFailure(
+                            Kind.UNREACHABLE, name + " has ended, and hasn’t started again yet.")
+                    : copy(cause);
         } catch (InterruptedException _) {
             throw TunnelFailure.interrupted();
         } catch (ExecutionException e) {
             if (e.getCause() instanceof TunnelFailure failure) {
-                throw new TunnelFailure(failure.kind(), failure.sentence(), failure.output());
+                throw copy(failure);
             }
             throw new IllegalStateException(e);
         }
+    }
+
+    private static TunnelFailure copy(TunnelFailure failure) {
+        return new TunnelFailure(failure.kind(), failure.sentence(), failure.output());
+    }
+
+    /// Ends the pause, so that the next read may start the line.
+    synchronized void retry() {
+        nextStart = Math.min(nextStart, nanos.getAsLong());
     }
 
     /// Starts the line unless it runs, is starting or must pause. Doesn't wait.
@@ -98,8 +112,13 @@ final class SharedLine implements AutoCloseable {
 
     private void run(CompletableFuture<Line> result) {
         try {
-            result.complete(start.start());
-        } catch (TunnelFailure | RuntimeException e) {
+            Line line = start.start();
+            lastCause = null;
+            result.complete(line);
+        } catch (TunnelFailure e) {
+            lastCause = e;
+            result.completeExceptionally(e);
+        } catch (RuntimeException e) {
             result.completeExceptionally(e);
         }
     }

@@ -57,6 +57,12 @@ final class SshLines implements SshProxy {
     }
 
     @Override
+    public void retry() {
+        gate.retry();
+        shared.retry();
+    }
+
+    @Override
     public SshProxy again() throws TunnelFailure {
         return open(ssh, bastion);
     }

@@ -16,6 +16,9 @@ public interface SshProxy extends AutoCloseable {
     /// Opens another proxy to this bastion, also after closing. Doesn't ask again for a passphrase that has worked.
     SshProxy again() throws TunnelFailure;
 
+    /// Ends the pauses after failed starts, so that the next read tries again. Doesn't block.
+    void retry();
+
     /// Ends the shared ssh, but no open [Line].
     @Override
     void close();

@@ -43,7 +43,7 @@ public interface Cluster extends AutoCloseable {
     void read(Consumer<ClusterSnapshot> partly);
 
     /// Clears data cached between full reads, such as the configuration of database connections. The next read requests all
-    /// of it.
+    /// of it, and starts a tunnel again whose login has failed. Doesn't block.
     void forgetKept();
 
     /// Reads the nodes now, each at its own address. The list is never empty if known. A node that was listed once stays in

@@ -12,13 +12,14 @@ public sealed interface Tunnel {
 
     /// Forwards of `kubectl`, one to each pod.
     ///
-    /// @param pod any pod of the cluster, such as `vault-0`; the others are found from it
+    /// @param pod the one to enter at, such as `vault-0`; the cluster is its StatefulSet
     record Kubernetes(String context, String namespace, String pod) implements Tunnel {
         /// A kubeconfig allows any text. Windows can't pass quotes and backslashes on safely.
         private static final Pattern CONTEXT = Pattern.compile("(?![-\\s])[^\\p{C}\"\\\\]{1,500}");
 
         private static final Pattern NAMESPACE =
                 Pattern.compile("[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?");
+        private static final Pattern MEMBER = Pattern.compile("(.+)-\\d+");
         private static final Pattern HOST = Pattern.compile("(.+)\\.[^.]+\\.pod");
         private static final Pattern POD = Pattern.compile("[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?");
 
@@ -27,6 +28,22 @@ public sealed interface Tunnel {
             return contextProblem(context)
                     .or(() -> namespaceProblem(namespace))
                     .or(() -> podProblem(pod));
+        }
+
+        /// Returns the StatefulSet that a pod's name tells: `vault` for `vault-0`. Empty for a name without an ordinal.
+        public static Optional<String> setOf(String pod) {
+            Matcher member = MEMBER.matcher(pod);
+            return member.matches() ? Optional.of(member.group(1)) : Optional.empty();
+        }
+
+        /// Names the cluster within its namespace: the StatefulSet, or the pod if it has none.
+        public String cluster() {
+            return setOf(pod).orElse(pod);
+        }
+
+        /// Returns true if a name is that of the entered pod, or of another one of its StatefulSet.
+        public boolean includes(String name) {
+            return name.equals(pod) || (setOf(name).isPresent() && setOf(name).equals(setOf(pod)));
         }
 
         /// Returns the host that stands for a pod in a node's address. No name server knows it.

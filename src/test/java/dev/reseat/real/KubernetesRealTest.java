@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.reseat.app.GuardedReload;
 import dev.reseat.reload.Verdict;
 import dev.reseat.servers.Await;
+import dev.reseat.servers.KubeStandIn;
 import dev.reseat.servers.NodeCertificate;
 import dev.reseat.servers.Product;
 import dev.reseat.servers.RealPlugins;
@@ -15,8 +16,13 @@ import dev.reseat.servers.RealServer;
 import dev.reseat.servers.SeparateJvm;
 import dev.reseat.servers.ServerNode;
 import dev.reseat.vault.Answer;
+import dev.reseat.vault.Node;
+import dev.reseat.vault.Part;
+import dev.reseat.vault.Tunnel;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -110,6 +116,74 @@ class KubernetesRealTest extends ThroughPods {
                     nodes(operator));
         } finally {
             pods.raft().revive();
+        }
+    }
+
+    @Test
+    void anUnreachableKubeletCostsOnlyItsOwnPod() {
+        ServerNode standby = pods.raft().standbys().getFirst();
+        pods.api().cutOff(standby.hostName());
+        Tunnel there =
+                new Tunnel.Kubernetes(
+                        KubeStandIn.CONTEXT, KubeStandIn.NAMESPACE, standby.hostName());
+        try (Operator operator =
+                Operator.through(
+                        user,
+                        NodeCertificate.trusting(pods.address(), there),
+                        pods.raft().rootToken())) {
+            List<Node> silent =
+                    Operator.known(operator.read().nodes()).stream()
+                            .filter(n -> n.trouble() != null)
+                            .toList();
+
+            assertEquals(List.of(standby.hostName()), silent.stream().map(Node::name).toList());
+            String words = silent.getFirst().troubled().orElseThrow().words();
+            assertTrue(words.contains("can’t reach the kubelet of this pod"), words);
+        } finally {
+            pods.api().cutOff();
+        }
+    }
+
+    @Test
+    void withHostNetworkingEachNodeIsShownOnce() {
+        Map<String, String> machines = new HashMap<>();
+        for (ServerNode node : pods.raft().nodes()) {
+            String pod = node.hostName().replace("vault", "bao");
+            pods.api().put(pod, Product.OPENBAO, "https", pods.port(node));
+            machines.put(pod, node.hostName());
+        }
+        pods.api().onMachines(machines);
+        Tunnel there = new Tunnel.Kubernetes(KubeStandIn.CONTEXT, KubeStandIn.NAMESPACE, "bao-0");
+        try (Operator operator =
+                Operator.through(
+                        user,
+                        NodeCertificate.trusting(pods.address(), there),
+                        pods.raft().rootToken())) {
+            assertEquals(ALL_WELL, nodes(operator));
+        } finally {
+            machines.keySet().forEach(pods.api()::delete);
+        }
+    }
+
+    @Test
+    void aRefreshByTheUserTriesANewLoginAtOnce() {
+        try (Operator operator = signIn()) {
+            assertEquals(ALL_WELL, nodes(operator));
+            pods.api().expireLogin();
+            pods.api().goAway();
+            user.awaitNoneRunning();
+            pods.api().comeBack();
+            Await.until(
+                    "the login is refused",
+                    () -> operator.cluster().readNodes().toString().contains("has expired"));
+            pods.api().renewLogin();
+            assertInstanceOf(Part.Unreadable.class, operator.cluster().readNodes());
+
+            operator.cluster().forgetKept();
+
+            assertEquals(ALL_WELL, nodes(operator));
+        } finally {
+            pods.api().renewLogin();
         }
     }
 

@@ -29,6 +29,8 @@ public final class KubeStandIn implements AutoCloseable {
     private final int port = LoopbackPorts.one();
     private final Map<String, Pod> pods = new TreeMap<>();
     private final Set<String> denied = new HashSet<>();
+    private final Set<String> cutOff = new HashSet<>();
+    private final Map<String, String> machines = new TreeMap<>();
     private String token = TOKEN;
     private @Nullable Process process;
 
@@ -95,7 +97,8 @@ public final class KubeStandIn implements AutoCloseable {
         return new Tunnel.Kubernetes(CONTEXT, NAMESPACE, "vault-0");
     }
 
-    /// Adds a pod as the Helm chart would. A pod of that name is replaced, so that its forwards end at their next connection.
+    /// Adds a pod as the Helm chart would, in the StatefulSet that its name tells. All sets belong to one release. A pod of that
+    /// name is replaced, so that its forwards end at their next connection.
     ///
     /// @param target the loopback port that stands for the pod's port 8200
     public synchronized void put(String pod, Product product, String scheme, int target) {
@@ -105,6 +108,20 @@ public final class KubeStandIn implements AutoCloseable {
 
     public synchronized void delete(String pod) {
         pods.remove(pod);
+        save();
+    }
+
+    /// Lets the API server fail to reach the kubelets of exactly these pods.
+    public synchronized void cutOff(String... names) {
+        cutOff.clear();
+        cutOff.addAll(List.of(names));
+        save();
+    }
+
+    /// Gives exactly these pods host networking, each on the machine of that name.
+    public synchronized void onMachines(Map<String, String> byPod) {
+        machines.clear();
+        machines.putAll(byPod);
         save();
     }
 
@@ -121,8 +138,19 @@ public final class KubeStandIn implements AutoCloseable {
         save();
     }
 
+    /// Accepts the user's token again.
+    public synchronized void renewLogin() {
+        token = TOKEN;
+        save();
+    }
+
     /// Lets kubectl log in by a credential helper, which first runs these lines of `sh`.
     public void useCredentialProgram(String lines) {
+        useCredentialProgram("kubelogin", lines);
+    }
+
+    /// Names the helper in the kubeconfig by another command, such as a path.
+    public void useCredentialProgram(String command, String lines) {
         String version = "client.authentication.k8s.io/v1";
         String answer =
                 JSON.writeValueAsString(
@@ -141,7 +169,7 @@ public final class KubeStandIn implements AutoCloseable {
                                 "apiVersion",
                                 version,
                                 "command",
-                                "kubelogin",
+                                command,
                                 "interactiveMode",
                                 "IfAvailable")));
     }
@@ -223,18 +251,18 @@ public final class KubeStandIn implements AutoCloseable {
                                 all)));
     }
 
-    private static Map<String, Object> state(String name, Pod pod) {
+    private Map<String, Object> state(String name, Pod pod) {
         boolean vault = pod.product() == Product.VAULT;
         String manifest =
                 """
                 {"apiVersion": "v1", "kind": "Pod",
                  "metadata": {"name": "%1$s", "namespace": "%2$s", "uid": "%3$s",
                    "labels": {"app.kubernetes.io/name": "%4$s", "app.kubernetes.io/instance": "vault", "component": "server"},
-                   "ownerReferences": [{"apiVersion": "apps/v1", "kind": "StatefulSet", "name": "vault", "uid": "1"}]},
-                 "spec": {"containers": [{"name": "%4$s",
+                   "ownerReferences": [{"apiVersion": "apps/v1", "kind": "StatefulSet", "name": "%7$s", "uid": "1"}]},
+                 "spec": {"hostNetwork": %8$s, "nodeName": "%9$s", "containers": [{"name": "%4$s",
                    "env": [{"name": "%5$s_ADDR", "value": "%6$s://127.0.0.1:8200"}],
                    "ports": [{"name": "%6$s", "containerPort": 8200}]}]},
-                 "status": {"phase": "Running"}}
+                 "status": {"phase": "Running", "podIP": "127.0.0.1"}}
                 """
                         .formatted(
                                 name,
@@ -242,7 +270,10 @@ public final class KubeStandIn implements AutoCloseable {
                                 pod.uid(),
                                 vault ? "vault" : "openbao",
                                 vault ? "VAULT" : "BAO",
-                                pod.scheme());
+                                pod.scheme(),
+                                Tunnel.Kubernetes.setOf(name).orElseThrow(),
+                                machines.containsKey(name),
+                                machines.getOrDefault(name, "worker"));
         return Map.of(
                 "namespace",
                 NAMESPACE,
@@ -254,6 +285,8 @@ public final class KubeStandIn implements AutoCloseable {
                 8200,
                 "target",
                 pod.target(),
+                "kubeletDown",
+                cutOff.contains(name),
                 "manifest",
                 JSON.readTree(manifest));
     }

@@ -42,9 +42,14 @@ public record PodCluster(RaftCluster raft, KubeStandIn api) implements AutoClose
         return NodeCertificate.trusting(address(), api.tunnel());
     }
 
+    /// The loopback port at which the forwards to a node end.
+    public int port(ServerNode node) {
+        return node.host().port();
+    }
+
     /// Lets the forwards to a node's pod end at another node, until the pod is put back.
     public void misroute(ServerNode node, ServerNode to) {
-        api.put(node.hostName(), raft.product(), node.announced().getScheme(), to.host().port());
+        api.put(node.hostName(), raft.product(), node.announced().getScheme(), port(to));
     }
 
     /// Deletes a node's pod, and starts the node in a new pod of the same name.

@@ -17,6 +17,8 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -89,28 +91,39 @@ class KubectlRealTest {
                 "http://vault.vault.svc:8200",
                 tunnels.addressOf(api.tunnel(), Prompts.NONE).value());
         try (PodForwards forwards = open()) {
-            assertEquals(List.of("vault-0"), forwards.pods());
+            assertEquals(List.of("vault-0", "vault-1"), forwards.pods());
             assertEquals("second here", Echo.askOnce(forwards.shared("vault-1")));
             assertFails(
                     Kind.NO_POD,
                     "There is no pod vault-7 in namespace vault of staging.",
                     () -> forwards.shared("vault-7"));
         }
+
+        api.delete("vault-0");
+        try (PodForwards forwards = open()) {
+            assertEquals(List.of("vault-1"), forwards.pods());
+        }
+        api.delete("vault-1");
+        assertFails(
+                Kind.NO_POD, "There is no pod vault-0 in namespace vault of staging.", this::open);
     }
 
     @Test
-    void aReplacedPodGetsANewForward() throws IOException {
+    void aReplacedPodGetsANewForwardAndIsFoundOnItsNewMachine() throws IOException {
+        api.onMachines(Map.of("vault-0", "worker-1"));
         try (PodForwards forwards = open()) {
             assertEquals(List.of("vault-0", "vault-1"), forwards.pods());
             InetSocketAddress before = forwards.shared("vault-0");
             assertEquals("first here", Echo.askOnce(before));
             assertEquals(before, forwards.shared("vault-0"));
 
+            api.onMachines(Map.of("vault-0", "worker-2"));
             api.put("vault-0", Product.OPENBAO, "http", second.port());
             assertEquals("cut", Echo.askOnce(before));
             Await.until("a new forward starts", () -> !port(forwards).equals(before));
 
             assertEquals("second here", Echo.askOnce(forwards.shared("vault-0")));
+            assertEquals(Optional.of("vault-0"), forwards.podOn("worker-2"));
         }
     }
 
@@ -217,6 +230,14 @@ class KubectlRealTest {
         assertFails(
                 Kind.NO_PROGRAM,
                 "kubectl can’t find its credential helper kubelogin, so install it or add its folder to PATH.",
+                this::open);
+
+        String gone = api.user().home().resolve("gone/aws").toString();
+        api.useCredentialProgram(gone, "");
+        assertFails(
+                Kind.NO_PROGRAM,
+                "kubectl can’t find its credential helper %s, so install it or correct its path in your kubeconfig."
+                        .formatted(gone),
                 this::open);
     }
 

@@ -60,4 +60,17 @@ class LoginGateTest {
     private Thread reading(SharedLine.Start start) {
         return Thread.startVirtualThread(new FutureTask<>(() -> gate.forReads(start)));
     }
+
+    @Test
+    void theUserGetsOneMoreTryAtOnce() throws TunnelFailure {
+        assertFails(Kind.LOGIN, "Expired.", () -> gate.forReads(this::expired));
+
+        gate.retry();
+        assertFails(Kind.LOGIN, "Expired.", () -> gate.forReads(this::expired));
+        assertFails(Kind.LOGIN, "Expired.", () -> gate.forReads(this::expired));
+        assertEquals(2, starts.get());
+
+        gate.retry();
+        assertTrue(gate.forReads(() -> new FakeLine(1)).alive());
+    }
 }

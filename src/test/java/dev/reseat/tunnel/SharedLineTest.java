@@ -58,6 +58,30 @@ class SharedLineTest {
             assertFails(Kind.NO_POD, "Gone.", shared::local);
         }
         assertEquals(SharedLine.BURST, starts.get());
+
+        shared.retry();
+        assertFails(Kind.NO_POD, "Gone.", shared::local);
+        assertEquals(SharedLine.BURST + 1, starts.get());
+    }
+
+    @Test
+    void repeatsTheLastCauseWhileTheNextStartHangs() {
+        CompletableFuture<Line> slow = new CompletableFuture<>();
+        AtomicInteger starts = new AtomicInteger();
+        SharedLine shared =
+                new SharedLine(
+                        "The forward",
+                        () -> {
+                            if (starts.incrementAndGet() == 1) {
+                                throw new TunnelFailure(Kind.NO_POD, "No kubelet.");
+                            }
+                            return slow.join();
+                        },
+                        now::get);
+
+        assertFails(Kind.NO_POD, "No kubelet.", shared::local);
+        assertFails(Kind.NO_POD, "No kubelet.", () -> shared.local(Duration.ZERO));
+        slow.complete(new FakeLine(1));
     }
 
     @Test
