@@ -56,6 +56,11 @@ class CommandHost implements Host {
     }
 
     @Override
+    public boolean outputLost() {
+        return StandardOutput.lost(windows());
+    }
+
+    @Override
     public Optional<Keyboard> keyboard() {
         return Terminal.console().map(Keys::new);
     }

@@ -1,6 +1,7 @@
 package dev.reseat.app;
 
 import dev.reseat.cli.Commands;
+import dev.reseat.cli.Help;
 import dev.reseat.cli.Nearest;
 import dev.reseat.session.ExitCode;
 import dev.reseat.tunnel.AskPassProgram;
@@ -25,7 +26,7 @@ public final class Main {
             AskPassProgram.main(args);
             return;
         }
-        String[] all = all(args);
+        String[] all = withHelpAsOption(all(args));
         if (all.length > 0 && Commands.NAMES.contains(all[0])) {
             System.exit(command(List.of(all)));
         }
@@ -40,6 +41,16 @@ public final class Main {
             StartFailure.tell("Reseat could not start: " + e, unattended(all));
             System.exit(ExitCode.STUCK);
         }
+    }
+
+    /// Accepts `help` and `help COMMAND`, as `vault` and `git` do.
+    private static String[] withHelpAsOption(String[] args) {
+        if (args.length == 0 || !args[0].equals("help")) {
+            return args;
+        }
+        return args.length > 1 && Commands.NAMES.contains(args[1])
+                ? new String[] {args[1], "--help"}
+                : new String[] {"--help"};
     }
 
     /// Runs a command. `packaging/train.sh` records several in one process, with `+` between them.
@@ -67,6 +78,10 @@ public final class Main {
                 .findFirst()
                 .map(name -> "Put the command first: reseat " + name + " …")
                 .or(() ->
+                        Help.insteadOf(args[0])
+                                .map(hint ->
+                                        "Begin with a command, such as reseat status. " + hint))
+                .or(() ->
                         Optional.of(args[0])
                                 .filter(word -> word.matches("[a-zA-Z]+"))
                                 .flatMap(word -> Nearest.to(word, Commands.NAMES))
@@ -86,6 +101,7 @@ public final class Main {
         try {
             CommandLine.ParseResult parsed = commandLine.parseArgs(args);
             if (parsed.isUsageHelpRequested()) {
+                Help.addEnvironment(commandLine);
                 Commands.NAMES.forEach(
                         name -> commandLine.addSubcommand(Commands.definition(name)));
             }

@@ -24,6 +24,12 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true,
         sortOptions = false,
         commandListHeading = "%nCommands:%n",
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  reseat status",
+            "  reseat reload --plugin corp-sso",
+            "  reseat reload --due --practice"
+        },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:Done, also if nothing is due.",

@@ -166,7 +166,7 @@ final class Change {
     /// Returns the exit code.
     int make(ReloadChoice choice, SecretValues secrets, Preparation preparation) throws Failure {
         ReloadPlan plan = session.plan(choice);
-        PlanText.print(plan, out);
+        PlanText.print(plan, options.dryRun, out);
         review(plan);
         boolean rehearses = rehearse && rehearsable(plan);
         if (options.dryRun) {
@@ -343,7 +343,7 @@ final class Change {
         last.get().doubt().ifPresent(doubts::add);
         session.read();
         ReloadPlan after = session.plan(plan.choice());
-        PlanText.checks(
+        PlanText.rehearsed(
                 after.checks().stream().filter(c -> !plan.checks().contains(c)).toList(), out);
         review(after);
         if (!after.steps().equals(plan.steps()) || !after.mounts().equals(plan.mounts())) {

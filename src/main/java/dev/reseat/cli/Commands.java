@@ -22,7 +22,11 @@ public final class Commands {
                     case "history" -> new HistoryCommand();
                     default -> throw new IllegalArgumentException("no command: " + name);
                 };
-        return new CommandLine(command).setExpandAtFiles(false);
+        CommandLine line = new CommandLine(command).setExpandAtFiles(false);
+        if (!(command instanceof HistoryCommand)) {
+            Help.addEnvironment(line);
+        }
+        return line;
     }
 
     /// Runs a command to its end, and returns its exit code.
@@ -36,7 +40,7 @@ public final class Commands {
         } catch (CommandLine.ParameterException e) {
             String help = " Try reseat " + arguments.getFirst() + " --help.";
             return new Output(host, arguments.contains("--json"))
-                    .fail(Failure.usage(explained(e) + help));
+                    .fail(Failure.usage(Help.explain(e) + help));
         }
         if (command.help) {
             line.setCommandName("reseat " + arguments.getFirst());
@@ -46,7 +50,7 @@ public final class Commands {
         Output output = new Output(host, command.json);
         try (Invocation call = new Invocation(host, output, command.data)) {
             try {
-                return command.run(call);
+                return delivered(command, command.run(call), host);
             } catch (Failure e) {
                 return output.fail(e);
             }
@@ -62,23 +66,15 @@ public final class Commands {
         }
     }
 
-    /// Never repeats the value of an unknown option, which may be a secret.
-    private static String explained(CommandLine.ParameterException e) {
-        if (!(e instanceof CommandLine.UnmatchedArgumentException unmatched)
-                || unmatched.getUnmatched().isEmpty()) {
-            return e.getMessage() + ".";
+    /// The output is all that a reading command does. A change keeps its code, so that no script repeats it.
+    private static int delivered(Subcommand command, int code, Host host) {
+        if (!host.outputLost()) {
+            return code;
         }
-        String word = unmatched.getUnmatched().getFirst().split("=", 2)[0];
-        if (!word.startsWith("-")) {
-            return "An argument belongs to no option.";
-        }
-        List<String> options =
-                e.getCommandLine().getCommandSpec().options().stream()
-                        .map(o -> o.longestName())
-                        .toList();
-        return "There is no option "
-                + word
-                + "."
-                + Nearest.to(word, options).map(name -> " Did you mean " + name + "?").orElse("");
+        host.err(
+                "Couldn’t write to standard output. Check where it leads, and the free space there.");
+        return command instanceof StatusCommand || command instanceof HistoryCommand
+                ? ExitCode.STUCK
+                : code;
     }
 }

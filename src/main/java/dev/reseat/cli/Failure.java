@@ -8,6 +8,8 @@ import java.util.Collection;
 public final class Failure extends Exception {
     private static final long serialVersionUID = 1;
 
+    private static final String OTHER_FOLDER = "For a history in another folder, add: --data DIR";
+
     /// The causes that aren't a [Refusal] of the session. Scripts contain these names: never change them.
     public enum Code {
         USAGE(ExitCode.USAGE),
@@ -54,7 +56,13 @@ public final class Failure extends Exception {
 
     /// @param advice a sentence that names an option; may be empty
     Failure(Refusal refusal, String advice) {
-        super((refusal.why() + " " + advice).strip());
+        super(
+                (refusal.why()
+                                + " "
+                                + (refusal.code() == Refusal.Code.NOT_RECORDED
+                                        ? OTHER_FOLDER
+                                        : advice))
+                        .strip());
         this.code = refusal.code().name();
         this.exitCode =
                 refusal.code() == Refusal.Code.NOT_RECORDED || refusal.code() == Refusal.Code.CLOSED

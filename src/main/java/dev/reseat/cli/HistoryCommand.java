@@ -69,7 +69,7 @@ final class HistoryCommand extends Subcommand {
         if (!origin.note().isEmpty()) {
             out.say("Ticket: " + origin.note());
         }
-        PlanText.print(stored.plan(), out);
+        PlanText.print(stored.plan(), false, out);
         RunText.print(stored.run(), false, out);
         return out.end(
                 Report.FORMAT,

@@ -29,6 +29,9 @@ public interface Host {
     /// Prints a line to standard error.
     void err(String line);
 
+    /// Returns true if standard output couldn't be written, except to a pipe that its reader has closed.
+    boolean outputLost();
+
     /// Returns empty unless standard input and standard output are a terminal.
     Optional<Keyboard> keyboard();
 

@@ -22,29 +22,43 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Finds what the user has named in a cluster. A name counts as wrong only if its list could be read. Pure.
 record Names(Assessment now) {
+    private static final Pattern COMMA = Pattern.compile("\\s*,\\s*");
 
     List<MountPath> mounts(List<String> typed) throws Failure {
         Map<String, MountPath> all = new LinkedHashMap<>();
         now.mounts().forEach(a -> all.put(a.mount().path().value(), a.mount().path()));
         Set<MountPath> found = new TreeSet<>();
-        for (String name : typed) {
-            String path = name.endsWith("/") ? name : name + "/";
-            MountPath mount = all.getOrDefault(path, all.get(HiddenCharacters.inName(path)));
-            if (mount == null) {
-                need(
-                        "the mount " + path,
-                        path.startsWith("auth/")
-                                ? now.snapshot().auths()
-                                : now.snapshot().secrets());
-                throw Failure.unknown("mount", path, all.keySet());
+        for (String text : typed) {
+            // A path can have a comma too.
+            boolean list = text.matches(".*[^,\\s].*") && mount(text, all).isEmpty();
+            for (String name : list ? COMMA.splitAsStream(text).toList() : List.of(text)) {
+                found.add(
+                        mount(name, all)
+                                .orElseThrow(
+                                        () -> Failure.unknown("mount", path(name), all.keySet())));
             }
-            found.add(mount);
         }
         return List.copyOf(found);
+    }
+
+    private Optional<MountPath> mount(String name, Map<String, MountPath> all) throws Failure {
+        String path = path(name);
+        MountPath mount = all.getOrDefault(path, all.get(HiddenCharacters.inName(path)));
+        if (mount == null) {
+            need(
+                    "the mount " + path,
+                    path.startsWith("auth/") ? now.snapshot().auths() : now.snapshot().secrets());
+        }
+        return Optional.ofNullable(mount);
+    }
+
+    private static String path(String name) {
+        return name.endsWith("/") ? name : name + "/";
     }
 
     /// Prefers a plugin that is mounted, because builtins of several types share names.

@@ -20,14 +20,15 @@ import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/// Prints a plan: its target, scope and changes, its requests, and every check with its code.
+/// Prints a plan: its target, scope and changes, its requests, and its checks with their codes.
 final class PlanText {
     /// Limits the rows of each list. The document has all.
     private static final int LISTED = 20;
 
     private PlanText() {}
 
-    static void print(ReloadPlan plan, Output out) {
+    /// @param passed true to print also the checks that have passed
+    static void print(ReloadPlan plan, boolean passed, Output out) {
         out.say("");
         out.say(Tone.STRONG, "Plan: " + RunName.of(plan));
         if (!plan.mounts().isEmpty()) {
@@ -52,9 +53,10 @@ final class PlanText {
                 plan.interrupted(),
                 m -> List.of(m.seenFrom(plan.origin().namespace())));
         list(out, "Requests", plan.steps(), s -> List.of((s.number() + 1) + ".", step(plan, s)));
-        if (!plan.checks().isEmpty()) {
+        List<Check> checks = plan.checks().stream().filter(c -> passed || !passed(c)).toList();
+        if (!checks.isEmpty()) {
             out.say("Checks");
-            checks(plan.checks(), out);
+            checks(checks, out);
         }
         out.say("");
     }
@@ -74,7 +76,17 @@ final class PlanText {
         }
     }
 
-    static void checks(List<Check> checks, Output out) {
+    /// Prints the checks that a rehearsal has added. Those that passed are its result.
+    static void rehearsed(List<Check> added, Output out) {
+        added.stream().filter(PlanText::passed).forEach(c -> out.say(c.text()));
+        checks(added.stream().filter(c -> !passed(c)).toList(), out);
+    }
+
+    private static boolean passed(Check check) {
+        return check.level() == Check.Level.PASS;
+    }
+
+    private static void checks(List<Check> checks, Output out) {
         for (Check check : checks) {
             Tone tone =
                     switch (check.level()) {

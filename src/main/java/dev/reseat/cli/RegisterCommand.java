@@ -35,7 +35,7 @@ import tools.jackson.databind.node.ArrayNode;
                 "Add a version of a plugin to the catalog. Copy its program to the servers first.",
         footer = {
             "  reseat register corp-sso_1.2.0_linux_amd64.zip --type auth --name corp-sso",
-            "  reseat register corp-sso.zip SHA256SUMS --name corp-sso --version v1.2.0 --env API_KEY --yes"
+            "  reseat register sso.zip SHA256SUMS --name sso --version v1.2.0 --env API_KEY"
         })
 final class RegisterCommand extends Subcommand {
     @Parameters(

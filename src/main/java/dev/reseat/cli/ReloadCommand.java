@@ -28,8 +28,8 @@ import picocli.CommandLine.Option;
         name = "reload",
         description = "Reload a plugin or mounts, or move them to a version, and check every node.",
         footer = {
-            "  reseat reload --plugin corp-sso --scope global",
-            "  reseat reload --mount billing/ --mount crm/ --to v1.2.0 --rehearse --ticket CHG-42 --yes",
+            "  reseat reload --plugin corp-sso",
+            "  reseat reload --mount billing/,crm/ --to v1.2.0 --rehearse --ticket CHG-42",
             "  reseat reload --due --dry-run",
             "  reseat reload --due --practice"
         })
@@ -46,7 +46,8 @@ final class ReloadCommand extends Subcommand {
             names = "--mount",
             order = 2,
             paramLabel = "PATH",
-            description = "Reload a mount, such as billing/ or auth/corp/. Repeat for more.")
+            description =
+                    "Reload a mount, such as billing/ or auth/corp/. Repeat for more, or separate them by commas.")
     List<String> mounts = new ArrayList<>();
 
     @Option(
@@ -88,7 +89,7 @@ final class ReloadCommand extends Subcommand {
             order = 11,
             paramLabel = "VERSION",
             description =
-                    "Set this version of the catalog first. If the plugin is pinned, the pin moves.")
+                    "Set this version of the catalog first. Mounts that run it already restart too. If the plugin is pinned, the pin moves.")
     @Nullable String version;
 
     @Option(

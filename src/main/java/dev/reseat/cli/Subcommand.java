@@ -9,7 +9,6 @@ import picocli.CommandLine.Option;
 @Command(
         sortOptions = false,
         abbreviateSynopsis = true,
-        usageHelpWidth = 100,
         optionListHeading = "%nOptions:%n",
         footerHeading = "%nExamples:%n")
 abstract class Subcommand {

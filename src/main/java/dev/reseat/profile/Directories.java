@@ -16,12 +16,17 @@ import org.jspecify.annotations.Nullable;
 /// @param settings small files with the user's preferences
 /// @param state journal, locks and logs
 public record Directories(Path home, Path settings, Path state) {
+    /// The home of a user who has none. Nothing can be created below it.
+    private static final Path NO_HOME = Path.of("/dev/null");
+
     /// Finds the folders of this system. Creates none.
     ///
     /// @param given one folder for everything; null for the system's usual ones
     /// @param system the property `os.name`
+    /// @param account the property `user.home`
     public static Directories of(
-            @Nullable Path given, String system, Map<String, String> environment, Path home) {
+            @Nullable Path given, String system, Map<String, String> environment, Path account) {
+        Path home = ownHome(account.toString(), environment);
         String os = system.toLowerCase(Locale.ROOT);
         // Java ignores HOME, the CLIs don't, not even on Windows. One that Java can't decode names
         // no folder.
@@ -46,6 +51,20 @@ public record Directories(Path home, Path settings, Path state) {
                 clis,
                 folder(environment, "XDG_CONFIG_HOME", home.resolve(".config")),
                 folder(environment, "XDG_STATE_HOME", home.resolve(".local/state")));
+    }
+
+    /// Returns the home for Reseat's own files. Java calls it `?` if the system doesn't list the user, as in containers.
+    ///
+    /// @param account the property `user.home`
+    public static Path ownHome(String account, Map<String, String> environment) {
+        return absolute(account)
+                .or(() -> absolute(environment.getOrDefault("HOME", "")))
+                .orElse(NO_HOME);
+    }
+
+    /// Returns true if history and log have no place, because the user has no home.
+    public boolean homeless() {
+        return state.startsWith(NO_HOME);
     }
 
     private static Path folder(Map<String, String> environment, String variable, Path usual) {

@@ -114,7 +114,9 @@ public final class EnvironmentOffer {
             }
             return new Sourced<>(file.toString(), set.from());
         } catch (FileSystemException e) {
-            complain("%s isn’t used: %s can’t be written.".formatted(set.from(), kept));
+            complain(
+                    "%s isn’t used: %s can’t be written. Name another folder with --data DIR."
+                            .formatted(set.from(), kept));
         } catch (IOException e) {
             complain(e.getMessage() + ".");
         }
