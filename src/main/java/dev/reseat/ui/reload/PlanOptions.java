@@ -110,6 +110,11 @@ public final class PlanOptions {
         meant = Set.of();
         earlier = List.of();
         restorePace();
+        // Both skip the canary.
+        target.set(BY_MOUNTS);
+        if (PACES.get(pace.get()) == Pace.TOGETHER) {
+            pace.set(PACES.indexOf(Choices.USUAL_PACE));
+        }
         change = Optional.empty();
         version.set(VersionOptions.Wanted.AS_SET);
         nodes.set(List.of());
@@ -129,6 +134,9 @@ public final class PlanOptions {
         List<PlannedMount> keptEarlier = earlier;
         Optional<ReloadTarget> keptChange = change;
         VersionOptions.Wanted keptVersion = version.get();
+        int keptTarget = target.get();
+        int keptPace = pace.get();
+        OptionalInt keptOwnPace = ownPace;
         int keptScope = scope.get();
         List<NodeAddress> keptNodes = nodes.get();
         return () -> {
@@ -136,6 +144,9 @@ public final class PlanOptions {
             earlier = keptEarlier;
             change = keptChange;
             version.set(keptVersion);
+            target.set(keptTarget);
+            pace.set(keptPace);
+            ownPace = keptOwnPace;
             scope.set(keptScope);
             unchecked = true;
             nodes.set(keptNodes);
@@ -143,8 +154,9 @@ public final class PlanOptions {
     }
 
     /// Resets the options once no mounts are selected. What a verdict offered also ends once other mounts are selected, because they
-    /// need not be down at the same nodes.
+    /// need not be down at the same nodes. So does a reload by name, because they belong to another plugin.
     void selected(Set<MountPath> mounts) {
+        target.set(BY_MOUNTS);
         change = Optional.empty();
         if (mounts.isEmpty() || !(meant.isEmpty() || meant.containsAll(mounts))) {
             reset();

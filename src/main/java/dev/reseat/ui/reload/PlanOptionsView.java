@@ -6,22 +6,22 @@ import dev.reseat.reload.ScopeWords;
 import dev.reseat.session.Scope;
 import dev.reseat.ui.kit.PanelWidgets;
 import dev.reseat.ui.kit.Segmented;
+import dev.reseat.ui.kit.SteadyChoice;
 import dev.reseat.ui.kit.Visibility;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.vault.Node;
+import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.ServerTraits.Standbys;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import javafx.scene.control.ChoiceBox;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
-import org.jspecify.annotations.Nullable;
 
 /// Shows what a plan reloads, its scope and its version. What can't be chosen stays in sight, disabled and with its reason. A
 /// sentence says the order, and unfolds the pace.
@@ -34,18 +34,13 @@ final class PlanOptionsView extends VBox {
     private final Label targetNote = note("reload-target-note");
     private final Segmented scope;
     private final Label scopeNote = note("reload-scope-note");
-    private final ChoiceBox<Node> node =
-            PanelWidgets.choice(
-                    "reload-node",
-                    List.of(),
-                    n -> Messages.text("reload.node.name", n.name(), n.role().label()));
+    private final SteadyChoice<NodeAddress> node = new SteadyChoice<>("reload-node", this::choose);
     private final Label onlyNode = PanelWidgets.words("");
     private final HBox nodeRow;
     private final VBox order;
     private final HBox how;
     private final VBox pacePart;
     private boolean unfolded;
-    private boolean showing;
 
     PlanOptionsView(ReloadModel model, VersionOptionsView version) {
         this.model = model;
@@ -68,11 +63,10 @@ final class PlanOptionsView extends VBox {
                         options.paceProperty());
         pace.label(texts("reload.oneFirst", "reload.oneAtATime", "reload.together"));
         pace.setMaxWidth(USE_PREF_SIZE);
-        node.setAccessibleText(Messages.text("reload.node"));
-        node.setOnAction(_ -> choose(node.getValue()));
-        HBox.setHgrow(node, Priority.ALWAYS);
+        node.control().setAccessibleText(Messages.text("reload.node"));
+        HBox.setHgrow(node.control(), Priority.ALWAYS);
         onlyNode.setId("reload-only-node");
-        nodeRow = row("reload.scope.node", node, onlyNode);
+        nodeRow = row("reload.scope.node", node.control(), onlyNode);
         order =
                 PanelWidgets.column(
                         "plan-order",
@@ -184,12 +178,10 @@ final class PlanOptionsView extends VBox {
         scopeNote.setText(String.join(" ", reasons));
     }
 
-    private void choose(@Nullable Node chosen) {
-        if (chosen != null && !showing) {
-            model.options()
-                    .nodesProperty()
-                    .set(chosen.active() ? List.of() : List.of(chosen.asked()));
-        }
+    /// Asks which node is active only now, because the lead may have moved while the list was open.
+    private void choose(NodeAddress chosen) {
+        boolean active = nodes().stream().anyMatch(n -> n.active() && n.asked().equals(chosen));
+        model.options().nodesProperty().set(active ? List.of() : List.of(chosen));
     }
 
     /// Names the node of a local reload. Only nodes that run plugins of their own can be chosen.
@@ -200,21 +192,19 @@ final class PlanOptionsView extends VBox {
             return;
         }
         List<Node> nodes = nodes();
-        Optional<Node> asked =
-                nodes.stream()
-                        .filter(n -> n.asked().equals(plan.nodes().getFirst().asked()))
-                        .findFirst();
+        NodeAddress asked = plan.nodes().getFirst().asked();
         boolean several =
                 plan.traits().standbys() == Standbys.ANSWER_FOR_THEMSELVES && nodes.size() > 1;
-        Visibility.show(node, several);
-        Visibility.show(onlyNode, !several || asked.isEmpty());
+        Visibility.show(node.control(), several);
+        Visibility.show(
+                onlyNode, !several || nodes.stream().noneMatch(n -> n.asked().equals(asked)));
         onlyNode.setText(ScopeWords.node(plan));
-        showing = true;
-        if (!node.getItems().equals(nodes)) {
-            node.getItems().setAll(nodes);
-        }
-        node.setValue(asked.orElse(null));
-        showing = false;
+        node.show(nodes.stream().map(PlanOptionsView::item).toList(), asked);
+    }
+
+    private static SteadyChoice.Item<NodeAddress> item(Node node) {
+        return new SteadyChoice.Item<>(
+                node.asked(), Messages.text("reload.node.name", node.name(), node.role().label()));
     }
 
     private List<Node> nodes() {

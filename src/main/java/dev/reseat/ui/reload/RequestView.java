@@ -139,7 +139,10 @@ public final class RequestView extends VBox {
         int steps = shown.steps().size();
         Step step = shown.steps().get(number);
         String request = step.asked().value() + "\n" + CopyAs.http(step.wire());
-        text.setText(request);
+        // Setting the same text would drop what the user has selected.
+        if (!request.equals(text.getText())) {
+            text.setText(request);
+        }
         text.setPrefRowCount(rows(request));
         List<String> needed = CopyAs.variables(step.wire());
         variables.setText(Messages.text("reload.copy.variables", String.join(", ", needed)));

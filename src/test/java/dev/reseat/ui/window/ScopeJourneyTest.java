@@ -10,6 +10,7 @@ import dev.reseat.fakes.FakeCluster;
 import dev.reseat.fakes.FakeRuns;
 import dev.reseat.fakes.FakeServices;
 import dev.reseat.fakes.SampleCluster;
+import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.Step;
@@ -19,11 +20,16 @@ import dev.reseat.ui.search.PaletteRow;
 import dev.reseat.vault.ClusterSnapshot;
 import dev.reseat.vault.MountPath;
 import dev.reseat.vault.Namespace;
+import dev.reseat.vault.Node;
 import dev.reseat.vault.ServerTraits;
 import dev.reseat.vault.signin.Environment;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import javafx.scene.control.ChoiceBox;
+import javafx.scene.control.TextArea;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
 
@@ -153,6 +159,104 @@ class ScopeJourneyTest {
         assertEquals(
                 "For Plugin, select exactly the mounts of one plugin.",
                 robot.text("#reload-target-note"));
+    }
+
+    private void reloadByName(WindowParts parts) {
+        QuickRobot.fire("#reload-target-plugin");
+        planned(parts, p -> p.choice().target() instanceof ReloadTarget.OfPlugin);
+    }
+
+    private void assertNextPlanHasACanary(WindowParts parts) {
+        select(parts, SampleWindow.THREE);
+        ReloadPlan next = plan(parts);
+        assertFalse(next.choice().target() instanceof ReloadTarget.OfPlugin);
+        assertEquals(Pace.CAREFUL, next.choice().pace());
+    }
+
+    private static ReloadPlan plan(WindowParts parts) {
+        return Toolkit.on(
+                () -> ((ReloadState.Planning) parts.reload().stateProperty().get()).plan());
+    }
+
+    @Test
+    void whatSkipsTheCanaryEndsWithClear() {
+        WindowParts parts = open(Example.BAO_2_7);
+        QuickRobot.fire("#reload-change");
+        QuickRobot.fire("#reload-pace-together");
+        planned(parts, p -> p.choice().pace() == Pace.TOGETHER);
+        reloadByName(parts);
+        QuickRobot.fire("#reload-clear");
+        assertNextPlanHasACanary(parts);
+    }
+
+    @Test
+    void aReloadByNameEndsWithItsSelectionAndItsCluster() {
+        WindowParts parts = open(Example.BAO_2_7);
+        reloadByName(parts);
+        select(parts, SampleWindow.THREE.subList(0, 2));
+        assertNextPlanHasACanary(parts);
+
+        reloadByName(parts);
+        robot.interact(() -> {
+            parts.shell().disconnect();
+            parts.shell().connect().signIn();
+        });
+        until(() ->
+                parts.shell().snapshots().shownProperty().get().isPresent()
+                        && !parts.shell().readingProperty().get());
+        assertNextPlanHasACanary(parts);
+    }
+
+    /// Shows the sample again with other nodes, and waits for the plan of it.
+    private void refresh(WindowParts parts, UnaryOperator<List<Node>> change) {
+        ClusterSnapshot before = sample(Example.BAO_2_7);
+        ClusterSnapshot now = before.withNodes(before.nodes().map(change));
+        parts.shell().snapshots().publish(now);
+        until(() ->
+                parts.shell()
+                                .snapshots()
+                                .shownProperty()
+                                .get()
+                                .orElseThrow()
+                                .snapshot()
+                                .nodes()
+                                .equals(now.nodes())
+                        && !parts.reload().planning());
+    }
+
+    @Test
+    void aRefreshLeavesTheOpenListOfNodesAlone() {
+        WindowParts parts = open(Example.BAO_2_7);
+        QuickRobot.fire("#reload-scope-local");
+        until(() -> robot.shows("#reload-node"));
+        ChoiceBox<?> list = robot.lookup("#reload-node").queryAs(ChoiceBox.class);
+        robot.interact(list::show);
+        List<?> seen = Toolkit.on(() -> List.copyOf(list.getItems()));
+        String third = Scope.inService(sample(Example.BAO_2_7)).get(2).name();
+
+        refresh(parts, all -> Stream.concat(all.stream().limit(1), all.stream().skip(2)).toList());
+
+        assertTrue(Toolkit.on(list::isShowing));
+        assertEquals(seen, Toolkit.on(() -> List.copyOf(list.getItems())));
+        robot.interact(() -> {
+            list.getSelectionModel().select(2);
+            list.hide();
+        });
+        planned(parts, p -> p.nodes().getFirst().name().equals(third));
+        assertEquals(seen.size() - 1, Toolkit.on(() -> list.getItems().size()));
+    }
+
+    @Test
+    void aRefreshKeepsWhatIsSelectedInTheRequest() {
+        WindowParts parts = open(Example.BAO_2_7);
+        QuickRobot.fire("#reload-steps-and-requests");
+        until(() -> robot.shows("#reload-request-text"));
+        TextArea request = robot.lookup("#reload-request-text").queryAs(TextArea.class);
+        robot.interact(() -> request.selectRange(0, 4));
+
+        refresh(parts, all -> all.subList(0, 4));
+
+        assertEquals("http", Toolkit.on(request::getSelectedText));
     }
 
     @Test
