@@ -12,11 +12,16 @@ import dev.reseat.screen.Eyes;
 import dev.reseat.screen.Shown;
 import dev.reseat.servers.BaoBinary;
 import dev.reseat.servers.Bastion;
+import dev.reseat.servers.DevServer;
 import dev.reseat.servers.LabPlugins;
+import dev.reseat.servers.NodeCertificate;
+import dev.reseat.servers.PluginInfo;
 import dev.reseat.servers.PodCluster;
+import dev.reseat.servers.Product;
 import dev.reseat.servers.RaftCluster;
 import dev.reseat.servers.RealPlugins;
 import dev.reseat.servers.RealServer;
+import dev.reseat.servers.ServerNode;
 import dev.reseat.servers.ServerSetUp;
 import dev.reseat.servers.UserPrograms;
 import dev.reseat.ui.reload.ReloadState;
@@ -24,10 +29,13 @@ import dev.reseat.ui.window.Pictures;
 import dev.reseat.ui.window.QuickRobot;
 import dev.reseat.ui.window.Toolkit;
 import dev.reseat.vault.Node;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import javafx.application.Platform;
+import javafx.scene.control.ComboBox;
 import javafx.scene.control.TextInputControl;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
@@ -59,6 +67,57 @@ class TunnelJourneyRealTest {
             person.click("#connect-trust");
             person.send();
             person.seeVerified();
+        }
+    }
+
+    @Test
+    void ofTwoClustersInOneReleaseOnlyTheNamedOneGetsTheToken() throws Exception {
+        try (PodCluster pods = PodCluster.start("journey-release", BaoBinary.standard());
+                DevServer transit = DevServer.start("journey-transit")) {
+            transit.install(LabPlugins.engine("v1.0.0"));
+            transit.setUp().mount("payments", LabPlugins.engine("v1.0.0"));
+            // It would take the login.
+            transit.api().post("auth/token/create", Map.of("id", "same-token")).ok();
+            pods.raft().api().post("auth/token/create", Map.of("id", "same-token")).ok();
+            pods.api()
+                    .put("transit-0", Product.OPENBAO, "http", transit.node().address().getPort());
+            PluginInfo untouched = transit.setUp().info("payments");
+            long audited = transit.node().audit().size();
+
+            try (Person person = new Person("journey-release", pods.api().user(), pods.raft())) {
+                person.click("#connect-way-kubernetes");
+                person.select("#connect-kubernetes-pod", "vault-1");
+                person.click("#connect-environment-staging");
+                person.enter("same-token");
+                person.click("#connect-trust");
+                person.send();
+                person.seeVerified();
+            }
+            reloadByCommandAtAPodThatIsGone(pods);
+
+            assertEquals(audited, transit.node().audit().size());
+            assertEquals(untouched, transit.setUp().info("payments"));
+        }
+    }
+
+    private void reloadByCommandAtAPodThatIsGone(PodCluster pods)
+            throws IOException, InterruptedException {
+        Path home = Files.createDirectories(folder.resolve("shell"));
+        CommandShell shell = new CommandShell(home, "", "");
+        shell.environment.put("RESEAT_SECRET", "same-token");
+        shell.environment.put("VAULT_CACERT", NodeCertificate.authority().toString());
+        Path own = pods.api().user().home();
+        shell.install(
+                "kubectl",
+                "env HOME='%s' sh -c 'test -z \"$RESEAT_SECRET\" && exec \"$0\" \"$@\"' '%s'"
+                        .formatted(own, own.resolve("bin/kubectl")));
+
+        shell.run(
+                "reseat reload --kube-pod vault-3 --mount payments --to v1.0.0 --yes --confirm staging/vault");
+
+        for (ServerNode node : pods.raft().nodes()) {
+            assertEquals(
+                    "v1.0.0", new ServerSetUp(pods.raft().api(node)).info("payments").version());
         }
     }
 
@@ -120,6 +179,14 @@ class TunnelJourneyRealTest {
             Eyes.until(selector, () -> Shown.look(selector).isPresent());
             robot.clickOn(selector);
             clicks++;
+        }
+
+        void select(String selector, String name) {
+            ComboBox<?> list = Toolkit.on(() -> (ComboBox<?>) Shown.look(selector).orElseThrow());
+            until(() -> list.getItems().contains(name));
+            robot.interact(list::show);
+            robot.interact(() -> list.getSelectionModel().select(list.getItems().indexOf(name)));
+            robot.interact(list::hide);
         }
 
         /// Puts a text where the focus is.
