@@ -7,6 +7,7 @@ import dev.reseat.reload.ConnectionResults;
 import dev.reseat.reload.ReloadRun;
 import dev.reseat.vault.CsvField;
 import dev.reseat.vault.PluginBuild;
+import dev.reseat.vault.Tunnel;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -27,15 +28,26 @@ final class CsvReport {
                     "time",
                     "why");
 
+    /// The last columns of a run in Kubernetes.
+    private static final List<String> PLACE = List.of("kubernetes context", "kubernetes namespace");
+
     private CsvReport() {}
 
     static String of(ReloadRun run) {
-        return Stream.concat(run.placedCells().map(CsvReport::line), connections(run))
-                .collect(Collectors.joining("", CsvField.line(HEAD), ""));
+        Tunnel.Kubernetes pods = run.plan().origin().kubernetes();
+        List<String> place = pods == null ? List.of() : List.of(pods.context(), pods.namespace());
+        String head = line(HEAD, pods == null ? List.of() : PLACE);
+        return Stream.concat(run.placedCells().map(CsvReport::fields), connections(run))
+                .map(fields -> line(fields, place))
+                .collect(Collectors.joining("", head, ""));
+    }
+
+    private static String line(List<String> fields, List<String> more) {
+        return CsvField.line(Stream.concat(fields.stream(), more.stream()).toList());
     }
 
     /// Only connections with trouble have a row, so that scripts which count mounts keep working.
-    private static Stream<String> connections(ReloadRun run) {
+    private static Stream<List<String>> connections(ReloadRun run) {
         return ConnectionResults.of(run).all().stream()
                 .filter(at -> at.result().down() || at.result().open())
                 .map(at -> {
@@ -44,35 +56,33 @@ final class CsvReport {
                             r.down()
                                     ? new CellState.Down(r.words())
                                     : new CellState.NotSeen(r.words());
-                    return CsvField.line(
-                            List.of(
-                                    r.connection().toString(),
-                                    at.node(),
-                                    state.word(),
-                                    "",
-                                    "",
-                                    r.version(),
-                                    "",
-                                    "",
-                                    "",
-                                    r.words().isEmpty() ? r.state().shown() : r.words()));
+                    return List.of(
+                            r.connection().toString(),
+                            at.node(),
+                            state.word(),
+                            "",
+                            "",
+                            r.version(),
+                            "",
+                            "",
+                            "",
+                            r.words().isEmpty() ? r.state().shown() : r.words());
                 });
     }
 
-    private static String line(ReloadRun.Placed placed) {
+    private static List<String> fields(ReloadRun.Placed placed) {
         Cell cell = placed.cell();
-        return CsvField.line(
-                List.of(
-                        placed.mount().path().value(),
-                        placed.node().name(),
-                        cell.state().word(),
-                        version(cell.before()),
-                        sha256(cell.before()),
-                        version(cell.seen()),
-                        sha256(cell.seen()),
-                        cell.evidence() == 0 ? "" : "" + cell.evidence(),
-                        cell.at() == null ? "" : cell.at().toString(),
-                        RunReports.why(cell.state())));
+        return List.of(
+                placed.mount().path().value(),
+                placed.node().name(),
+                cell.state().word(),
+                version(cell.before()),
+                sha256(cell.before()),
+                version(cell.seen()),
+                sha256(cell.seen()),
+                cell.evidence() == 0 ? "" : "" + cell.evidence(),
+                cell.at() == null ? "" : cell.at().toString(),
+                RunReports.why(cell.state()));
     }
 
     private static String version(@Nullable PluginBuild build) {

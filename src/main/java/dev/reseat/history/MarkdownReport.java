@@ -27,8 +27,10 @@ import dev.reseat.reload.StepState;
 import dev.reseat.reload.Verdict;
 import dev.reseat.reload.Verdicts;
 import dev.reseat.vault.Answer;
+import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.PluginBuild;
 import dev.reseat.vault.PluginErrorGuide;
+import dev.reseat.vault.Tunnel;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -116,7 +118,16 @@ final class MarkdownReport {
         fact("Ticket or note", words(origin.note()));
         fact("Done by", words(origin.by()));
         out.item("When: " + when());
-        out.item("Connection: " + words(origin.connection()) + ", " + address(origin.address()));
+        Tunnel.Kubernetes pods = origin.kubernetes();
+        if (pods == null) {
+            out.item(
+                    "Connection: " + words(origin.connection()) + ", " + address(origin.address()));
+        } else {
+            out.item("Connection: " + words(origin.connection()));
+            out.item("Kubernetes context: " + words(pods.context()));
+            out.item("Kubernetes namespace: " + words(pods.namespace()));
+            out.item("StatefulSet: " + words(pods.cluster()));
+        }
         fact("Cluster", words(origin.cluster()));
         out.item("Server: " + words(origin.traits().label()));
         out.item("Namespace: " + words(origin.namespace().label()));
@@ -124,6 +135,13 @@ final class MarkdownReport {
             out.item("Scope: " + words(ScopeWords.of(plan)));
         }
         out.item("Run: " + words(plan.id().value()));
+    }
+
+    /// Names a pod instead of the address that Reseat has invented for it.
+    private String shown(NodeAddress node) {
+        return plan.origin().kubernetes() == null
+                ? node.value()
+                : Tunnel.Kubernetes.podAt(node).map(pod -> "pod " + pod).orElse("one of the pods");
     }
 
     private void fact(String name, String value) {
@@ -280,7 +298,7 @@ final class MarkdownReport {
     }
 
     private String requested(ReloadEvent.Requested r) {
-        return words(r.request() + " to " + r.asked().value())
+        return words(r.request() + " to " + shown(r.asked()))
                 + ", answered "
                 + time.format(r.at())
                 + ": "
@@ -385,7 +403,7 @@ final class MarkdownReport {
                             + ": "
                             + words(step.wire().method() + " " + step.wire().path())
                             + " to "
-                            + address(step.asked().value())
+                            + address(shown(step.asked()))
                             + (at == null || state.neverLeft()
                                     ? ", not sent" + neverLeft(state) + "."
                                     : ", sent " + time.format(at) + ". " + answer(state)));

@@ -9,6 +9,7 @@ import dev.reseat.vault.Cluster;
 import dev.reseat.vault.Namespace;
 import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.ServerAddress;
+import dev.reseat.vault.Tunnel;
 import dev.reseat.vault.signin.Environment;
 import java.util.Comparator;
 import java.util.Optional;
@@ -69,6 +70,13 @@ public record Connection(
 
     public Connection owning(Set<NodeAddress> nodes) {
         return new Connection(cluster, name, environment, address, note, nodes, identity);
+    }
+
+    /// Empty unless the cluster is reached through Kubernetes.
+    public Optional<Tunnel.Kubernetes> kubernetes() {
+        return cluster.tunnel()
+                .filter(Tunnel.Kubernetes.class::isInstance)
+                .map(Tunnel.Kubernetes.class::cast);
     }
 
     /// Returns what the user has said about this cluster.

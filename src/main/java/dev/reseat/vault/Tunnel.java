@@ -41,6 +41,11 @@ public sealed interface Tunnel {
             return setOf(pod).orElse(pod);
         }
 
+        /// Names the cluster for people, such as `Kubernetes eu / secrets / vault`. Its address is invented, and equal in all contexts.
+        public String label() {
+            return "Kubernetes " + String.join(" / ", context, namespace, cluster());
+        }
+
         /// Returns true if a name is that of the entered pod, or of another one of its StatefulSet.
         public boolean includes(String name) {
             return name.equals(pod) || (setOf(name).isPresent() && setOf(name).equals(setOf(pod)));

@@ -16,10 +16,23 @@ import org.jspecify.annotations.Nullable;
 /// A kubectl with the contexts `eu` and `us`. Each has three pods without TLS in the namespace `secrets`. Starts no program.
 public final class FakeKubectl extends Tunnels {
     private final List<String> asked = new ArrayList<>();
+    private List<String> contexts = List.of("eu", "us");
+    private List<String> sets = List.of("bao");
     private @Nullable TunnelFailure listing;
 
     public FakeKubectl() {
         super(Map.of());
+    }
+
+    public FakeKubectl withContexts(String... names) {
+        contexts = List.of(names);
+        return this;
+    }
+
+    /// Puts these StatefulSets into the namespace `secrets`.
+    public FakeKubectl withSets(String... names) {
+        sets = List.of(names);
+        return this;
     }
 
     /// Fails to list namespaces and pods from now on.
@@ -36,7 +49,7 @@ public final class FakeKubectl extends Tunnels {
     @Override
     public List<String> contexts() {
         asked.add("contexts");
-        return List.of("eu", "us");
+        return contexts;
     }
 
     @Override
@@ -54,11 +67,17 @@ public final class FakeKubectl extends Tunnels {
     public List<Installation> installations(String context, String namespace, Prompts prompts)
             throws TunnelFailure {
         list("pods of " + context + "/" + namespace);
-        List<Pod> pods =
+        return namespace.equals("secrets")
+                ? sets.stream().map(FakeKubectl::set).toList()
+                : List.of();
+    }
+
+    private static Installation set(String name) {
+        return new Installation(
+                name,
                 IntStream.range(0, 3)
-                        .mapToObj(i -> new Pod("bao-" + i, true, "http", 8200))
-                        .toList();
-        return namespace.equals("secrets") ? List.of(new Installation("bao", pods)) : List.of();
+                        .mapToObj(i -> new Pod(name + "-" + i, true, "http", 8200))
+                        .toList());
     }
 
     private void list(String what) throws TunnelFailure {

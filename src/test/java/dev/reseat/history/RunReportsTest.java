@@ -49,6 +49,26 @@ class RunReportsTest {
     }
 
     @Test
+    void inKubernetesReportsNameContextAndNamespaceAndNoInventedAddress() {
+        String context = "arn:aws:eks:eu-west-1:111122223333:cluster/prod";
+        Journal.Stored run =
+                new Journal.Stored(KubernetesSample.in(context, Samples.plan()), List.of());
+
+        String page = render(run, ReportFormat.MARKDOWN);
+        assertTrue(
+                page.contains(
+                        "- Kubernetes context: " + context + "\n- Kubernetes namespace: secrets\n"),
+                page);
+        assertTrue(page.contains(" to pod bao-0"), page);
+        assertFalse(page.contains(".svc") || page.contains(".pod"), page);
+        List<String> rows = render(run, ReportFormat.CSV).lines().toList();
+        assertTrue(
+                rows.getFirst()
+                        .endsWith("\"why\",\"kubernetes context\",\"kubernetes namespace\""));
+        assertTrue(rows.getLast().endsWith("\"" + context + "\",\"secrets\""));
+    }
+
+    @Test
     void csvHasALineForEachCellWithItsEvidence() {
         List<String> lines = List.of(render(RUN, ReportFormat.CSV).split("\r\n", -1));
         assertEquals(1 + 8 + 1, lines.size());

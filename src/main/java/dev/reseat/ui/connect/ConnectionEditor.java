@@ -1,5 +1,6 @@
 package dev.reseat.ui.connect;
 
+import dev.reseat.profile.ConnectionName;
 import dev.reseat.profile.KeychainSecrets;
 import dev.reseat.profile.SavedConnection;
 import dev.reseat.ui.state.OpenWindows;
@@ -198,9 +199,16 @@ final class ConnectionEditor {
                 stored.route().direct()
                         && !used.route().direct()
                         && stored.cluster().matches(used.cluster());
-        if (stored.equals(used)
-                || !saved.all().contains(stored)
-                || !(stored.sharesHost(used) || rerouted)) {
+        boolean other = !stored.sharesHost(used) && !rerouted;
+        if (other && used.route().kubernetes() && used.name().equals(stored.name())) {
+            // That name tells another context or cluster.
+            return ConnectionName.suggested(
+                    new NodeAddress(used.address()),
+                    used.route(),
+                    saved.all(),
+                    form.contexts().get());
+        }
+        if (other || stored.equals(used) || !saved.all().contains(stored)) {
             return used.name();
         }
         String name = saved.replace(stored, used).name();

@@ -23,9 +23,13 @@ final class FieldRow extends Pane {
 
     /// Creates a field with its label above.
     static VBox field(String name, Node input) {
+        return PanelWidgets.column("field", label(name, input), input);
+    }
+
+    static Label label(String name, Node input) {
         Label label = PanelWidgets.words(name, "muted");
         label.setLabelFor(input);
-        return PanelWidgets.column("field", label, input);
+        return label;
     }
 
     /// Creates an input for a text. Enter signs in.

@@ -8,7 +8,6 @@ import dev.reseat.ui.kit.PanelWidgets;
 import dev.reseat.ui.kit.Visibility;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.vault.Namespace;
-import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.signin.AuthMethod;
 import dev.reseat.vault.signin.Environment;
 import java.util.Arrays;
@@ -18,6 +17,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javafx.beans.Observable;
+import javafx.beans.binding.Bindings;
 import javafx.scene.Node;
 import javafx.scene.control.ChoiceBox;
 import javafx.scene.control.Separator;
@@ -70,7 +70,8 @@ final class FoldedFields extends VBox {
 
     private Region naming() {
         TextField name = FieldRow.input(model, "connect-name", form.name());
-        form.address().subscribe(typed -> name.setPromptText(NodeAddress.typed(typed).shownHost()));
+        name.promptTextProperty()
+                .bind(Bindings.createStringBinding(form::suggestedName, form.parts()));
         // only the practice cluster uses the environment for practice
         List<Environment> environments =
                 Arrays.stream(Environment.values()).filter(e -> e != Environment.PRACTICE).toList();

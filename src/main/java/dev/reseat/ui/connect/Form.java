@@ -2,6 +2,7 @@ package dev.reseat.ui.connect;
 
 import dev.reseat.profile.ConnectionAccess;
 import dev.reseat.profile.ConnectionMistake;
+import dev.reseat.profile.ConnectionName;
 import dev.reseat.profile.EnteredSecrets;
 import dev.reseat.profile.EnvironmentSecrets;
 import dev.reseat.profile.MissingField;
@@ -88,6 +89,9 @@ public final class Form {
     private Environment guessed = Environment.PRODUCTION;
     private final Map<Tunnel, NodeAddress> located = new HashMap<>();
     private SavedRoute way = route.typed();
+
+    /// The contexts that kubectl has listed last.
+    private final ObjectProperty<List<String>> contexts = new SimpleObjectProperty<>(List.of());
 
     /// The address that was typed before Kubernetes replaced it.
     private String ownAddress = "";
@@ -286,12 +290,25 @@ public final class Form {
             typed.remove("proxy");
             typed.computeIfPresent("otherAddresses", (_, text) -> way.kubernetes() ? "" : text);
         }
+        if (way.kubernetes() && name.get().isBlank()) {
+            typed.put("name", suggestedName());
+        }
         typed.put("environment", environment.get().label());
         typed.put("method", method.get().id());
         typed.put("readOnly", String.valueOf(readOnly.get()));
         typed.put("keepSecret", String.valueOf(keepSecret.get() && canKeep()));
         typed.put("headers", extras.headers().namesProperty().get());
         return typed;
+    }
+
+    /// Returns the name that the connection gets if the user types none.
+    String suggestedName() {
+        return ConnectionName.suggested(
+                NodeAddress.typed(address.get()), route.typed(), saved.all(), contexts.get());
+    }
+
+    ObjectProperty<List<String>> contexts() {
+        return contexts;
     }
 
     /// Returns true if the same secrets can be used again.
@@ -423,7 +440,7 @@ public final class Form {
         return keepSecret;
     }
 
-    /// Name of the connection; empty for that of the host.
+    /// Name of the connection; empty for [#suggestedName()].
     StringProperty name() {
         return name;
     }

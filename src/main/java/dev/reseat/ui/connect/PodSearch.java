@@ -60,6 +60,7 @@ final class PodSearch {
                 tunnels::contexts,
                 all -> {
                     contexts.set(all);
+                    form.contexts().set(all);
                     if (route.context().get().isBlank() && all.isEmpty()) {
                         say(Messages.text("connect.kubernetes.noContext"), Tone.ATTENTION);
                         return;

@@ -5,6 +5,7 @@ import dev.reseat.ui.kit.Lazy;
 import dev.reseat.ui.kit.PanelWidgets;
 import dev.reseat.ui.kit.Segmented;
 import dev.reseat.ui.text.Messages;
+import dev.reseat.vault.ContextName;
 import dev.reseat.vault.ServerAddress;
 import dev.reseat.vault.Tunnel;
 import dev.reseat.vault.signin.Environment;
@@ -12,11 +13,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import javafx.beans.binding.Bindings;
 import javafx.beans.property.IntegerProperty;
 import javafx.beans.property.SimpleIntegerProperty;
 import javafx.beans.property.StringProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
+import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
@@ -126,35 +129,53 @@ final class RouteFields extends VBox {
         return field;
     }
 
+    /// The context has a line of its own, because providers' names differ only at their ends.
     private Node kubernetes() {
         PodSearch search = model.pods();
-        return new FieldRow(
+        NameChoice context =
                 name(
                         "context",
-                        Messages.text("connect.kubernetes.context"),
                         route.context(),
                         search.contexts(),
                         search::contextChanged,
-                        Tunnel.Kubernetes::contextProblem),
+                        Tunnel.Kubernetes::contextProblem);
+        NameChoice namespace =
                 name(
                         "namespace",
-                        Messages.text("connect.kubernetes.namespace"),
                         route.namespace(),
                         search.namespaces(),
                         search::namespaceChanged,
-                        Tunnel.Kubernetes::namespaceProblem),
+                        Tunnel.Kubernetes::namespaceProblem);
+        NameChoice pod =
                 name(
                         "pod",
-                        Messages.text("connect.kubernetes.pod"),
                         route.pod(),
                         search.pods(),
                         search::podChanged,
-                        Tunnel.Kubernetes::podProblem));
+                        Tunnel.Kubernetes::podProblem);
+        Label label = FieldRow.label("", context);
+        label.textProperty()
+                .bind(
+                        Bindings.createStringBinding(
+                                this::contextLabel, route.context(), model.form().contexts()));
+        return new VBox(
+                getSpacing(),
+                PanelWidgets.column("field", label, context),
+                new FieldRow(
+                        FieldRow.field(Messages.text("connect.kubernetes.namespace"), namespace),
+                        FieldRow.field(Messages.text("connect.kubernetes.pod"), pod)));
     }
 
-    private Node name(
+    /// Adds the telling part of a long name, which even a whole line can cut off.
+    private String contextLabel() {
+        String context = route.context().get().strip();
+        String telling = ContextName.telling(context, model.form().contexts().get());
+        return Messages.text("connect.kubernetes.context")
+                + (telling.equals(context) ? "" : " · " + telling);
+    }
+
+    private NameChoice name(
             String id,
-            String label,
             StringProperty value,
             ObservableValue<List<String>> offered,
             Runnable changed,
@@ -164,7 +185,7 @@ final class RouteFields extends VBox {
         choice.setPlaceholder(PanelWidgets.muted(Messages.text("connect.kubernetes.none")));
         choice.setOnShowing(_ -> model.pods().beginOnce());
         errors.check(choice, value, () -> problem.apply(value.get().strip()));
-        return FieldRow.field(label, choice);
+        return choice;
     }
 
     /// Unfolded, because no address tells where a tunnel leads.

@@ -20,6 +20,7 @@ public final class ConfirmRehearsalView extends Overlay {
     private final ReloadModel model;
     private final Label title = PanelWidgets.words("", "overlay-title");
     private final EnvironmentBadge environment = new EnvironmentBadge();
+    private final KubernetesLine place = new KubernetesLine();
     private final Label about = PanelWidgets.words("");
     private final NameField name = new NameField("rehearsal-confirm-name");
     private final Button send;
@@ -45,6 +46,7 @@ public final class ConfirmRehearsalView extends Overlay {
         ask(
                 new VBox(
                         PanelWidgets.row("overlay-heading", title, environment),
+                        place,
                         about,
                         name,
                         PanelWidgets.row("reload-buttons", PanelWidgets.space(), cancel, send)));
@@ -63,6 +65,7 @@ public final class ConfirmRehearsalView extends Overlay {
         title.setText(Messages.text("reload.rehearse.confirm.title", what));
         about.setText(Messages.text("reload.rehearse.about", what));
         connection.ifPresent(c -> environment.show(c.environment()));
+        place.show(connection);
         name.askFor(connection);
         name.input().clear();
         allow();

@@ -25,6 +25,7 @@ public final class ConfirmView extends Overlay {
     private final ReloadModel model;
     private final Label title = PanelWidgets.words("", "overlay-title");
     private final EnvironmentBadge environment = new EnvironmentBadge();
+    private final KubernetesLine place = new KubernetesLine();
     private final CardStack body = new CardStack("reload-part", () -> {});
     private final NameField guard = new NameField("reload-confirm-name");
     private final TextField typed = guard.input();
@@ -72,7 +73,7 @@ public final class ConfirmView extends Overlay {
         unseen.setWrapText(true);
         unseen.selectedProperty().bindBidirectional(model.unseenAcceptedProperty());
         model.unseenAcceptedProperty().addListener((_, _, _) -> allow());
-        VBox card = new VBox(heading, scroll, unseen, noted, guard, buttons);
+        VBox card = new VBox(heading, place, scroll, unseen, noted, guard, buttons);
         ask(card);
         model.stateProperty().subscribe((ReloadState now) -> show(now));
     }
@@ -108,6 +109,7 @@ public final class ConfirmView extends Overlay {
         Optional<Connection> connection = model.connectionProperty().get();
         title.setText(Messages.text("reload.confirm.title", PlanWords.action(plan)));
         connection.ifPresent(c -> environment.show(c.environment()));
+        place.show(connection);
         body.show(PlanCards.confirmation(plan, outdated));
         unseen.setText(PlanWords.unseen(plan));
         Visibility.show(unseen, !plan.unseen().isEmpty());

@@ -1,5 +1,6 @@
 package dev.reseat.ui.window;
 
+import dev.reseat.profile.SavedConnection;
 import dev.reseat.session.Connection;
 import dev.reseat.ui.refresh.LiveModel;
 import dev.reseat.ui.refresh.LiveState;
@@ -8,6 +9,7 @@ import dev.reseat.ui.state.CurrentSnapshot;
 import dev.reseat.ui.state.SnapshotAge;
 import dev.reseat.vault.Assessment;
 import java.time.Clock;
+import java.util.List;
 import java.util.Optional;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
@@ -18,6 +20,7 @@ final class HeaderAndStatus {
     private final LiveModel live;
     private final Clock clock;
     private final ReadOnlyObjectProperty<Optional<Connection>> connection;
+    private final List<SavedConnection> saved;
     private final ReadOnlyObjectWrapper<Optional<HeaderFacts>> header =
             new ReadOnlyObjectWrapper<>(Optional.empty());
     private final ReadOnlyObjectWrapper<StatusFacts> status =
@@ -29,7 +32,9 @@ final class HeaderAndStatus {
             ReadOnlyObjectProperty<Optional<Connection>> connection,
             CurrentSnapshot snapshots,
             LiveModel live,
+            List<SavedConnection> saved,
             Clock clock) {
+        this.saved = saved;
         this.connection = connection;
         this.snapshots = snapshots;
         this.live = live;
@@ -62,10 +67,12 @@ final class HeaderAndStatus {
         Optional<Assessment> shown = shown();
         Optional<Connection> to = connection.get();
         LiveState state = live.stateProperty().get();
+        List<String> contexts = saved.stream().map(s -> s.route().context()).toList();
         header.set(
                 to.flatMap(c ->
-                        shown.map(
-                                a -> HeaderFacts.of(c, a, state.tokenRefused(), clock.instant()))));
+                        shown.map(a ->
+                                HeaderFacts.of(
+                                        c, contexts, a, state.tokenRefused(), clock.instant()))));
         words.set(
                 shown.filter(_ -> to.isPresent())
                         .map(a ->

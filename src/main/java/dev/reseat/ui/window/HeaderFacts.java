@@ -8,6 +8,7 @@ import dev.reseat.ui.text.NodeBadge;
 import dev.reseat.ui.text.Tone;
 import dev.reseat.vault.Assessment;
 import dev.reseat.vault.ClusterSnapshot;
+import dev.reseat.vault.ContextName;
 import dev.reseat.vault.Node;
 import dev.reseat.vault.ServerTraits;
 import dev.reseat.vault.TokenFacts;
@@ -23,6 +24,7 @@ import java.util.Optional;
 ///
 /// @param product product and version, with a reason if the version is not fully known
 /// @param note the user's own text about the connection; may be empty
+/// @param place context and namespace in Kubernetes, with their whole names as the tooltip; empty elsewhere
 /// @param limits what is special about the connection, such as being read-only
 /// @param lamps one per node, with its name and state as the tooltip
 /// @param nodes the number of nodes, and of those in trouble
@@ -31,6 +33,7 @@ import java.util.Optional;
 record HeaderFacts(
         String name,
         String note,
+        Optional<BadgeText> place,
         Environment environment,
         List<BadgeText> limits,
         String namespace,
@@ -42,8 +45,13 @@ record HeaderFacts(
     private static final Duration SOON = Duration.ofMinutes(10);
 
     /// @param refused true if the refresh state says already that the token has ended
+    /// @param contexts those of the saved connections
     static HeaderFacts of(
-            Connection connection, Assessment assessment, boolean refused, Instant now) {
+            Connection connection,
+            List<String> contexts,
+            Assessment assessment,
+            boolean refused,
+            Instant now) {
         ClusterSnapshot snapshot = assessment.snapshot();
         List<Node> nodes = snapshot.nodes().known().orElse(List.of());
         List<BadgeText> lamps = nodes.stream().map(n -> lamp(n, assessment)).toList();
@@ -52,6 +60,7 @@ record HeaderFacts(
         return new HeaderFacts(
                 connection.name(),
                 connection.note(),
+                connection.kubernetes().map(to -> place(to, contexts)),
                 connection.environment(),
                 limits(connection, nodes),
                 snapshot.namespace().label(),
@@ -68,6 +77,11 @@ record HeaderFacts(
         return trouble == 0 ? nodes : Messages.text("shell.nodes.trouble", trouble);
     }
 
+    private static BadgeText place(Tunnel.Kubernetes to, List<String> contexts) {
+        String context = ContextName.telling(to.context(), contexts);
+        return new BadgeText(context + " / " + to.namespace(), Tone.NEUTRAL, to.label());
+    }
+
     private static List<BadgeText> limits(Connection connection, List<Node> nodes) {
         List<BadgeText> limits = new ArrayList<>();
         if (connection.cluster().readOnly()) {
@@ -78,7 +92,7 @@ record HeaderFacts(
                             Messages.text("shell.readOnly.about")));
         }
         // kubectl encrypts the whole way into a pod
-        boolean forwarded = connection.cluster().tunnel().orElse(null) instanceof Tunnel.Kubernetes;
+        boolean forwarded = connection.kubernetes().isPresent();
         if (!forwarded
                 && (connection.address().unencrypted()
                         || nodes.stream()

@@ -38,6 +38,7 @@ final class HeaderView extends HBox {
     private final WindowModel model;
     private final Label name = new Label();
     private final Label note = PanelWidgets.label("", "muted");
+    private final Label place = PanelWidgets.label("", "muted");
     private final EnvironmentBadge environment = new EnvironmentBadge();
     private final HBox limits = new HBox(6);
     private final Button namespace = new Button();
@@ -63,12 +64,14 @@ final class HeaderView extends HBox {
     /// @param popovers opened by buttons of the header
     HeaderView(WindowModel model, Node panelButton, Label panelWords, Popovers popovers) {
         this.model = model;
-        this.givesWay = List.of(note, product, token, panelWords, nodes, lamps, down);
+        this.givesWay = List.of(note, product, token, panelWords, nodes, place, lamps, down);
         // a hidden part doesn't request a layout itself when its text changes
-        Stream.of(note, product, panelWords, token, nodes, down)
+        Stream.of(note, place, product, panelWords, token, nodes, down)
                 .forEach(words -> words.textProperty().subscribe(this::requestLayout));
         this.live = new LivePill(() -> model.live().pauseOrGoOn());
         getStyleClass().add("header");
+        place.setId("shell-place");
+        place.setMinWidth(USE_PREF_SIZE);
         namespace.setId("shell-namespace");
         namespace.setMnemonicParsing(false);
         namespace.getStyleClass().setAll("namespace", "code");
@@ -90,6 +93,7 @@ final class HeaderView extends HBox {
         getChildren()
                 .setAll(
                         chip(),
+                        place,
                         namespace,
                         nodePart,
                         product,
@@ -150,15 +154,17 @@ final class HeaderView extends HBox {
                         .filter(c -> !givesWay.contains(c) && !c.equals(nodePart))
                         .mapToDouble(c -> c.minWidth(-1) + getSpacing())
                         .sum();
+        // The place takes its room from product and token first.
+        double room = shown.contains(place) && shown.contains(token) ? 2 * LETTERS : LETTERS;
         return always
-                + letters(name)
-                + letters(namespace)
+                + letters(name, room)
+                + letters(namespace, room)
                 + shown.stream().mapToDouble(part -> part.prefWidth(-1) + getSpacing()).sum();
     }
 
     /// Returns the width for a few letters, beyond the minimum width.
-    private static double letters(Labeled words) {
-        double some = Math.min(words.prefWidth(-1), LETTERS * words.getFont().getSize());
+    private static double letters(Labeled words, double room) {
+        double some = Math.min(words.prefWidth(-1), room * words.getFont().getSize());
         return Math.max(0, some - words.minWidth(-1));
     }
 
@@ -194,6 +200,8 @@ final class HeaderView extends HBox {
     private void show(HeaderFacts facts) {
         name.setText(facts.name());
         note.setText(facts.note());
+        place.setText(facts.place().map(BadgeText::word).orElse(""));
+        PanelWidgets.explain(place, facts.place().map(BadgeText::why).orElse(""));
         environment.show(facts.environment());
         limits.getChildren().setAll(facts.limits().stream().map(HeaderView::badge).toList());
         boolean others = model.navigation().namespaces().offered();
@@ -221,6 +229,7 @@ final class HeaderView extends HBox {
     private static String all(HeaderFacts facts) {
         return Stream.of(
                         Optional.of(facts.name()),
+                        facts.place().map(BadgeText::why),
                         Optional.of(facts.note()),
                         Optional.of(facts.product().word()),
                         Optional.of(facts.nodes()),

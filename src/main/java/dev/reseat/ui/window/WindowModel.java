@@ -76,7 +76,12 @@ public final class WindowModel {
                                 host.notifications()
                                         .say(Messages.text("shell.entry", entry.value())));
         this.facts =
-                new HeaderAndStatus(session.connectionProperty(), snapshots, session.live(), clock);
+                new HeaderAndStatus(
+                        session.connectionProperty(),
+                        snapshots,
+                        session.live(),
+                        host.connections().all(),
+                        clock);
         this.changes = new ChangesModel(snapshots, host);
         this.connect = new ConnectModel(signIn, offer, practice, host, this::connected);
         this.copies = new CopyModel(snapshots, session.connectionProperty(), practice, host);

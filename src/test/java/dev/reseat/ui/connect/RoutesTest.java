@@ -78,6 +78,49 @@ class RoutesTest {
         assertFalse(model.saved().changedProperty().get());
     }
 
+    private String signInAt(String context, String pod) {
+        ConnectModel model = screen.model();
+        model.saved().create();
+        model.reachThrough(SavedRoute.KUBERNETES);
+        model.form().route().context().set(context);
+        model.form().route().pod().set(pod);
+        signIn(model);
+        return screen.made().getLast().name();
+    }
+
+    @Test
+    void newConnectionsAreNamedAfterWhatTellsThemApart() {
+        String prod = "arn:aws:eks:eu-west-1:111122223333:cluster/payments-prod";
+        String test = "arn:aws:eks:eu-west-1:111122223333:cluster/payments-test";
+        kubectl.withContexts(prod, test).withSets("bao", "transit");
+
+        assertEquals("payments-prod", signInAt(prod, "bao-0"));
+        assertEquals("payments-test", signInAt(test, "bao-0"));
+        assertEquals("payments-prod/transit", signInAt(prod, "transit-0"));
+        assertEquals("payments-prod", signInAt(prod, "bao-0"));
+    }
+
+    @Test
+    void aSavedConnectionKeepsTheNameOfItsAddress() {
+        save("kubernetes");
+
+        signIn(screen.model());
+
+        assertEquals("127.0.0.1", screen.made().getFirst().name());
+    }
+
+    @Test
+    void anotherContextInASavedConnectionDoesNotRunUnderItsName() {
+        SavedConnection saved = save("kubernetes");
+        ConnectModel model = screen.model();
+
+        model.form().route().context().set("eu");
+        signIn(model);
+
+        assertEquals("eu", screen.made().getFirst().name());
+        assertEquals(saved, screen.saved());
+    }
+
     @Test
     void withoutTheRightToListNamespaceAndPodAreTyped() {
         kubectl.failing(TunnelFailure.Kind.FORBIDDEN, "You may not list.", "");

@@ -12,6 +12,7 @@ import dev.reseat.fakes.FakeSignIn;
 import dev.reseat.fakes.HandClock;
 import dev.reseat.fakes.PastRun;
 import dev.reseat.fakes.SampleCluster;
+import dev.reseat.profile.SavedConnection;
 import dev.reseat.reload.Journal;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.screen.Shown;
@@ -106,6 +107,24 @@ final class SampleWindow {
                 new SampleWindow(
                         cluster, FakeSignIn.to(cluster), Pictures.OFFER, past, new FakeKubectl());
         window.shell.connect().environmentProperty().set(environment);
+        window.shell.connect().signIn();
+        return window.go(Screen.MOUNTS);
+    }
+
+    /// Connected with the first of these saved connections.
+    static SampleWindow through(FakePast past, SavedConnection... saved) {
+        FakeCluster cluster = new FakeCluster(SampleCluster.reachable());
+        saved[0].route().tunnel().ifPresent(cluster::through);
+        SampleWindow window =
+                new SampleWindow(
+                        cluster,
+                        FakeSignIn.to(cluster),
+                        EnvironmentDefaults.NOTHING,
+                        past,
+                        new FakeKubectl());
+        List.of(saved).forEach(window.shell.services().connections()::add);
+        window.shell.connect().select(saved[0]);
+        window.shell.connect().form().secret().set("s.token");
         window.shell.connect().signIn();
         return window.go(Screen.MOUNTS);
     }

@@ -19,7 +19,6 @@ import dev.reseat.ui.text.VerdictBadge;
 import dev.reseat.vault.Assessment;
 import dev.reseat.vault.EntrySource;
 import dev.reseat.vault.PluginType;
-import dev.reseat.vault.Tunnel;
 import dev.reseat.vault.signin.Environment;
 import java.nio.file.Path;
 import java.util.List;
@@ -190,8 +189,11 @@ public final class NewVersionModel {
     }
 
     boolean inPods() {
-        return connection.get().flatMap(c -> c.cluster().tunnel()).orElse(null)
-                instanceof Tunnel.Kubernetes;
+        return connection.get().flatMap(Connection::kubernetes).isPresent();
+    }
+
+    Optional<Connection> connection() {
+        return connection.get();
     }
 
     /// Returns the connection whose name the user has to type. Empty if there is none, or nothing is sent.

@@ -17,6 +17,7 @@ import dev.reseat.ui.kit.PanelWidgets;
 import dev.reseat.ui.kit.SteadyCaret;
 import dev.reseat.ui.kit.TextClipboard;
 import dev.reseat.ui.kit.Visibility;
+import dev.reseat.ui.reload.KubernetesLine;
 import dev.reseat.ui.reload.NameField;
 import dev.reseat.ui.reload.PlanCards;
 import dev.reseat.ui.reload.version.NewVersionModel.Subject;
@@ -52,6 +53,7 @@ public final class NewVersionView extends Overlay {
     private final TextField image = field("version-image");
     private final TextArea arguments = area("version-arguments");
     private final TextArea variables = area("version-variables");
+    private final KubernetesLine place = new KubernetesLine();
     private final NameField name = new NameField("version-confirm-name");
     private final Button choose;
     private final Button register;
@@ -113,6 +115,7 @@ public final class NewVersionView extends Overlay {
         VBox card =
                 new VBox(
                         title,
+                        place,
                         body,
                         name,
                         PanelWidgets.row(
@@ -192,6 +195,7 @@ public final class NewVersionView extends Overlay {
             return;
         }
         title.setText(Messages.text("version.title", subject.get().name()));
+        place.show(model.connection());
         body.setVvalue(0);
         showState();
         open();

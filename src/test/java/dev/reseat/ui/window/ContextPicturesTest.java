@@ -1,0 +1,89 @@
+package dev.reseat.ui.window;
+
+import static dev.reseat.ui.window.Gallery.picture;
+import static dev.reseat.ui.window.Gallery.small;
+
+import dev.reseat.fakes.FakeCluster;
+import dev.reseat.fakes.FakeKubectl;
+import dev.reseat.fakes.FakePast;
+import dev.reseat.fakes.FakeSignIn;
+import dev.reseat.fakes.SampleCluster;
+import dev.reseat.profile.SavedConnection;
+import dev.reseat.vault.signin.EnvironmentDefaults;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestFactory;
+
+/// Two Kubernetes contexts with the same release, whose connections an earlier Reseat has named.
+@Tag("pictures")
+class ContextPicturesTest {
+    private static final String ADDRESS = "http://bao.secrets.svc:8200";
+    private static final String PROD = "arn:aws:eks:eu-west-1:111122223333:cluster/payments-prod";
+    private static final String TEST = "arn:aws:eks:eu-west-1:111122223333:cluster/payments-test";
+
+    private static SavedConnection saved(String name, String context) {
+        return SavedConnection.of(
+                Map.of(
+                        "name",
+                        name,
+                        "address",
+                        ADDRESS,
+                        "reachedThrough",
+                        "kubernetes",
+                        "kubernetesContext",
+                        context,
+                        "kubernetesNamespace",
+                        "secrets",
+                        "kubernetesPod",
+                        "bao-0"));
+    }
+
+    private static SampleWindow before() {
+        SampleWindow window =
+                SampleWindow.before(
+                        FakeSignIn.to(new FakeCluster(SampleCluster.full())),
+                        EnvironmentDefaults.NOTHING,
+                        new FakeKubectl().withContexts(PROD, TEST));
+        window.shell.services().connections().add(saved("payments-test", TEST));
+        return window;
+    }
+
+    private static SampleWindow connected() {
+        FakePast past = new FakePast();
+        return SampleWindow.through(
+                past, saved("bao.secrets.svc 2", PROD), saved("bao.secrets.svc", TEST));
+    }
+
+    @TestFactory
+    Stream<DynamicTest> pictures() {
+        Consumer<SampleWindow> kubernetes = w -> w.press("#connect-way-kubernetes");
+        Consumer<SampleWindow> review = w -> w.review(SampleWindow.THREE);
+        String whole = "Kubernetes " + PROD + " / secrets / bao";
+        return Stream.of(
+                picture(
+                        "context-fields",
+                        ContextPicturesTest::before,
+                        kubernetes,
+                        "Context · payments-prod"),
+                small(
+                        "context-fields",
+                        ContextPicturesTest::before,
+                        kubernetes,
+                        "Context · payments-prod"),
+                picture(
+                        "context-header",
+                        ContextPicturesTest::connected,
+                        _ -> {},
+                        "payments-prod / secrets"),
+                small(
+                        "context-header",
+                        ContextPicturesTest::connected,
+                        _ -> {},
+                        "payments-prod / secrets"),
+                picture("context-confirm", ContextPicturesTest::connected, review, whole),
+                small("context-confirm", ContextPicturesTest::connected, review, whole));
+    }
+}
