@@ -44,7 +44,6 @@ final class Change {
 
     private final Invocation call;
     private final Output out;
-    private final ClusterOptions where;
     private final ApprovalOptions options;
     private final Session session;
     private final List<Doubt> doubts = new ArrayList<>();
@@ -58,11 +57,9 @@ final class Change {
         void run() throws Failure;
     }
 
-    private Change(
-            Invocation call, ClusterOptions where, ApprovalOptions options, Session session) {
+    private Change(Invocation call, ApprovalOptions options, Session session) {
         this.call = call;
         this.out = call.output();
-        this.where = where;
         this.options = options;
         this.session = session;
         this.now = call.read(session);
@@ -75,7 +72,7 @@ final class Change {
         Session session = call.connect(where, !options.dryRun);
         // Overrides the window's switch, which the user of a command doesn't see.
         session.connection().cluster().allowLogs(options.logs || call.practice().isPresent());
-        return new Change(call, where, options, session);
+        return new Change(call, options, session);
     }
 
     Assessment now() {
@@ -134,7 +131,12 @@ final class Change {
                                     origin.namespace().label());
             throw new Failure(
                     new Refusal(Refusal.Code.OTHER_CLUSTER, why),
-                    call.practice().isPresent() ? "A practice cluster ends with its command." : "");
+                    call.practice().isPresent()
+                            ? "A practice cluster ends with its command."
+                            : origin.namespace().equals(cluster().namespace())
+                                    ? ""
+                                    : "Use: --namespace "
+                                            + call.quoted(ShellCommand.word(origin.namespace())));
         }
         if (run.verdict().isEmpty()) {
             throw new Failure(
@@ -370,7 +372,7 @@ final class Change {
             after.run()
                     .checkedAgain()
                     .ifPresent(check -> out.say(EventWords.checkedAgain(check, run.plan())));
-            new NextCommands(call, where, options, rehearse, askedPace, after).print();
+            new NextCommands(call, options, rehearse, askedPace, after).print();
         }
         boolean saved = Report.deliver(call, new Journal.Stored(run.plan(), all), options.report);
         boolean whole = done && covers(run.plan());

@@ -1,15 +1,39 @@
 package dev.reseat.cli;
 
+import dev.reseat.profile.EnvironmentOffer;
+import dev.reseat.session.Connection;
+import dev.reseat.vault.Namespace;
+import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.ServerAddress;
+import dev.reseat.vault.Tunnel;
+import dev.reseat.vault.signin.EnvironmentDefaults.Sourced;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/// The options that name a cluster. Without any, the environment does.
+/// The options that name a cluster and a namespace in it. Without any, the environment does.
 final class ClusterOptions {
+    @Option(
+            names = "--address",
+            order = 68,
+            paramLabel = "URL",
+            description =
+                    "The server. Refused if VAULT_ADDR names another, because the token belongs to that one.")
+    @Nullable String address;
+
+    @Option(
+            names = "--namespace",
+            order = 69,
+            paramLabel = "PATH",
+            description =
+                    "Work in this namespace, whatever VAULT_NAMESPACE or the saved connection says. / is the root.")
+    @Nullable String serverNamespace;
+
     @Option(
             names = "--connection",
             order = 70,
@@ -74,32 +98,78 @@ final class ClusterOptions {
         return context != null || namespace != null || pod != null;
     }
 
+    Optional<Namespace> namedNamespace() {
+        return Optional.ofNullable(serverNamespace).map(Namespace::new);
+    }
+
+    /// Returns the environment with the options in place of their variables.
+    Map<String, String> over(Map<String, String> environment) throws Failure {
+        Sourced<String> set = EnvironmentOffer.address(environment);
+        if (address != null
+                && set != null
+                && !NodeAddress.typed(address).equals(NodeAddress.typed(set.value()))) {
+            throw Failure.usage(
+                    "--address is %s, but %s is %s, and your token goes only there. Set that variable and the token for the server that you mean."
+                            .formatted(
+                                    NodeAddress.typed(address),
+                                    set.from(),
+                                    NodeAddress.typed(set.value())));
+        }
+        Map<String, String> all = new HashMap<>(environment);
+        if (address != null && set == null) {
+            all.put("BAO_ADDR", address);
+        }
+        if (serverNamespace != null) {
+            all.put("BAO_NAMESPACE", serverNamespace);
+        }
+        return all;
+    }
+
     void check() throws Failure {
-        if (Stream.of(connection != null, kubernetes(), practice != null)
+        if (Stream.of(address != null, connection != null, kubernetes(), practice != null)
                         .filter(given -> given)
                         .count()
                 > 1) {
-            throw Failure.usage("Use only one of --connection, --kube-… and --practice.");
+            throw Failure.usage(
+                    "Use only one of --address, --connection, --kube-… and --practice.");
         }
         if (badDay != null && practice == null) {
             throw Failure.usage("--bad-day needs --practice.");
         }
-        for (String address : trusted) {
-            Optional<String> problem = ServerAddress.problemWith(address);
-            if (problem.isPresent()) {
-                throw Failure.usage("--trust-node: " + problem.get());
-            }
+        // An unset variable in a script must not mean the root.
+        if (serverNamespace != null && !serverNamespace.matches("(?!.*://)\\S+")) {
+            throw Failure.usage(
+                    "--namespace needs a path without blanks, such as team/app, or / for the root.");
+        }
+        if (address != null) {
+            check("--address", address);
+        }
+        for (String node : trusted) {
+            check("--trust-node", node);
         }
     }
 
-    /// Adds the options with which another command reaches the same cluster.
-    void repeatIn(ShellCommand command) {
-        command.option("--connection", connection)
-                .option("--kube-context", context)
-                .option("--kube-namespace", namespace)
-                .option("--kube-pod", pod)
-                .flag("--allow-http", allowHttp);
-        trusted.forEach(address -> command.option("--trust-node", address));
+    private static void check(String option, String typed) throws Failure {
+        Optional<String> problem = ServerAddress.problemWith(typed);
+        if (problem.isPresent()) {
+            throw Failure.usage(option + ": " + problem.get());
+        }
+    }
+
+    /// Adds the options with which another command reaches the same cluster and namespace. They include what variables and the
+    /// kubeconfig have decided, because these may differ where it is pasted.
+    void repeatIn(ShellCommand command, Connection reached) {
+        if (connection != null) {
+            command.option("--connection", connection);
+        } else if (reached.cluster().tunnel().orElse(null) instanceof Tunnel.Kubernetes pods) {
+            command.option("--kube-context", pods.context())
+                    .option("--kube-namespace", pods.namespace())
+                    .option("--kube-pod", pod);
+        } else if (practice == null) {
+            command.option("--address", reached.address());
+        }
+        command.namespace(reached.cluster().namespace()).flag("--allow-http", allowHttp);
+        trusted.forEach(node -> command.option("--trust-node", node));
         // Without it, a command that is pasted after an exercise would reach a real cluster.
         command.flag("--practice", "".equals(practice))
                 .option("--practice", "".equals(practice) ? null : practice)

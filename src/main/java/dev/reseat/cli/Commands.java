@@ -62,7 +62,9 @@ public final class Commands {
                             Failure.Code.DEFECT,
                             "Reseat failed: "
                                     + e
-                                    + ". See its log, and reseat history for what was sent."));
+                                    + ". See its log, and for what was sent: "
+                                    + new ShellCommand(host.windows(), command.data, "history")
+                                            .text()));
         }
     }
 

@@ -20,6 +20,8 @@ import dev.reseat.tunnel.ChildProcesses;
 import dev.reseat.tunnel.Installation;
 import dev.reseat.tunnel.TunnelFailure;
 import dev.reseat.tunnel.Tunnels;
+import dev.reseat.vault.ExtraHeaders;
+import dev.reseat.vault.Namespace;
 import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.ServerAddress;
 import dev.reseat.vault.Token;
@@ -40,6 +42,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /// Signs in to the cluster that the options name. Blocks.
 final class Connector {
@@ -53,7 +56,8 @@ final class Connector {
     private final EnvironmentOffer environment;
     private final Questions questions;
 
-    Connector(Invocation call, Directories folders, ClusterOptions options, Remembered memory) {
+    Connector(Invocation call, Directories folders, ClusterOptions options, Remembered memory)
+            throws Failure {
         this.host = call.host();
         this.output = call.output();
         this.folders = folders;
@@ -61,7 +65,7 @@ final class Connector {
         this.memory = memory;
         this.environment =
                 new EnvironmentOffer(
-                        host.environment(),
+                        options.over(host.environment()),
                         folders.home(),
                         host.defaults(),
                         folders.certificates());
@@ -104,6 +108,9 @@ final class Connector {
                             .formatted(folders.connectionsFile()));
         }
         SavedConnection used = chosen(saved, offer);
+        if (options.connection != null && options.serverNamespace == null) {
+            tellOtherNamespace(used, offer.namespace());
+        }
         ConnectionAccess access = access(used, offer);
         Entrance entrance =
                 new Entrance(
@@ -111,24 +118,81 @@ final class Connector {
                         new KnownClusters(saved, memory),
                         used,
                         options.connection != null);
-        try {
-            KeychainSecrets kept = new KeychainSecrets(host.keychain());
-            ServerAddress server = kept.complete(access.server(), used);
-            Entrance.Entered in = enter(entrance, server, kept.complete(access.login(), used));
-            // A mark that comes from a saved connection asks for that one's name.
-            boolean guarded =
-                    used.environment() != in.connection().environment()
-                            && !in.markedLike().isEmpty();
-            return Connection.of(
-                    guarded ? in.connection().named(in.markedLike().getFirst()) : in.connection(),
-                    in.cluster(),
-                    server.address());
-        } catch (IOException e) {
-            throw new Failure(
-                    Failure.Code.NO_SECRET,
-                    "Couldn’t use the keychain: %s. Set %s instead."
-                            .formatted(e.getMessage(), SECRET));
+        KeychainSecrets kept = new KeychainSecrets(host.keychain());
+        ServerAddress server = withHeaders(kept, access.server(), used);
+        Entrance.Entered in = enter(entrance, server, withSecret(kept, access.login(), used));
+        // A mark that comes from a saved connection asks for that one's name.
+        boolean guarded =
+                used.environment() != in.connection().environment() && !in.markedLike().isEmpty();
+        return Connection.of(
+                guarded ? in.connection().named(in.markedLike().getFirst()) : in.connection(),
+                in.cluster(),
+                server.address());
+    }
+
+    private void tellOtherNamespace(SavedConnection used, @Nullable Sourced<String> offered) {
+        if (offered == null || !offered.from().endsWith("_NAMESPACE")) {
+            return;
         }
+        Namespace own = new Namespace(used.namespace());
+        Namespace other = new Namespace(offered.value());
+        if (!own.equals(other)) {
+            output.note(
+                    "The connection %s keeps its namespace %s, although %s is %s. To work there, add: --namespace %s"
+                            .formatted(
+                                    used.name(),
+                                    own.label(),
+                                    offered.from(),
+                                    other.label(),
+                                    ShellCommand.quoted(ShellCommand.word(other), host.windows())));
+        }
+    }
+
+    /// Asks for the secret if the keychain doesn't give it.
+    private Login withSecret(KeychainSecrets kept, Login login, SavedConnection used)
+            throws Failure {
+        try {
+            return kept.complete(login, used);
+        } catch (IOException e) {
+            return login.with(typed(secretOf(used), notKept(e) + "Set " + SECRET + " instead."));
+        }
+    }
+
+    /// Asks for the values of the headers if the keychain doesn't give them.
+    private ServerAddress withHeaders(
+            KeychainSecrets kept, ServerAddress server, SavedConnection used) throws Failure {
+        try {
+            return kept.complete(server, used);
+        } catch (IOException e) {
+            ExtraHeaders headers = server.route().headers();
+            for (String name : used.extras().headerNames()) {
+                if (!headers.has(name)) {
+                    String value = header(name, notKept(e));
+                    try {
+                        headers = headers.with(Map.of(name, value));
+                    } catch (IllegalArgumentException wrong) {
+                        throw new Failure(
+                                Failure.Code.NO_SECRET,
+                                "The header can’t be used: " + wrong.getMessage() + ".");
+                    }
+                }
+            }
+            return server.with(headers);
+        }
+    }
+
+    private static String notKept(IOException why) {
+        return "Couldn’t use the keychain: " + why.getMessage() + ". ";
+    }
+
+    private static String secretOf(SavedConnection used) {
+        return (used.method() == AuthMethod.TOKEN ? "token" : used.method().label() + " secret")
+                + " for "
+                + used.name();
+    }
+
+    private String header(String name, String why) throws Failure {
+        return typed("value of the header " + name, why + "Set VAULT_HEADERS and VAULT_ADDR.");
     }
 
     private SavedConnection chosen(List<SavedConnection> saved, EnvironmentDefaults offer)
@@ -274,13 +338,11 @@ final class Connector {
 
     private EnteredSecrets ask(MissingField missing, SavedConnection used, EnteredSecrets known)
             throws Failure {
-        String secret =
-                used.method() == AuthMethod.TOKEN ? "token" : used.method().label() + " secret";
         return switch (missing.kind()) {
             case SECRET ->
                     new EnteredSecrets(
                             typed(
-                                    secret + " for " + used.name(),
+                                    secretOf(used),
                                     options.connection == null && !options.kubernetes()
                                             ? "Set VAULT_TOKEN or BAO_TOKEN."
                                             : "Set "
@@ -297,11 +359,7 @@ final class Connector {
                             known.headers());
             case HEADER -> {
                 Map<String, String> headers = new HashMap<>(known.headers());
-                headers.put(
-                        missing.header(),
-                        typed(
-                                "value of the header " + missing.header(),
-                                "Set VAULT_HEADERS and VAULT_ADDR."));
+                headers.put(missing.header(), header(missing.header(), ""));
                 yield new EnteredSecrets(known.secret(), known.passphrase(), headers);
             }
             case NAME, CLIENT_CERTIFICATE ->
@@ -328,15 +386,14 @@ final class Connector {
 
     private Entrance.Entered enter(Entrance entrance, ServerAddress server, Login login)
             throws Failure {
-        return switch (entrance.signIn(server, login, questions)) {
+        // The auth method and its secret stay in the connection's own namespace.
+        ServerAddress there = options.namedNamespace().map(server::in).orElse(server);
+        return switch (entrance.signIn(there, login.orIn(server.namespace()), questions)) {
             case Entrance.Entered in -> in;
             case Entrance.Failed(VaultFailure why) ->
                     throw new Failure(
                             Failure.Code.NOT_CONNECTED,
-                            why.what()
-                                    + " "
-                                    + why.advice()
-                                    + (why.words().isEmpty() ? "" : " Message: " + why.words()));
+                            SignInAdvice.of(why, options.connection != null));
             case Entrance.OtherCluster other -> throw unexpected(other);
             case Entrance.Cancelled _ -> throw questions.unanswered();
         };

@@ -64,8 +64,12 @@ final class HistoryCommand extends Subcommand {
         ReloadPlan.Origin origin = stored.plan().origin();
         out.say(
                 Tone.STRONG,
-                "%s at %s, %s"
-                        .formatted(origin.connection(), origin.address(), time(origin.madeAt())));
+                "%s at %s%s, %s"
+                        .formatted(
+                                origin.connection(),
+                                origin.address(),
+                                RunText.namespace(origin.namespace()),
+                                time(origin.madeAt())));
         if (!origin.note().isEmpty()) {
             out.say("Ticket: " + origin.note());
         }
@@ -110,7 +114,8 @@ final class HistoryCommand extends Subcommand {
                             List.of(
                                     RunText.id(row.run()),
                                     time(row.begunAt()),
-                                    row.where().connection(),
+                                    row.where().connection()
+                                            + RunText.namespace(row.where().namespace()),
                                     verdict,
                                     row.what())));
         }

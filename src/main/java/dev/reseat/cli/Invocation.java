@@ -16,6 +16,7 @@ import dev.reseat.reload.rehearsal.ThrowAwayMounts;
 import dev.reseat.session.Connection;
 import dev.reseat.session.JournaledRuns;
 import dev.reseat.session.KeptTestReads;
+import dev.reseat.session.Refusal;
 import dev.reseat.session.Session;
 import dev.reseat.vault.Assessment;
 import dev.reseat.vault.Cluster;
@@ -36,6 +37,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ArrayNode;
@@ -53,6 +55,9 @@ final class Invocation implements AutoCloseable {
     private final Signals signals;
     private volatile boolean changes;
     private Optional<Host.PracticeServer> practice = Optional.empty();
+
+    /// Adds cluster and namespace to a command, once they are known.
+    private Consumer<ShellCommand> target = _ -> {};
 
     Invocation(Host host, Output output, @Nullable Path data) {
         this.host = host;
@@ -126,6 +131,17 @@ final class Invocation implements AutoCloseable {
         return new ShellCommand(host.windows(), data, first);
     }
 
+    /// Adds the cluster and the namespace of this call. Every printed command that connects needs them.
+    ShellCommand aimed(ShellCommand command) {
+        target.accept(command);
+        return command;
+    }
+
+    /// Returns the command that checks this cluster and namespace.
+    ShellCommand statusCheck() {
+        return aimed(command("status", "--check"));
+    }
+
     String quoted(String word) {
         return ShellCommand.quoted(word, host.windows());
     }
@@ -147,16 +163,18 @@ final class Invocation implements AutoCloseable {
                     all.addObject()
                             .put("run", run.plan().id().value())
                             .put("connection", run.plan().origin().connection())
+                            .put("namespace", run.plan().origin().namespace().path())
                             .put("verdict", verdict.word().name());
             ArrayNode set = one.putArray("leftSet");
             Leftovers.of(run).entries().stream()
                     .filter(Leftovers.Entry::pending)
                     .forEach(e -> set.add(e.mount().value()));
             output.note(
-                    "The run %s on %s (%s) was interrupted: %s. %s %s"
+                    "The run %s on %s%s (%s) was interrupted: %s. %s %s"
                             .formatted(
                                     RunText.id(run.plan().id()),
                                     run.plan().origin().connection(),
+                                    RunText.namespace(run.plan().origin().namespace()),
                                     RunName.of(run.plan()),
                                     verdict.shown(),
                                     verdict.sentence(),
@@ -170,6 +188,13 @@ final class Invocation implements AutoCloseable {
     /// @param changing false for a command that must send no change
     Session connect(ClusterOptions where, boolean changing) throws Failure {
         where.check();
+        if (changing && folders.homeless()) {
+            throw new Failure(
+                    new Refusal(
+                            Refusal.Code.NOT_RECORDED,
+                            "Nothing was sent, because there is no home folder for the history."),
+                    "");
+        }
         changes = changing;
         // Opening the journal takes as long as signing in.
         CompletableFuture<List<ReloadRun>> interrupted =
@@ -184,6 +209,7 @@ final class Invocation implements AutoCloseable {
         } finally {
             tell(interrupted.join());
         }
+        target = command -> where.repeatIn(command, connection);
         connection
                 .cluster()
                 .accept(where.trusted.stream().map(NodeAddress::typed).collect(Collectors.toSet()));
@@ -254,7 +280,7 @@ final class Invocation implements AutoCloseable {
                                 on.cluster().readOnly() ? ", read-only" : "",
                                 now.snapshot().traits().label(),
                                 on.address(),
-                                namespace.root() ? "" : ", namespace " + namespace.label()));
+                                RunText.namespace(namespace)));
         return now;
     }
 

@@ -5,7 +5,10 @@ import dev.reseat.reload.NextMove;
 import dev.reseat.reload.NextStep;
 import dev.reseat.reload.NextStep.Kind;
 import dev.reseat.reload.Pace;
+import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadChoice;
+import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.session.Aftermath;
 import dev.reseat.session.Choices;
@@ -23,7 +26,6 @@ import tools.jackson.databind.node.ObjectNode;
 /// Prints what can follow a run as commands, the recommended one first.
 record NextCommands(
         Invocation call,
-        ClusterOptions where,
         ApprovalOptions approval,
         boolean rehearse,
         Optional<Pace> pace,
@@ -59,9 +61,7 @@ record NextCommands(
                                         null,
                                         after.bestMove().equals(Optional.of(m)))));
         if (all.stream().noneMatch(Next::recommended)) {
-            ShellCommand status = call.command("status", "--check");
-            where.repeatIn(status);
-            all.add(new Next("CHECK", "See how the cluster is now", status, true));
+            all.add(new Next("CHECK", "See how the cluster is now", call.statusCheck(), true));
         }
         all.sort(Comparator.comparing(next -> !next.recommended()));
         Output out = call.output();
@@ -104,13 +104,13 @@ record NextCommands(
             step.mounts().forEach(m -> command.option("--mount", m));
             command.option("--scope", step.nodes().isEmpty() ? Words.of(Scope.of(choice)) : null);
         }
-        if (step != null && form != Kind.STEP_DOWN) {
-            step.nodes().forEach(n -> command.option("--node", n.name()));
+        call.aimed(command);
+        if (step != null) {
+            nodes(step, form).forEach(n -> command.option("--node", n.name()));
         }
         if (form == Kind.RETRY || form == Kind.CONTINUE) {
             command.flag("--rehearse", rehearse).option("--pace", pace.map(Words::of).orElse(null));
         }
-        where.repeatIn(command);
         approval.repeatIn(command);
         String purpose =
                 switch (form) {
@@ -124,6 +124,17 @@ record NextCommands(
                                     : "Go back to " + version(choice);
                 };
         return new Next(kind.name(), purpose, command, recommended);
+    }
+
+    /// Names the run's own node for a reload without nodes, because `--scope this-node` alone means the one at the address.
+    private List<PlannedNode> nodes(NextStep step, Kind form) {
+        ReloadPlan plan = after.run().plan();
+        return form == Kind.HEAL
+                        && step.nodes().isEmpty()
+                        && step.scope() == ReloadScope.LOCAL
+                        && !plan.followsActive()
+                ? plan.nodes().stream().limit(1).filter(n -> n.unseen() == null).toList()
+                : step.nodes();
     }
 
     private long waysBack() {

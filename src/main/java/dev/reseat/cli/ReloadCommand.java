@@ -73,7 +73,8 @@ final class ReloadCommand extends Subcommand {
     @Option(
             names = "--step-down",
             order = 6,
-            description = "Make another node active, for mounts that can't save.")
+            description =
+                    "Make another node active, for mounts that can't save. With --node, only if that one is active.")
     boolean stepDown;
 
     @Option(
@@ -154,6 +155,7 @@ final class ReloadCommand extends Subcommand {
         Optional<PluginType> kind = Words.parse("plugin type", type, PluginType.values());
         Change change = Change.connect(call, where, approval).rehearsing(rehearse).paced(asked);
         if (stepDown) {
+            checkActive(change.now());
             return change.make(Choices.of(new ReloadTarget.ActiveNode()));
         }
         String earlier = continued == null ? retried : continued;
@@ -203,15 +205,27 @@ final class ReloadCommand extends Subcommand {
         if (follows && scope != null) {
             throw Failure.usage("--continue and --retry keep the scope of their run.");
         }
-        if (stepDown && (shapesReload() || rehearse)) {
+        if (stepDown && (scope != null || pace != null || rehearse || nodes.size() > 1)) {
             throw Failure.usage(
-                    "--step-down reloads nothing, so it takes no --scope, --node, --pace or --rehearse.");
+                    "--step-down reloads nothing, so it takes no --scope, --pace or --rehearse, and at most one --node.");
         }
         if (scope != null
                 && !nodes.isEmpty()
                 && !scope.equals("node-by-node")
                 && (scope.equals("global") || nodes.size() > 1)) {
             throw Failure.usage("--scope " + scope + " contradicts --node. Leave --scope out.");
+        }
+    }
+
+    /// Keeps a step-down that is pasted late, or twice, from hitting the node that has taken over.
+    private void checkActive(Assessment now) throws Failure {
+        List<NodeAddress> named = new Names(now).nodes(nodes);
+        Optional<Node> active = now.snapshot().active();
+        if (!named.isEmpty() && active.filter(n -> !named.contains(n.asked())).isPresent()) {
+            throw new Failure(
+                    Failure.Code.NO_SUCH_STEP,
+                    "Nothing was sent, because %s is active now, not %s."
+                            .formatted(active.get().name(), nodes.getFirst()));
         }
     }
 
@@ -246,8 +260,10 @@ final class ReloadCommand extends Subcommand {
         if (now.down() > 0) {
             call.output()
                     .note(
-                            "--due leaves out %s that reseat status shows as down."
-                                    .formatted(Plurals.of(now.down(), "mount")));
+                            "--due leaves out what is down (%s). See: %s"
+                                    .formatted(
+                                            Plurals.of(now.down(), "mount"),
+                                            call.statusCheck().text()));
         }
         List<Health.Concern> remaining = Due.remaining(health);
         change.leaves(remaining);
@@ -255,7 +271,8 @@ final class ReloadCommand extends Subcommand {
             return change.nothing(
                     remaining.isEmpty()
                             ? "Nothing needs a reload."
-                            : "Nothing was reloaded, but the cluster needs attention. See reseat status --check.");
+                            : "Nothing was reloaded, but the cluster needs attention. See: "
+                                    + call.statusCheck().text());
         }
         change.doubtDue();
         return reload(

@@ -9,6 +9,7 @@ import dev.reseat.reload.Plurals;
 import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.RunId;
 import dev.reseat.reload.Verdict;
+import dev.reseat.vault.Namespace;
 import dev.reseat.vault.PluginErrorGuide;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -29,6 +30,11 @@ final class RunText {
     /// Returns the beginning of an ID, which commands accept.
     static String id(RunId run) {
         return run.value().substring(0, Math.min(ID_LENGTH, run.value().length()));
+    }
+
+    /// Formats `, namespace team`, to follow the name of a cluster. Empty for the root.
+    static String namespace(Namespace namespace) {
+        return namespace.root() ? "" : ", namespace " + namespace.label();
     }
 
     /// @param fresh true if the run has ended just now, and its progress is on the screen

@@ -1,5 +1,6 @@
 package dev.reseat.cli;
 
+import dev.reseat.vault.Namespace;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,6 +29,15 @@ final class ShellCommand {
             words.addAll(text.startsWith("-") ? List.of(name + "=" + text) : List.of(name, text));
         }
         return this;
+    }
+
+    ShellCommand namespace(Namespace namespace) {
+        return option("--namespace", word(namespace));
+    }
+
+    /// Spells a namespace as `--namespace` takes it.
+    static String word(Namespace namespace) {
+        return namespace.root() ? "/" : namespace.path();
     }
 
     ShellCommand flag(String name, boolean given) {

@@ -15,6 +15,7 @@ import dev.reseat.vault.HiddenCharacters;
 import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.Part;
 import dev.reseat.vault.ServerAddress;
+import dev.reseat.vault.TlsCause;
 import dev.reseat.vault.TlsSettings;
 import dev.reseat.vault.Token;
 import dev.reseat.vault.TokenFacts;
@@ -286,7 +287,8 @@ public final class HttpSignIn implements SignIn {
                                     carrier(server)))
                     .within(limits);
         } catch (IOException e) {
-            throw unusable(server, "the CA certificate can’t be used", OTHER_FILE, e);
+            throw unusable(
+                    server, "the CA certificate can’t be used", OTHER_FILE, TlsCause.CA_FILE, e);
         }
     }
 
@@ -330,14 +332,16 @@ public final class HttpSignIn implements SignIn {
                     own.passphrase().isEmpty()
                             ? OTHER_FILE
                             : "Check its passphrase and file under Certificates.",
+                    TlsCause.CLIENT_CERTIFICATE,
                     e);
         }
     }
 
     private static RequestFailedException unusable(
-            ServerAddress server, String clause, String cure, IOException why) {
+            ServerAddress server, String clause, String cure, TlsCause cause, IOException why) {
         FailedRequest tried = new FailedRequest("GET", server.address(), "/v1/sys/seal-status");
         return new RequestFailedException(
-                new VaultFailure.TlsFailed(tried, clause, cure, String.valueOf(why.getMessage())));
+                new VaultFailure.TlsFailed(
+                        tried, clause, cure, String.valueOf(why.getMessage()), cause));
     }
 }

@@ -4,6 +4,7 @@ import dev.reseat.client.tls.Handshakes;
 import dev.reseat.client.tls.ServerCheck;
 import dev.reseat.vault.FailedRequest;
 import dev.reseat.vault.ServerCertificate;
+import dev.reseat.vault.TlsCause;
 import dev.reseat.vault.VaultFailure;
 import java.io.IOException;
 import java.security.cert.CertificateException;
@@ -47,6 +48,15 @@ final class TlsErrors {
         Flaw(String clause, String cure) {
             this.clause = clause;
             this.cure = cure;
+        }
+
+        TlsCause cause() {
+            return switch (this) {
+                case SELF_SIGNED, UNKNOWN_AUTHORITY -> TlsCause.UNKNOWN_AUTHORITY;
+                case OTHER_NAME -> TlsCause.OTHER_NAME;
+                case EXPIRED, AUTHORITY_EXPIRED, UNUSABLE -> TlsCause.NEEDS_RENEWAL;
+                case NOT_YET_VALID, NOT_PINNED -> TlsCause.OTHER;
+            };
         }
     }
 
@@ -116,7 +126,8 @@ final class TlsErrors {
                                 ? ""
                                 : " Yours is signed by %s. If that is an intermediate authority, add its certificate to the file, below yours."
                                         .formatted(issuer)),
-                words);
+                words,
+                TlsCause.CLIENT_CERTIFICATE);
     }
 
     private static VaultFailure refused(
@@ -142,7 +153,8 @@ final class TlsErrors {
                     case UNUSABLE -> words;
                     default -> "";
                 };
-        return new VaultFailure.Untrusted(tried, flaw.clause, flaw.cure, shown, detail);
+        return new VaultFailure.Untrusted(
+                tried, flaw.clause, flaw.cure, shown, detail, flaw.cause());
     }
 
     private static boolean aboutCertificate(IOException trouble) {

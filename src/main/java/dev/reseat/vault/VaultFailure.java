@@ -25,12 +25,30 @@ public sealed interface VaultFailure {
     /// @param flaw what is wrong with it, such as `has expired`
     /// @param shown the certificate; the user can trust it for this connection
     record Untrusted(
-            FailedRequest tried, String flaw, String cure, ServerCertificate shown, String words)
-            implements VaultFailure {}
+            FailedRequest tried,
+            String flaw,
+            String cure,
+            ServerCertificate shown,
+            String words,
+            TlsCause cause)
+            implements VaultFailure {
+        public Untrusted(
+                FailedRequest tried,
+                String flaw,
+                String cure,
+                ServerCertificate shown,
+                String words) {
+            this(tried, flaw, cure, shown, words, TlsCause.OTHER);
+        }
+    }
 
     /// There is no TLS connection, for a reason other than a certificate that the user could trust.
-    record TlsFailed(FailedRequest tried, String clause, String cure, String words)
-            implements VaultFailure {}
+    record TlsFailed(FailedRequest tried, String clause, String cure, String words, TlsCause cause)
+            implements VaultFailure {
+        public TlsFailed(FailedRequest tried, String clause, String cure, String words) {
+            this(tried, clause, cure, words, TlsCause.OTHER);
+        }
+    }
 
     /// The token is missing, unknown, expired or used up. The server answers a bare `permission denied` (recorded as
     /// "mounts-no-token"); a refusal by policy comes framed.

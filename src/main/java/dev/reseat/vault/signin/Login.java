@@ -26,6 +26,12 @@ public record Login(
         return new Login(method, mount, name, other, factor, namespace);
     }
 
+    /// Returns the same login at an auth method of this namespace, unless it names its own.
+    public Login orIn(Namespace usual) {
+        return new Login(
+                method, mount, name, secret, factor, namespace == null ? usual : namespace);
+    }
+
     /// Leaves out the secrets, so that they can't get into a log.
     @Override
     public String toString() {

@@ -1,0 +1,46 @@
+package dev.reseat.cli;
+
+import dev.reseat.vault.TlsCause;
+import dev.reseat.vault.VaultFailure;
+
+/// Explains a failed sign-in with the variables and options of a command, instead of the fields of the window.
+final class SignInAdvice {
+    private static final String ALWAYS_CHECKS =
+            " Reseat always checks certificates, and ignores VAULT_SKIP_VERIFY.";
+
+    private SignInAdvice() {}
+
+    /// @param saved true for a saved connection, which takes no certificates from the environment
+    static String of(VaultFailure why, boolean saved) {
+        String advice =
+                switch (why) {
+                    case VaultFailure.Untrusted f ->
+                            tls(f.cause(), f.cure(), saved) + ALWAYS_CHECKS;
+                    case VaultFailure.TlsFailed f -> tls(f.cause(), f.cure(), saved);
+                    case VaultFailure.NamespaceIgnored _ -> "Add: --namespace /";
+                    default -> why.advice();
+                };
+        return why.what()
+                + " "
+                + advice
+                + (why.words().isEmpty() ? "" : " Message: " + why.words());
+    }
+
+    private static String tls(TlsCause cause, String usual, boolean saved) {
+        if (saved && cause != TlsCause.OTHER) {
+            return "A saved connection has its own certificates, and doesn’t use VAULT_CACERT. Edit it in the window. "
+                    + usual;
+        }
+        return switch (cause) {
+            case UNKNOWN_AUTHORITY ->
+                    "Set VAULT_CACERT to the file of the CA that signed it, or of the certificate itself if it’s self-signed. If that is set, the server may leave out an intermediate certificate.";
+            case OTHER_NAME ->
+                    "Connect by a name that it covers, or set VAULT_TLS_SERVER_NAME to one.";
+            case NEEDS_RENEWAL -> "Renew it on the server.";
+            case CA_FILE -> "Set VAULT_CACERT to a PEM file with the CA’s certificate.";
+            case CLIENT_CERTIFICATE ->
+                    "Set VAULT_CLIENT_CERT and VAULT_CLIENT_KEY to the PEM files of a certificate that the server trusts.";
+            case OTHER -> usual;
+        };
+    }
+}
