@@ -268,7 +268,8 @@
                     </compilerArgs>
                 </configuration>
                 <executions>
-                    <!-- Error Prone and NullAway, in mvn verify only. It writes no classes, so no file ever counts as checked already. -->
+                    <!-- Error Prone and NullAway, in mvn verify only. It writes no classes, so no file ever counts as checked already.
+                         Maven warns that the artifact's file changes, but nothing here uses that. -->
                     <execution>
                         <id>lint</id>
                         <phase>prepare-package</phase>

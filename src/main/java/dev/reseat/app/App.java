@@ -31,6 +31,7 @@ import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.ServerAddress;
 import dev.reseat.vault.signin.EnvironmentDefaults;
 import dev.reseat.vault.signin.EnvironmentDefaults.Sourced;
+import dev.reseat.vault.signin.SignIn;
 import java.time.Clock;
 import java.time.ZoneId;
 import java.util.ArrayDeque;
@@ -42,6 +43,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import javafx.scene.image.Image;
 import javafx.stage.WindowEvent;
@@ -63,6 +65,7 @@ final class App implements AutoCloseable {
 
     private final JournaledRuns runs;
     private final HttpSignIn signIn;
+    private final UnaryOperator<SignIn> marks;
     private final PreferencesFile looks;
     private final SavedConnections connections;
     private final Keychain keychain;
@@ -82,8 +85,9 @@ final class App implements AutoCloseable {
     /// @param folders folders of settings and journal
     /// @param defaults the administrator's defaults for all users
     /// @param window runs work on the window's thread
-    App(Directories folders, Defaults defaults, Executor window) {
-        this(folders, defaults, window, new SystemKeychain(), Tunnels.ofUser());
+    /// @param marks wraps every sign-in
+    App(Directories folders, Defaults defaults, Executor window, UnaryOperator<SignIn> marks) {
+        this(folders, defaults, window, marks, new SystemKeychain(), Tunnels.ofUser());
     }
 
     /// @param keychain stores secrets if the user wants that
@@ -92,8 +96,10 @@ final class App implements AutoCloseable {
             Directories folders,
             Defaults defaults,
             Executor window,
+            UnaryOperator<SignIn> marks,
             Keychain keychain,
             Tunnels tunnels) {
+        this.marks = marks;
         this.tunnels = tunnels;
         this.keychain = keychain;
         List<String> trouble = new ArrayList<>(defaults.trouble());
@@ -147,7 +153,7 @@ final class App implements AutoCloseable {
                 opened(
                         new AppWindow(
                                 services,
-                                signIn.through(tunnels, services.prompts()),
+                                marks.apply(signIn.through(tunnels, services.prompts())),
                                 offer,
                                 runs));
         windows.add(made);

@@ -3,11 +3,13 @@ package dev.reseat.app;
 import dev.reseat.profile.ConnectionsFile;
 import dev.reseat.profile.Defaults;
 import dev.reseat.profile.Directories;
+import dev.reseat.profile.ReadOnlyMarks;
 import dev.reseat.session.ExitCode;
 import dev.reseat.tour.ModelThread;
 import dev.reseat.tour.Tour;
 import dev.reseat.tour.TourStage;
 import dev.reseat.ui.kit.Fonts;
+import dev.reseat.vault.signin.SignIn;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -20,6 +22,7 @@ import java.util.concurrent.Executors;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
+import java.util.function.UnaryOperator;
 import javafx.application.Platform;
 
 /// Decides between opening a window, running a tour, and handing over to a running Reseat. Creates the program while JavaFX
@@ -30,6 +33,9 @@ final class Launcher {
     private final Options options;
     private final Defaults defaults =
             Defaults.read(Defaults.file(System.getProperty("os.name", ""), System.getenv()));
+
+    /// Wraps every sign-in.
+    private UnaryOperator<SignIn> marks = UnaryOperator.identity();
 
     Launcher(Options options) {
         this.options = options;
@@ -79,6 +85,10 @@ final class Launcher {
             // Only an earlier tour has saved these, and scripts start a new server for each.
             var _ = ConnectionsFile.read(folders.connectionsFile(), _ -> {}).forgetClusters();
         }
+        if (ownData && options.tourServer && !options.tourMounts.isEmpty()) {
+            Path own = UserFolders.ownConnections(System.getenv());
+            marks = signIn -> new ReadOnlyMarks(signIn, own, Terminal::out);
+        }
         Optional<String> missing = SystemLibrary.missing(SystemLibrary.TEXT);
         if (missing.isPresent()) {
             Terminal.out("No pictures are drawn. " + missing.get());
@@ -98,7 +108,7 @@ final class Launcher {
         Logging.into(folders.logFile(), System.getProperty("reseat.log", "INFO"));
         try (ExecutorService thread = Executors.newSingleThreadExecutor()) {
             ModelThread models = new ModelThread(thread);
-            App app = models.call(() -> new App(folders, defaults, thread));
+            App app = models.call(() -> new App(folders, defaults, thread, marks));
             ShutdownGuard last = guard(app);
             try {
                 return new Tour(options.tourInto(folder), app.toured(), models, Terminal::out)
@@ -258,7 +268,7 @@ final class Launcher {
                             "Reseat {0} on Java {1}",
                             Version.number(),
                             Runtime.version());
-            App app = new App(folders, defaults, this::onWindow);
+            App app = new App(folders, defaults, this::onWindow, marks);
             made.complete(app);
             // The form needs the fonts, the frame doesn't.
             Reseat.start().join();

@@ -27,6 +27,16 @@ final class UserFolders {
         return folders;
     }
 
+    /// Finds the user's own `connections.json`, whichever folders are open. Creates nothing.
+    static Path ownConnections(Map<String, String> environment) {
+        return Directories.of(
+                        null,
+                        System.getProperty("os.name", ""),
+                        environment,
+                        Path.of(System.getProperty("user.home", "")))
+                .connectionsFile();
+    }
+
     /// Returns why the folder takes no files, as a clause.
     private static Optional<String> trouble(Directories folders) {
         if (folders.homeless()) {

@@ -31,13 +31,15 @@ public record KnownClusters(List<SavedConnection> saved, Remembered remembered) 
         return safe;
     }
 
-    /// Finds the saved connections that may lead to a cluster. Without an ID, the address decides.
     Stream<SavedConnection> leadingTo(SavedConnection used, ClusterIdentity found) {
-        return saved.stream()
-                .filter(s ->
-                        (s.cluster().known() && found.known())
-                                ? s.cluster().matches(found)
-                                : s.sharesEntry(used));
+        return saved.stream().filter(other -> leadsTo(other, used, found));
+    }
+
+    /// Returns true if another connection may lead to the cluster that one has found. Without an ID, the address decides.
+    static boolean leadsTo(SavedConnection other, SavedConnection used, ClusterIdentity found) {
+        return (other.cluster().known() && found.known())
+                ? other.cluster().matches(found)
+                : other.sharesEntry(used);
     }
 
     List<SavedConnection> knowing(ClusterIdentity cluster) {

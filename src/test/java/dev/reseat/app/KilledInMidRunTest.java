@@ -73,17 +73,21 @@ class KilledInMidRunTest {
                 new MemoryThrowAwayMounts());
     }
 
-    /// Starts a reload in two steps, and returns once its first request is out. The server doesn't answer yet.
-    private OwnProcess reloading() throws IOException {
-        // After a picture that can't be written, a tour draws no others, which would take longest.
+    /// After a picture that can't be written, a tour draws no others, which would take longest.
+    private String tourWithoutPictures() throws IOException {
         for (String theme : List.of("light", "dark")) {
             Files.createDirectories(folder.resolve("tour/connect-" + theme + "-1280x800.png"));
         }
+        return folder.resolve("tour").toString();
+    }
+
+    /// Starts a reload in two steps, and returns once its first request is out. The server doesn't answer yet.
+    private OwnProcess reloading() throws IOException {
         OwnProcess reseat =
                 new OwnProcess(
                         Map.of("BAO_ADDR", server.address(), "BAO_TOKEN", practice.token()),
                         "--tour",
-                        folder.resolve("tour").toString(),
+                        tourWithoutPictures(),
                         "--data",
                         folder.toString(),
                         "--tour-server",
@@ -119,6 +123,40 @@ class KilledInMidRunTest {
             assertNotEquals(Verdict.Word.UNKNOWN, run.verdict().orElseThrow().word());
             assertInstanceOf(StepState.Ended.class, run.steps().getFirst());
             assertTrue(run.steps().stream().skip(1).allMatch(StepState.Pending.class::isInstance));
+        }
+    }
+
+    @Test
+    @DisabledOnOs(value = OS.MAC, disabledReason = "there no variable moves the user's settings")
+    void aTourWithItsOwnDataObeysTheUsersReadOnlyMark() throws Exception {
+        Path settings = Files.createDirectories(folder.resolve("settings/reseat"));
+        Files.writeString(
+                settings.resolve("connections.json"),
+                "[{\"name\": \"prod\", \"address\": \"%s\", \"readOnly\": \"true\"}]"
+                        .formatted(server.address()));
+        String above = folder.resolve("settings").toString();
+        server.letGo();
+        try (OwnProcess reseat =
+                new OwnProcess(
+                        Map.of(
+                                "BAO_ADDR",
+                                server.address(),
+                                "BAO_TOKEN",
+                                practice.token(),
+                                "XDG_CONFIG_HOME",
+                                above,
+                                "APPDATA",
+                                above),
+                        "--tour",
+                        tourWithoutPictures(),
+                        "--tour-server",
+                        "--tour-mount=auth/corp")) {
+            List<String> said = reseat.rest();
+            assertEquals(3, reseat.exitCode(), said::toString);
+            assertTrue(
+                    said.contains("Your connection prod marks this cluster as read-only."),
+                    said::toString);
+            assertEquals(0, server.reloads());
         }
     }
 

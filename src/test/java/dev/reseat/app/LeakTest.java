@@ -83,6 +83,7 @@ class LeakTest {
                                         folders,
                                         new Defaults(Map.of(), List.of()),
                                         Platform::runLater,
+                                        signIn -> signIn,
                                         keychain,
                                         new Tunnels(Map.of())))) {
             token = practice.token();

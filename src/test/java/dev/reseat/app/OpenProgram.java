@@ -37,7 +37,10 @@ final class OpenProgram {
     /// Creates the program without a window.
     static App app(Path folder, Map<String, String> defaults, Executor thread) {
         return new App(
-                new Directories(folder, folder, folder), new Defaults(defaults, List.of()), thread);
+                new Directories(folder, folder, folder),
+                new Defaults(defaults, List.of()),
+                thread,
+                signIn -> signIn);
     }
 
     /// Shows the window of a program for a tour.

@@ -168,6 +168,7 @@ class TunnelJourneyRealTest {
                                     new Directories(folder, folder, folder),
                                     new Defaults(Map.of(), List.of()),
                                     Platform::runLater,
+                                    signIn -> signIn,
                                     new FakeKeychain(),
                                     programs.tunnels()));
             window = OpenProgram.window(app);
