@@ -9,10 +9,13 @@ import dev.reseat.vault.ClusterSnapshot;
 import dev.reseat.vault.ExternalMounts;
 import dev.reseat.vault.ExternalMounts.Row;
 import dev.reseat.vault.Mount;
+import dev.reseat.vault.MountLocation;
 import dev.reseat.vault.MountPath;
 import dev.reseat.vault.MountState;
+import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.Part;
 import dev.reseat.vault.Plugin;
+import dev.reseat.vault.PluginBuild;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -34,8 +37,21 @@ record SeenCluster(
         @Nullable List<Plugin> plugins,
         @Nullable List<Catalog.Pin> pins,
         @Nullable String pinsUnread,
-        @Nullable List<Row> troubled) {
+        @Nullable List<Troubled> troubled) {
     static final int FORMAT = 1;
+
+    /// The stored fields of a [Row].
+    record Troubled(
+            NodeAddress node,
+            MountLocation mount,
+            String plugin,
+            PluginBuild running,
+            String down,
+            boolean cannotSave) {
+        Row row() {
+            return new Row(node, mount, plugin, running, down, cannotSave);
+        }
+    }
 
     static SeenCluster of(ClusterSnapshot now) {
         Catalog catalog = whole(now.catalog());
@@ -71,7 +87,7 @@ record SeenCluster(
                         .toList();
     }
 
-    private static List<Row> troubled(ClusterSnapshot now) {
+    private static List<Troubled> troubled(ClusterSnapshot now) {
         Set<MountPath> troubled =
                 Assessment.of(now).mounts().stream()
                         .filter(a ->
@@ -85,7 +101,7 @@ record SeenCluster(
                 .filter(r -> r.mount().namespace().equals(now.namespace()))
                 .filter(r -> troubled.contains(r.mount().path()))
                 .map(r ->
-                        new Row(
+                        new Troubled(
                                 r.node(),
                                 r.mount(),
                                 r.plugin(),
@@ -130,7 +146,12 @@ record SeenCluster(
                 .withSecrets(part(secrets))
                 .withCatalog(part(catalog))
                 .withExternal(
-                        part(troubled == null ? null : new ExternalMounts(troubled, List.of())));
+                        part(
+                                troubled == null
+                                        ? null
+                                        : new ExternalMounts(
+                                                troubled.stream().map(Troubled::row).toList(),
+                                                List.of())));
     }
 
     private <T> Part<T> part(@Nullable T value) {

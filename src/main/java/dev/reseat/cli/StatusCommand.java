@@ -79,7 +79,12 @@ final class StatusCommand extends Subcommand {
                                     case NOT_IN_CATALOG ->
                                             "The catalog lacks a version that mounts are set to.";
                                     case NODE_DOWN -> "A node is sealed or stopped.";
-                                    case UNREAD -> "Not everything could be checked.";
+                                    case UNREAD ->
+                                            now.unknown() == 0
+                                                    ? "Not everything could be checked."
+                                                    : "Not everything could be checked. Unknown: "
+                                                            + Plurals.of(now.unknown(), "mount")
+                                                            + ".";
                                 })
                         .collect(Collectors.joining(" "));
     }
@@ -94,7 +99,10 @@ final class StatusCommand extends Subcommand {
                 status.path("mounts")
                         .valueStream()
                         .filter(m -> !text(m, "state").equals("OK"))
-                        .sorted(Comparator.comparing(m -> !text(m, "state").equals("DOWN")))
+                        .sorted(
+                                Comparator.comparing(
+                                                (JsonNode m) -> !text(m, "state").equals("DOWN"))
+                                        .thenComparing(m -> text(m, "state").equals("UNKNOWN")))
                         .toList();
         section(
                 out,
@@ -118,11 +126,18 @@ final class StatusCommand extends Subcommand {
     private static Map.Entry<Tone, List<String>> node(JsonNode node) {
         List<String> down = node.path("down").valueStream().map(JsonNode::asString).toList();
         String state = text(node, "state");
-        String trouble = down.isEmpty() ? text(node, "why") : "down there: " + Plurals.some(down);
+        String why = text(node, "why");
+        int unknown = node.path("unknown").size();
+        String trouble =
+                !down.isEmpty()
+                        ? "down there: " + Plurals.some(down)
+                        : why.isEmpty() && unknown > 0
+                                ? "unknown there: " + Plurals.of(unknown, "mount")
+                                : why;
         return Map.entry(
                 !down.isEmpty() || state.equals("DOWN")
                         ? Tone.BAD
-                        : state.equals("OK") ? Tone.PLAIN : Tone.WARNING,
+                        : trouble.isEmpty() && state.equals("OK") ? Tone.PLAIN : Tone.WARNING,
                 List.of(
                         text(node, "name"),
                         words(text(node, "role")),
@@ -147,7 +162,7 @@ final class StatusCommand extends Subcommand {
     private static Map.Entry<Tone, List<String>> mount(JsonNode mount) {
         String state = text(mount, "state");
         return Map.entry(
-                state.equals("NEEDS_RELOAD") ? Tone.WARNING : Tone.BAD,
+                state.equals("NEEDS_RELOAD") || state.equals("UNKNOWN") ? Tone.WARNING : Tone.BAD,
                 List.of(
                         text(mount, "path"),
                         text(mount, "plugin"),

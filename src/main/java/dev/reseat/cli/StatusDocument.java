@@ -40,7 +40,12 @@ final class StatusDocument {
         status.putObject("counts")
                 .put("mounts", now.reloadable())
                 .put("down", now.downEverywhere())
-                .put("due", now.due());
+                .put("due", now.due())
+                .put("unknown", now.unknown());
+        ArrayNode unknown = status.putArray("unknown");
+        health.unknown()
+                .forEach(gap ->
+                        unknown.addObject().put("what", gap.open().name()).put("why", gap.why()));
         ArrayNode nodes = status.putArray("nodes");
         snapshot.nodes().known().orElse(List.of()).forEach(n -> node(nodes.addObject(), n, now));
         snapshot.unlisted()
@@ -74,6 +79,7 @@ final class StatusDocument {
                                 ? node.seal().label()
                                 : node.troubled().map(VaultFailure::brief).orElse(""));
         now.at(node).down().forEach(to.putArray("down")::add);
+        now.at(node).unanswered().forEach(to.putArray("unknown")::add);
     }
 
     /// Adds a member that only the storage knows.
@@ -85,6 +91,7 @@ final class StatusDocument {
                 .put("state", absent ? "DOWN" : "UNREAD")
                 .put("why", absent ? "sealed or stopped" : "not in the cluster’s list of nodes")
                 .putArray("down");
+        to.putArray("unknown");
     }
 
     private static void plugins(ArrayNode to, Assessment now) {
@@ -140,6 +147,7 @@ final class StatusDocument {
                     case MountState.CannotSave s -> Map.entry("CANNOT_SAVE", s.why());
                     case MountState.Differs s -> Map.entry("DIFFERS", s.why());
                     case MountState.Unknown s -> Map.entry("UNKNOWN", s.why());
+                    case MountState.Unanswered s -> Map.entry("UNKNOWN", s.sentence());
                 };
         to.put("path", mount.path().value())
                 .put("plugin", mount.plugin())

@@ -2,6 +2,7 @@ package dev.reseat.client;
 
 import dev.reseat.vault.ClusterSnapshot;
 import dev.reseat.vault.ExternalMounts;
+import dev.reseat.vault.ExternalMounts.Host;
 import dev.reseat.vault.ExternalMounts.Row;
 import dev.reseat.vault.Mount;
 import dev.reseat.vault.MountLocation;
@@ -34,6 +35,9 @@ final class ExternalReader {
     private final Map<String, String> nodeByGap = new ConcurrentHashMap<>();
     private final Set<String> forbidden = ConcurrentHashMap.newKeySet();
     private final Set<NodeAddress> silent = ConcurrentHashMap.newKeySet();
+
+    /// The first reason why a list of a node is missing, by its address.
+    private final Map<NodeAddress, String> unlisted = new ConcurrentHashMap<>();
 
     private record Place(Node node, Namespace namespace) {}
 
@@ -85,7 +89,21 @@ final class ExternalReader {
                 List.copyOf(gaps),
                 nodeByGap,
                 0,
-                forbidden);
+                forbidden,
+                hosts(asked, nodes));
+    }
+
+    /// Lists the nodes that were asked, and those that serve but can't be asked.
+    private List<Host> hosts(List<Node> asked, Part<List<Node>> nodes) {
+        List<Host> hosts = new ArrayList<>();
+        asked.forEach(n ->
+                hosts.add(new Host(n.name(), n.asked(), unlisted.getOrDefault(n.asked(), ""))));
+        for (Node n : nodes.known().orElse(List.of())) {
+            if (own() && !n.absent()) {
+                n.troubled().ifPresent(why -> hosts.add(new Host(n.name(), null, why.brief())));
+            }
+        }
+        return hosts;
     }
 
     private boolean own() {
@@ -143,10 +161,14 @@ final class ExternalReader {
     }
 
     private void missed(Place place, VaultFailure why) {
+        NodeAddress node = place.node().asked();
         switch (why) {
             case VaultFailure.Standby s when own() && !s.hint().isEmpty() -> {
-                // It forwards everything, so it runs no plugins.
-                silent.add(place.node().asked());
+                // It runs no plugins now, so a reload misses nothing there. But it may have failed
+                // to start them.
+                silent.add(node);
+                unlisted.putIfAbsent(
+                        node, "the node forwards requests instead of answering for itself");
             }
             case VaultFailure.Unreachable _,
                     VaultFailure.TimedOut _,
@@ -156,7 +178,8 @@ final class ExternalReader {
                     VaultFailure.NotAccepted _,
                     VaultFailure.TokenWithheld _,
                     VaultFailure.RateLimited _ -> {
-                silent.add(place.node().asked());
+                silent.add(node);
+                unlisted.putIfAbsent(node, why.brief());
                 unread(place.node(), why);
             }
             default -> {
@@ -165,6 +188,8 @@ final class ExternalReader {
                 if (why instanceof VaultFailure.Denied
                         && !place.namespace().equals(connection.namespace())) {
                     forbidden.add(gap);
+                } else {
+                    unlisted.putIfAbsent(node, why.brief());
                 }
             }
         }

@@ -136,11 +136,7 @@ record MountAtNode(ReadClient client, Namespace namespace) {
             case 404 -> notFound(errors);
             case 403 -> forbidden(errors);
             case 500 -> broken(errors);
-            default ->
-                    new Probe.CannotTell(
-                            "status "
-                                    + status
-                                    + (errors.bare().isEmpty() ? "" : ": " + errors.words()));
+            default -> unclear(status, errors);
         };
     }
 
@@ -156,18 +152,30 @@ record MountAtNode(ReadClient client, Namespace namespace) {
                         .contains(errors.bare());
     }
 
-    /// A mount without a backend is down; without "route entry found" the mount doesn't exist.
+    /// A mount without a backend is down, and so is a tainted one.
     private static Probe notFound(ErrorBody errors) {
-        return errors.has("backend is nil")
-                ? new Probe.Down(404, errors.words())
-                : new Probe.CannotTell("there is no such mount");
+        if (errors.has("backend is nil") || Probe.Down.tainted(errors.text())) {
+            return new Probe.Down(404, errors.words());
+        }
+        return errors.has("route entry not found")
+                ? new Probe.CannotTell("there is no such mount")
+                : unclear(404, errors);
+    }
+
+    /// Quotes an answer whose meaning Reseat doesn't know.
+    private static Probe unclear(int status, ErrorBody errors) {
+        return new Probe.CannotTell(
+                "status " + status + (errors.bare().isEmpty() ? "" : ": " + errors.words()));
     }
 
     /// A plugin that isn't executable also causes a 403, with the operating system's error in the text.
     private static Probe forbidden(ErrorBody errors) {
-        return errors.has("fork/exec")
-                ? new Probe.Down(403, errors.words())
-                : new Probe.CannotTell("the server doesn’t accept the token for this");
+        if (errors.has("fork/exec")) {
+            return new Probe.Down(403, errors.words());
+        }
+        return errors.has("permission denied") || errors.has("token")
+                ? new Probe.CannotTell("the server doesn’t accept the token for this")
+                : unclear(403, errors);
     }
 
     /// A plugin that is being restarted drops its connections. This says nothing about the mount.

@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -27,7 +28,7 @@ final class MountProbes {
     /// Limits the probes of one refresh, because each adds lines to the audit log.
     static final int MOST = 300;
 
-    /// Number of mounts in one refresh that are down or differ between nodes.
+    /// Number of mounts in one refresh that are down, gave no clear answer, or differ between nodes.
     static final int SUSPICIOUS = 30;
 
     /// Number of mounts without a cause in one refresh. All get their turn.
@@ -90,17 +91,25 @@ final class MountProbes {
         listed.rows().forEach(r -> places.add(Place.of(r)));
         // a node that was away is probed again when it returns
         results.keySet().retainAll(places);
+        int unprobed = (int) listed.rows().stream().filter(r -> current(r).isEmpty()).count();
         return new ExternalMounts(
                 listed.rows().stream().map(this::newest).toList(),
                 listed.gaps(),
                 listed.nodeByGap(),
-                places.size() - results.size(),
-                listed.forbidden());
+                unprobed,
+                listed.forbidden(),
+                listed.hosts());
     }
 
     private Row newest(Row row) {
-        Result known = results.get(Place.of(row));
-        return known != null && known.listed().equals(row.running()) ? known.row() : row;
+        return current(row).orElseGet(() -> row.withUnanswered("no probe has been sent yet"));
+    }
+
+    /// Returns the result about the build that is listed now.
+    private Optional<Row> current(Row row) {
+        return Optional.ofNullable(results.get(Place.of(row)))
+                .filter(known -> known.listed().equals(row.running()))
+                .map(Result::row);
     }
 
     private List<Row> due(List<Row> rows, boolean again) {
@@ -117,7 +126,8 @@ final class MountProbes {
                     suspicious.add(known);
                 }
             } else {
-                (mixed.contains(row.mount()) ? suspicious : rest).add(known);
+                boolean open = mixed.contains(row.mount()) || !known.row().unanswered().isEmpty();
+                (open ? suspicious : rest).add(known);
             }
         }
         due.sort(
@@ -149,23 +159,24 @@ final class MountProbes {
         return mixed;
     }
 
-    /// An inconclusive probe doesn't overwrite an earlier result.
+    /// A probe without a clear answer takes back that a mount responds, but not that it is down or can't save.
     private Result result(Row row, Found found) {
-        Result before = results.get(Place.of(row));
-        String down =
-                switch (found.probe()) {
-                    case Probe.Down d -> d.words();
-                    case Probe.Serves _, Probe.CannotSave _ -> "";
-                    case Probe.CannotTell _ -> before == null ? "" : before.row().down();
-                };
+        Result known = results.get(Place.of(row));
+        Row before = known == null ? row : known.row();
         PluginBuild running = found.running();
-        Row now = row.withRunning(running == null ? row.running() : running);
-        boolean cannotSave =
-                found.probe() instanceof Probe.CannotSave
-                        || (found.probe() instanceof Probe.CannotTell
-                                && before != null
-                                && before.row().cannotSave());
+        Row now =
+                switch (found.probe()) {
+                    case Probe.Serves _ -> row.withDown("");
+                    case Probe.Down d ->
+                            row.withDown(d.words().isEmpty() ? "status " + d.status() : d.words());
+                    case Probe.CannotSave _ -> row.withCannotSave();
+                    case Probe.CannotTell _ when !before.down().isEmpty() || before.cannotSave() ->
+                            before;
+                    case Probe.CannotTell c -> row.withUnanswered(c.why());
+                };
         return new Result(
-                row.running(), cannotSave ? now.withCannotSave() : now.withDown(down), refreshes);
+                row.running(),
+                now.withRunning(running == null ? row.running() : running),
+                refreshes);
     }
 }

@@ -28,8 +28,8 @@ final class NodeList {
 
     private final Map<NodeAddress, Node> remembered = new ConcurrentHashMap<>();
 
-    /// @param denied how the cluster's list was refused; null if it was read
-    record Listed(List<Node> nodes, VaultFailure.@Nullable Denied denied) {}
+    /// @param denied why nodes may be missing; null if the cluster's list was read
+    record Listed(List<Node> nodes, @Nullable VaultFailure denied) {}
 
     NodeList(ReadClient client, Addresses addresses, Namespace namespace) {
         this.client = client;
@@ -41,14 +41,14 @@ final class NodeList {
     /// Reads the list. Without it, returns the remembered nodes or those that every client can see.
     Listed read() throws RequestFailedException {
         List<Node> listed = List.of();
-        VaultFailure.@Nullable Denied denied = null;
+        @Nullable VaultFailure denied = null;
         try {
             listed = byStatus();
         } catch (RequestFailedException u) {
             if (!isWithheld(u.why())) {
                 throw u;
             }
-            denied = u.why() instanceof VaultFailure.Denied d ? d : null;
+            denied = leavesNodesOut(u.why()) ? u.why() : null;
         }
         List<Node> all = withRemembered(listed);
         return all.isEmpty() ? byLeader(denied) : new Listed(distinct(all), denied);
@@ -103,6 +103,12 @@ final class NodeList {
                 || why instanceof VaultFailure.NotFound
                 || why instanceof VaultFailure.Standby
                 || why instanceof VaultFailure.Rejected;
+    }
+
+    /// A server without the list has no more to tell. A passing failure leaves none out if an earlier list is remembered.
+    private boolean leavesNodesOut(VaultFailure why) {
+        return why instanceof VaultFailure.Denied
+                || (remembered.isEmpty() && !(why instanceof VaultFailure.NotOffered));
     }
 
     private List<Node> byStatus() throws RequestFailedException {
@@ -170,7 +176,7 @@ final class NodeList {
 
     /// The connection's own node, and the active one if that is another. A standby that names the asked address as the leader's is
     /// behind a load balancer, which leads to the active node too.
-    private Listed byLeader(VaultFailure.@Nullable Denied denied) throws RequestFailedException {
+    private Listed byLeader(@Nullable VaultFailure denied) throws RequestFailedException {
         NodeAddress entry = addresses.entry();
         ReadResponse reply = client.leader(entry);
         JsonNode leader = reply.json();

@@ -1,17 +1,10 @@
 package dev.reseat.session;
 
-import dev.reseat.reload.Plurals;
 import dev.reseat.reload.plan.ExpectedNodes;
 import dev.reseat.vault.Assessment;
 import dev.reseat.vault.ClusterSnapshot;
 import dev.reseat.vault.MountState;
-import dev.reseat.vault.Node;
-import dev.reseat.vault.Part;
-import dev.reseat.vault.Raft;
-import dev.reseat.vault.VaultFailure;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Sums up whether a cluster needs attention, and what couldn't be read. Pure.
@@ -31,6 +24,30 @@ public record Health(Assessment now) {
         UNREAD
     }
 
+    /// The facts that a gap leaves open. Scripts contain these names: never change them.
+    public enum Open {
+        /// More mounts may exist.
+        MOUNTS,
+        /// More mounts may be down.
+        DOWN,
+        /// More mounts may need a reload.
+        DUE,
+        /// More nodes may exist or be stopped.
+        NODES,
+        /// More database connections may exist, use a version, or need a reload.
+        CONNECTIONS
+    }
+
+    /// Something that Reseat has no answer about.
+    ///
+    /// @param why a sentence
+    /// @param expected true if it lasts on a healthy cluster, because the token isn't meant to see it or there is too much to read
+    public record Gap(Open open, String why, boolean expected) {
+        Gap(Open open, String why) {
+            this(open, why, false);
+        }
+    }
+
     public List<Concern> concerns() {
         return Stream.of(Concern.values()).filter(this::has).toList();
     }
@@ -45,73 +62,17 @@ public record Health(Assessment now) {
                     now.mounts().stream()
                             .anyMatch(a -> a.state() instanceof MountState.NoCatalogRow);
             case NODE_DOWN -> !ExpectedNodes.absent(snapshot).isEmpty();
-            // A token that is confined to its namespace could never pass otherwise.
-            case UNREAD -> gaps().size() > snapshot.external().forbidden().size();
+            case UNREAD -> unknown().stream().anyMatch(gap -> !gap.expected());
         };
     }
 
-    /// Names the nodes that may be stopped. A cluster lists no standby if all are, and for a moment after an election.
-    private List<String> unheard() {
-        ClusterSnapshot snapshot = now.snapshot();
-        List<String> absent = ExpectedNodes.absent(snapshot);
-        return Stream.concat(
-                        snapshot.nodes().known().orElse(List.of()).stream()
-                                .filter(Node::absent)
-                                .map(Node::name),
-                        snapshot.unlisted().stream().map(Raft.Server::id))
-                .filter(name -> !absent.contains(name))
-                .toList();
+    /// Lists everything that Reseat has no answer about.
+    public List<Gap> unknown() {
+        return new Gaps(now).all();
     }
 
-    /// Returns a sentence for each reason why more mounts may be due than are known.
-    private List<String> unknownDue() {
-        ClusterSnapshot snapshot = now.snapshot();
-        List<String> gaps = new ArrayList<>();
-        gap("the catalog", snapshot.catalog()).ifPresent(gaps::add);
-        gap("all secrets engines", snapshot.secrets()).ifPresent(gaps::add);
-        gap("all auth methods", snapshot.auths()).ifPresent(gaps::add);
-        if (snapshot.catalog().known().isPresent()) {
-            now.mounts().stream()
-                    .filter(a -> !a.mount().singleton())
-                    .flatMap(a ->
-                            a.state() instanceof MountState.Unknown(String why)
-                                    ? Stream.of(why)
-                                    : Stream.empty())
-                    .distinct()
-                    .forEach(why ->
-                            gaps.add("The state of some mounts is unknown, because " + why + "."));
-        }
-        return gaps;
-    }
-
-    /// Returns a sentence for everything that couldn't be read.
+    /// Returns a sentence for each of these.
     public List<String> gaps() {
-        ClusterSnapshot snapshot = now.snapshot();
-        List<String> gaps = new ArrayList<>(unknownDue());
-        gap("all nodes", snapshot.nodes()).ifPresent(gaps::add);
-        if (!unheard().isEmpty()) {
-            gaps.add("The active node hasn’t heard from " + Plurals.some(unheard()) + ".");
-        }
-        if (snapshot.everywhere().known().isEmpty()) {
-            gaps.add("No mount was probed, so Reseat can’t tell whether one is down.");
-        }
-        if (snapshot.external().unprobed() > 0) {
-            gaps.add(
-                    "Reseat left out "
-                            + Plurals.of(snapshot.external().unprobed(), "probe")
-                            + ", so more mounts may be down.");
-        }
-        snapshot.external().gaps().forEach(clause -> gaps.add("Not checked: " + clause + "."));
-        return gaps;
-    }
-
-    private static Optional<String> gap(String what, Part<?> part) {
-        Optional<VaultFailure> failure =
-                switch (part) {
-                    case Part.Partial<?> p -> Optional.of(p.why());
-                    case Part.Unreadable<?> u -> Optional.of(u.why());
-                    case Part.Known<?> _, Part.Awaited<?> _ -> Optional.empty();
-                };
-        return failure.map(why -> "Couldn’t read %s: %s.".formatted(what, why.brief()));
+        return unknown().stream().map(Gap::why).toList();
     }
 }

@@ -3,11 +3,17 @@ package dev.reseat.vault;
 import static java.util.stream.Collectors.toMap;
 
 import dev.reseat.vault.AllNamespaces.NamespaceMounts;
+import dev.reseat.vault.MountState.Unanswered;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -24,6 +30,8 @@ public final class Assessment {
     private final int reloadable;
     private final Map<String, NodeMounts> atNodes;
     private final Map<MountLocation, List<String>> downUnlisted;
+    private final SortedMap<MountLocation, Unanswered> unanswered;
+    private final int unknown;
 
     /// A mount with its next start and its state.
     ///
@@ -61,14 +69,15 @@ public final class Assessment {
         /// other than it should.
         public boolean needsReload() {
             return switch (state) {
+                case MountState.Down d -> !d.tainted();
                 case MountState.NeedsReload _,
                         MountState.LastReloadFailed _,
-                        MountState.Down _,
                         MountState.Differs _ ->
                         true;
                 case MountState.InOrder _,
                         MountState.CannotSave _,
                         MountState.NoCatalogRow _,
+                        MountState.Unanswered _,
                         MountState.Unknown _ ->
                         false;
             };
@@ -86,14 +95,26 @@ public final class Assessment {
         public boolean down() {
             return state instanceof MountState.Down;
         }
+
+        /// Returns true if it is down in a way that no reload cures.
+        public boolean tainted() {
+            return state instanceof MountState.Down d && d.tainted();
+        }
+
+        /// Returns true if it may be down or need a reload without Reseat seeing it.
+        public boolean unknown() {
+            return state instanceof MountState.Unknown || state instanceof Unanswered;
+        }
     }
 
     /// @param down every mount that is down, also in namespaces whose mounts aren't listed, with the names of the nodes
+    /// @param open every mount that lacks the answer of a node, also in those namespaces
     private Assessment(
             ClusterSnapshot snapshot,
             List<Assessed> mounts,
             Optional<AllNamespaces> all,
-            Map<MountLocation, List<String>> down) {
+            Map<MountLocation, List<String>> down,
+            Map<MountLocation, Unanswered> open) {
         this.snapshot = snapshot;
         this.all = all;
         this.mounts = List.copyOf(mounts);
@@ -105,7 +126,20 @@ public final class Assessment {
         this.reloadable = count(a -> !a.mount().singleton());
         this.downUnlisted = new HashMap<>(down);
         mounts.forEach(a -> downUnlisted.remove(a.location()));
-        this.atNodes = NodeMounts.of(this.mounts, downUnlisted);
+        this.unanswered = new TreeMap<>(open);
+        Set<MountLocation> undecided = new HashSet<>(open.keySet());
+        for (Assessed a : mounts) {
+            if (a.state() instanceof Unanswered u) {
+                unanswered.put(a.location(), u);
+            }
+            if (a.unknown() && !a.mount().singleton()) {
+                undecided.add(a.location());
+            } else if (!open.isEmpty()) {
+                undecided.remove(a.location());
+            }
+        }
+        this.unknown = undecided.size();
+        this.atNodes = NodeMounts.of(this.mounts, downUnlisted, unanswered);
     }
 
     private int count(Predicate<Assessed> wanted) {
@@ -125,7 +159,8 @@ public final class Assessment {
                             ? a.with(new MountState.NeedsReload(why))
                             : a);
         }
-        return new Assessment(snapshot, assessed, Optional.empty(), nodes.down());
+        return new Assessment(
+                snapshot, assessed, Optional.empty(), nodes.down(), nodes.unanswered());
     }
 
     private static Map<MountPath, String> outdatedEngines(ClusterSnapshot snapshot) {
@@ -158,7 +193,7 @@ public final class Assessment {
                                                 !own)));
             }
         }
-        return new Assessment(snapshot, every, Optional.of(read), nodes.down());
+        return new Assessment(snapshot, every, Optional.of(read), nodes.down(), nodes.unanswered());
     }
 
     /// The same with what a reload has found out since. Linear in the number of mounts.
@@ -169,7 +204,9 @@ public final class Assessment {
             return this;
         }
         Map<MountLocation, List<String>> everyDown = new HashMap<>(downUnlisted);
+        Map<MountLocation, Unanswered> open = new HashMap<>(unanswered);
         newer.forEach((mount, state) -> {
+            open.remove(mount);
             if (state instanceof MountState.Down d) {
                 everyDown.put(mount, d.nodes());
             }
@@ -180,7 +217,8 @@ public final class Assessment {
                         .map(a -> a.with(newer.getOrDefault(a.location(), a.state())))
                         .toList(),
                 all,
-                everyDown);
+                everyDown,
+                open);
     }
 
     /// Assesses a snapshot. Reuses the earlier results if catalog, mounts and nodes are unchanged.
@@ -189,9 +227,10 @@ public final class Assessment {
                 .filter(e -> e.snapshot.secrets().equals(snapshot.secrets()))
                 .filter(e -> e.snapshot.auths().equals(snapshot.auths()))
                 .filter(e -> e.snapshot.external().equals(snapshot.external()))
+                .filter(e -> NodeStates.spared(e.snapshot) == NodeStates.spared(snapshot))
                 .filter(e -> outdatedEngines(e.snapshot).equals(outdatedEngines(snapshot)))
                 .filter(e -> roles(e.snapshot).equals(roles(snapshot)))
-                .map(e -> new Assessment(snapshot, e.mounts, e.all, e.downUnlisted))
+                .map(e -> new Assessment(snapshot, e.mounts, e.all, e.downUnlisted, e.unanswered))
                 .orElseGet(() -> of(snapshot));
     }
 
@@ -255,12 +294,22 @@ public final class Assessment {
         return due;
     }
 
+    /// Counts the mounts of all namespaces whose state is unknown.
+    public int unknown() {
+        return unknown;
+    }
+
+    /// The mounts of all namespaces that may be down, whatever else is known about them.
+    public SortedMap<MountLocation, Unanswered> unanswered() {
+        return Collections.unmodifiableSortedMap(unanswered);
+    }
+
     public int unsaved() {
         return unsaved;
     }
 
     /// Counts the mounts that a reload would help, down or not.
     public int needReload() {
-        return down + due;
+        return count(Assessed::needsReload);
     }
 }

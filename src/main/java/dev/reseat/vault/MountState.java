@@ -21,11 +21,43 @@ public sealed interface MountState {
     /// The state can't be determined.
     record Unknown(String why) implements MountState {}
 
+    /// The lists show nothing wrong, but no probe shows whether it responds on some nodes.
+    ///
+    /// @param nodes their names
+    /// @param everywhere true if it has answered on no node
+    record Unanswered(List<String> nodes, boolean everywhere, String why) implements MountState {
+        /// Names the nodes as ` on bao-1`. Empty if it is about all of them.
+        public String where() {
+            return everywhere ? "" : " on " + NodeReports.joined(nodes);
+        }
+
+        public String sentence() {
+            return "Reseat can’t tell whether it responds%s: %s.".formatted(where(), why);
+        }
+    }
+
     /// Some nodes serve no requests to it, as a probe has shown.
     ///
     /// @param nodes their names
     /// @param everywhere true if no node serves it
-    record Down(List<String> nodes, boolean everywhere, String why) implements MountState {}
+    /// @param tainted true if no reload cures it ([Probe.Down#tainted])
+    record Down(List<String> nodes, boolean everywhere, boolean tainted, String why)
+            implements MountState {
+        /// Describes it by the server's error text.
+        ///
+        /// @param where names the nodes
+        public static Down of(List<String> nodes, boolean everywhere, String where, String words) {
+            boolean tainted = Probe.Down.tainted(words);
+            return new Down(
+                    nodes,
+                    everywhere,
+                    tainted,
+                    (tainted
+                                    ? "It doesn’t respond on %s, because a disable or move hasn’t finished. No reload cures that: %s"
+                                    : "It doesn’t respond on %s: %s")
+                            .formatted(where, words));
+        }
+    }
 
     /// It responds, but every write to it fails ([Probe.CannotSave]). No reload helps.
     record CannotSave(String why) implements MountState {}

@@ -4,23 +4,30 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toList;
 
+import dev.reseat.vault.ExternalMounts.Host;
 import dev.reseat.vault.ExternalMounts.Row;
+import dev.reseat.vault.MountState.Unanswered;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /// Adds to a mount's state what single nodes report about it. The mount table shows the active node only.
 final class NodeStates {
     private final Map<MountLocation, List<Row>> rows = new HashMap<>();
     private final Map<NodeAddress, Node> nodes = new HashMap<>();
+    private final List<Host> hosts;
     private final ServerTraits traits;
+    private final boolean spared;
 
     NodeStates(ClusterSnapshot snapshot) {
         this.traits = snapshot.traits();
+        this.hosts = snapshot.external().hosts();
+        this.spared = spared(snapshot);
         snapshot.nodes()
                 .known()
                 .orElse(List.of())
@@ -47,22 +54,74 @@ final class NodeStates {
         return found;
     }
 
+    /// Returns the mounts of all namespaces that aren't known to be down, but lack the answer of a node.
+    Map<MountLocation, Unanswered> unanswered() {
+        Map<MountLocation, Unanswered> found = new HashMap<>();
+        rows.forEach((mount, reported) -> {
+            if (reported.stream().allMatch(r -> r.down().isEmpty())) {
+                unanswered(reported).ifPresent(state -> found.put(mount, state));
+            }
+        });
+        return found;
+    }
+
+    /// Only an answer is health: each node that runs plugins needs a row, and each row a probe with a clear answer.
+    private Optional<Unanswered> unanswered(List<Row> reported) {
+        Map<String, String> reasons = new LinkedHashMap<>();
+        List<Row> open = where(reported, r -> !r.unanswered().isEmpty());
+        open.forEach(r -> reasons.put(name(r), r.unanswered()));
+        for (Host host : without(reported)) {
+            reasons.put(
+                    host.name(),
+                    host.unread().isEmpty() ? "the node hasn’t listed it yet" : host.unread());
+        }
+        return reasons.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        new Unanswered(
+                                List.copyOf(reasons.keySet()),
+                                open.size() == reported.size(),
+                                reasons.values().stream().distinct().collect(joining("; "))));
+    }
+
+    /// Returns the nodes that run plugins, but have none of these rows.
+    private List<Host> without(List<Row> reported) {
+        return hosts.stream()
+                .filter(h -> reported.stream().noneMatch(r -> r.node().equals(h.asked())))
+                .toList();
+    }
+
     /// @param own its state according to the mount table
     MountState of(Mount mount, Namespace namespace, MountState own) {
         List<Row> reported =
                 rows.getOrDefault(new MountLocation(namespace, mount.path()), List.of());
+        MountState found = found(mount, reported, own);
+        if (!mount.external() || !(found instanceof MountState.InOrder)) {
+            return found;
+        }
+        return spared
+                ? new Unanswered(
+                        List.of(), true, "each probe would take one of the token’s limited uses")
+                : unanswered(reported).map(MountState.class::cast).orElse(found);
+    }
+
+    /// Returns true if no mount is probed, because the token has a limited number of uses.
+    static boolean spared(ClusterSnapshot snapshot) {
+        return snapshot.token().known().filter(t -> t.usesLeft() > 0).isPresent()
+                && snapshot.everywhere().known().isEmpty();
+    }
+
+    private MountState found(Mount mount, List<Row> reported, MountState own) {
         List<Row> down = where(reported, r -> !r.down().isEmpty());
         if (!down.isEmpty()) {
-            boolean everywhere = down.size() == reported.size();
-            return new MountState.Down(
+            boolean everywhere = down.size() == reported.size() && without(reported).isEmpty();
+            return MountState.Down.of(
                     names(down),
                     everywhere,
-                    "It doesn’t respond on %s: %s"
-                            .formatted(
-                                    everywhere && traits.othersRunPlugins()
-                                            ? "any node"
-                                            : NodeReports.joined(names(down)),
-                                    down.getFirst().down()));
+                    everywhere && traits.othersRunPlugins()
+                            ? "any node"
+                            : NodeReports.joined(names(down)),
+                    down.getFirst().down());
         }
         if (reported.stream().anyMatch(Row::cannotSave)) {
             return new MountState.CannotSave(
@@ -90,10 +149,12 @@ final class NodeStates {
     }
 
     private List<String> names(List<Row> at) {
-        return at.stream()
-                .map(r ->
-                        nodes.containsKey(r.node()) ? nodes.get(r.node()).name() : r.node().value())
-                .toList();
+        return at.stream().map(this::name).toList();
+    }
+
+    private String name(Row row) {
+        Node node = nodes.get(row.node());
+        return node == null ? row.node().value() : node.name();
     }
 
     private String difference(Mount mount, List<Row> others) {

@@ -37,6 +37,11 @@ public final class PluginErrorGuide {
     /// The most telling texts come first, because the first match counts. Each has its source above it.
     private static final List<Known> ALL =
             List.of(
+                    // seen on Vault 2.0.1 and OpenBao 2.7.2
+                    new Known(
+                            "route entry is tainted",
+                            "Somebody began to disable or move this mount, and that hasn’t finished. No reload cures it.",
+                            "The server’s log says what stopped it. Fix that, then repeat that disable or move. A disable deletes the mount’s data."),
                     // fork(2), signal(7)
                     new Known(
                             "fork/exec \\S+ cannot allocate memory|signal: killed|out of memory",

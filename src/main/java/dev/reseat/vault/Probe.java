@@ -12,7 +12,7 @@ public sealed interface Probe {
     /// active, and a reload revived it (hashicorp/vault#23159).
     record CannotSave() implements Probe {}
 
-    /// The mount exists, but its plugin doesn't answer: 404 `backend is nil`, 500 or 403 with the cause (recorded as
+    /// The mount exists, but its plugin doesn't answer: 404 `backend is nil` or `route entry is tainted`, 500 or 403 with the cause (recorded as
     /// "broken-…-3-help").
     ///
     /// @param status 0 if it is [#silent()]
@@ -26,6 +26,11 @@ public sealed interface Probe {
         /// Returns true if the mount has no backend at all, and not one that fails to start.
         public boolean noBackend() {
             return status == 404 && words.contains("backend is nil");
+        }
+
+        /// Returns true for the server's text about a mount whose disable or move has begun and not ended. No reload cures that.
+        public static boolean tainted(String words) {
+            return words.contains("route entry is tainted");
         }
     }
 

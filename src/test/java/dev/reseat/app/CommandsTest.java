@@ -153,7 +153,8 @@ class CommandsTest {
                                                     denied,
                                                     Map.of(),
                                                     0,
-                                                    Set.copyOf(denied))));
+                                                    Set.copyOf(denied),
+                                                    all.hosts())));
             assertEquals(List.of(), new Health(Assessment.of(confined)).concerns());
         }
     }

@@ -128,6 +128,43 @@ class MountProbesTest {
         assertEquals(List.of("m0/"), refresh(true, many(1)));
     }
 
+    private List<String> unanswered(List<Row> rows) {
+        return probes
+                .check(
+                        new ExternalMounts(rows, List.of()),
+                        true,
+                        row ->
+                                new MountProbes.Found(
+                                        null,
+                                        answers.getOrDefault(
+                                                row.mount().path().value(), new Probe.Serves())))
+                .rows()
+                .stream()
+                .map(Row::unanswered)
+                .filter(why -> !why.isEmpty())
+                .toList();
+    }
+
+    @Test
+    void anEarlierAnswerIsNoHealthAfterAnInconclusiveProbe() {
+        assertEquals(List.of(), unanswered(many(1)));
+        answers.put("m0/", new Probe.CannotTell("no answer"));
+        assertEquals(List.of("no answer"), unanswered(many(1)));
+    }
+
+    @Test
+    void aMountWithoutAClearAnswerDoesNotWaitForItsTurn() {
+        answers.put("m99/", Probe.LIMITED);
+        assertEquals(1, unanswered(many(200)).size());
+        answers.clear();
+        assertEquals(List.of(), unanswered(many(200)));
+    }
+
+    @Test
+    void aMountThatHasNotHadItsTurnIsUnanswered() {
+        assertEquals(10, unanswered(many(MountProbes.MOST + 10)).size());
+    }
+
     @Test
     void aNodeThatWasAwayIsProbedWhenItReturns() {
         refresh(true, many(50));

@@ -10,10 +10,13 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import mockwebserver3.Dispatcher;
@@ -25,6 +28,7 @@ import mockwebserver3.RecordedRequest;
 final class NamespaceServer extends Dispatcher implements AutoCloseable {
     private final MockWebServer server = new MockWebServer();
     private final Map<String, MockResponse> answers = new ConcurrentHashMap<>();
+    private final Queue<String> asked = new ConcurrentLinkedQueue<>();
     private final AtomicInteger now = new AtomicInteger();
     private final AtomicInteger most = new AtomicInteger();
     private volatile CountDownLatch crowd = new CountDownLatch(0);
@@ -49,6 +53,7 @@ final class NamespaceServer extends Dispatcher implements AutoCloseable {
             crowd.await(patience, TimeUnit.MILLISECONDS);
             String in = request.getHeaders().get("X-Vault-Namespace");
             String key = (in == null ? "" : in) + " " + request.getUrl().encodedPath().substring(4);
+            asked.add(key);
             return answers.getOrDefault(key, answer(404, "{\"errors\":[]}"));
         } finally {
             now.decrementAndGet();
@@ -68,6 +73,21 @@ final class NamespaceServer extends Dispatcher implements AutoCloseable {
 
     int requests() {
         return server.getRequestCount();
+    }
+
+    /// Every question so far, as for [#put].
+    List<String> asked() {
+        return List.copyOf(asked);
+    }
+
+    /// Answers a question otherwise while something is read.
+    <T> T with(String question, MockResponse answer, Supplier<T> reading) {
+        MockResponse usual = answers.put(question, answer);
+        try {
+            return reading.get();
+        } finally {
+            answers.compute(question, (_, _) -> usual);
+        }
     }
 
     /// @param question namespace, blank, path

@@ -85,8 +85,14 @@ final class Comparison {
         add(subject, Aspect.ASKS, asks(was.configuredVersion()), asks(is.configuredVersion()));
         MountState state = now.mount(is.path()).map(Assessed::state).orElseThrow();
         MountState earlier = before.mount(is.path()).map(Assessed::state).orElseThrow();
+        // a missing answer is no change, but trouble that shows after one is
+        boolean unanswered =
+                state instanceof MountState.Unanswered
+                        || (earlier instanceof MountState.Unanswered
+                                && state instanceof MountState.InOrder);
         boolean comparable =
-                bothOrNone(ClusterSnapshot::everywhere)
+                !unanswered
+                        && bothOrNone(ClusterSnapshot::everywhere)
                         && before.snapshot().catalog().known().isPresent()
                         && now.snapshot().catalog().known().isPresent()
                         && !(earlier instanceof MountState.Unknown)

@@ -109,12 +109,13 @@ record PluginFacts(
                         plugin.type() == PluginType.DATABASE
                                 ? ConnectionFacts.ofPlugin(assessment.snapshot(), plugin.name())
                                 : ConnectionFacts.NONE,
-                        Repair.of(
-                                assessment,
-                                mounts.stream().filter(Assessed::down).toList(),
-                                _ -> true),
+                        Repair.of(assessment, curable(mounts).toList(), _ -> true),
                         assessment.down() == 0 || mounts.stream().anyMatch(Assessed::down),
                         assessment.snapshot().traits().hasVersions() && !unnamed(mounts)));
+    }
+
+    private static Stream<Assessed> curable(List<Assessed> mounts) {
+        return mounts.stream().filter(a -> a.down() && !a.tainted());
     }
 
     private static boolean isSetTo(Assessed mount, Plugin row) {
@@ -183,7 +184,7 @@ record PluginFacts(
 
     private Card trouble(Panel panel) {
         List<MountPath> urgent = urgent();
-        boolean down = mounts.stream().anyMatch(Assessed::down);
+        boolean down = curable(mounts).findAny().isPresent();
         String title =
                 urgent.isEmpty()
                         ? ""
@@ -294,9 +295,9 @@ record PluginFacts(
         return paths(mounts.stream());
     }
 
-    /// The mounts that are down. If there are none, those that need a reload.
+    /// The mounts that are down and that a reload may cure. If there are none, those that need a reload.
     List<MountPath> urgent() {
-        List<MountPath> down = paths(mounts.stream().filter(Assessed::down));
+        List<MountPath> down = paths(curable(mounts));
         return down.isEmpty() ? paths(mounts.stream().filter(Assessed::needsReload)) : down;
     }
 

@@ -148,6 +148,7 @@ public record MountRow(
         return switch (assessed.state()) {
             case MountState.Down _ -> Messages.text("mounts.state.down", 0);
             case MountState.Differs _ -> Messages.text("mounts.state.differs", 0);
+            case MountState.Unanswered _ -> Messages.text("mounts.state.unknown");
             default -> stateWord();
         };
     }
@@ -170,6 +171,7 @@ public record MountRow(
                     MountState.Down _,
                     MountState.CannotSave _,
                     MountState.Differs _,
+                    MountState.Unanswered _,
                     MountState.Unknown _ ->
                     Optional.empty();
         };

@@ -128,7 +128,7 @@ public final class MountsModel {
                                 !f.main()
                                         ? Facet.Place.VIEWS
                                         : f.rare() ? Facet.Place.BUTTON_IF_ANY : Facet.Place.BUTTON,
-                                f == MountFilter.DUE ? MountFilter.UNKNOWN.id() : "",
+                                f.mayLack() ? MountFilter.UNKNOWN.id() : "",
                                 f.nothing(0)))
                 .toList();
     }

@@ -62,7 +62,8 @@ public record OpenConnection(
         return Stream.of(
                         problem("shell.unsaved", now.unsaved(), Tone.DANGER),
                         problem("shell.nodes.unhealthy", unhealthy, Tone.DANGER),
-                        problem("shell.due", now.due(), Tone.ATTENTION))
+                        problem("shell.due", now.due(), Tone.ATTENTION),
+                        problem("shell.unknown", now.unanswered().size(), Tone.NEUTRAL))
                 .flatMap(Optional::stream)
                 .toList();
     }

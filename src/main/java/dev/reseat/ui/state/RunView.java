@@ -91,11 +91,8 @@ public record RunView(
 
     private static MountState down(List<Damage.Place> places) {
         List<String> nodes = places.stream().map(Damage.Place::node).distinct().toList();
-        return new MountState.Down(
-                nodes,
-                false,
-                "It doesn’t respond on %s: %s"
-                        .formatted(String.join(", ", nodes), places.getFirst().words()));
+        return MountState.Down.of(
+                nodes, false, String.join(", ", nodes), places.getFirst().words());
     }
 
     /// What [#newerThan(ClusterSnapshot)] depends on. A large run has far more events than these changes.

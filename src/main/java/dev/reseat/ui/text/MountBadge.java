@@ -36,6 +36,16 @@ public final class MountBadge {
                                     "mounts.state.differs", s.nodes().size(), s.nodes().getFirst()),
                             Tone.ATTENTION,
                             s.why());
+            case MountState.Unanswered s ->
+                    mark(
+                            s.everywhere()
+                                    ? Messages.text("mounts.state.unknown")
+                                    : Messages.text(
+                                            "mounts.state.unknown.on",
+                                            s.nodes().size(),
+                                            s.nodes().getFirst()),
+                            Tone.NEUTRAL,
+                            s.sentence());
             case MountState.Unknown s ->
                     mark(Messages.text("mounts.state.unknown"), Tone.NEUTRAL, sentence(s.why()));
         };

@@ -13,7 +13,7 @@ public enum MountFilter {
     DUE("mounts.due"),
     EXTERNAL("mounts.external"),
     DIFFERS("mounts.differs"),
-    /// Mounts that [#DUE] can't count, for example because the token may not read the catalog.
+    /// Mounts that [#DOWN] and [#DUE] can't count, for example because a probe got no clear answer.
     UNKNOWN("mounts.unknown");
 
     public static final List<MountFilter> BUTTONS = List.of(values());
@@ -45,7 +45,7 @@ public enum MountFilter {
     public static List<String> titles(List<Integer> counts) {
         int unknown = counts.get(UNKNOWN.place());
         return BUTTONS.stream()
-                .map(f -> title(f.title(), counts, f.place(), f == DUE ? unknown : 0))
+                .map(f -> title(f.title(), counts, f.place(), f.mayLack() ? unknown : 0))
                 .toList();
     }
 
@@ -68,7 +68,7 @@ public enum MountFilter {
     /// Returns the placeholder while it has no mounts.
     public String nothing(int unknown) {
         return switch (this) {
-            case DOWN -> Messages.text("mounts.down.none");
+            case DOWN -> Messages.text(unknown == 0 ? "mounts.down.none" : "mounts.down.unknown");
             case DUE -> Messages.text(unknown == 0 ? "mounts.due.none" : "mounts.due.unknown");
             case ALL, EXTERNAL, DIFFERS, UNKNOWN -> Messages.text("table.noMatch");
         };
@@ -81,8 +81,13 @@ public enum MountFilter {
             case DUE -> mount.due();
             case EXTERNAL -> mount.mount().external();
             case DIFFERS -> mount.state() instanceof MountState.Differs;
-            case UNKNOWN -> mount.state() instanceof MountState.Unknown;
+            case UNKNOWN -> mount.unknown();
         };
+    }
+
+    /// Returns true if unknown mounts may belong to it too.
+    public boolean mayLack() {
+        return this == DOWN || this == DUE;
     }
 
     /// Returns true if it always has a button. The others are in a menu.

@@ -4,16 +4,23 @@ import dev.reseat.vault.Assessment.Assessed;
 import dev.reseat.vault.MountState;
 import java.util.Collection;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/// Number of mounts that are down, of others whose last reload failed, and of the rest that need a reload. Where there is room for
+/// Number of mounts that are down, of others whose last reload failed, of the rest that need a reload, and of those that may be down. Where there is room for
 /// one number, the gravest comes first.
-public record MountTrouble(int down, int failed, int due) {
+public record MountTrouble(int down, int failed, int due, int unanswered) {
     public static final MountTrouble NONE = new MountTrouble(0, 0, 0);
+
+    public MountTrouble(int down, int failed, int due) {
+        this(down, failed, due, 0);
+    }
 
     public static MountTrouble of(Assessed mount) {
         return switch (mount.state()) {
             case MountState.Down _ -> new MountTrouble(1, 0, 0);
             case MountState.LastReloadFailed _ -> new MountTrouble(0, 1, 0);
+            case MountState.Unanswered _ -> new MountTrouble(0, 0, 0, 1);
             default -> mount.due() ? new MountTrouble(0, 0, 1) : NONE;
         };
     }
@@ -23,11 +30,15 @@ public record MountTrouble(int down, int failed, int due) {
     }
 
     public MountTrouble plus(MountTrouble other) {
-        return new MountTrouble(down + other.down, failed + other.failed, due + other.due);
+        return new MountTrouble(
+                down + other.down,
+                failed + other.failed,
+                due + other.due,
+                unanswered + other.unanswered);
     }
 
     public boolean none() {
-        return !grave() && due == 0;
+        return !grave() && due + unanswered == 0;
     }
 
     /// Returns true if a mount has more than another version to start.
@@ -45,15 +56,22 @@ public record MountTrouble(int down, int failed, int due) {
                         ? Optional.of(badge("trouble.failed", failed, all, Tone.DANGER))
                         : due > 0
                                 ? Optional.of(badge("trouble.due", due, all, Tone.ATTENTION))
-                                : Optional.empty();
+                                : unanswered > 0
+                                        ? Optional.of(
+                                                badge(
+                                                        "trouble.unknown",
+                                                        unanswered,
+                                                        all,
+                                                        Tone.NEUTRAL))
+                                        : Optional.empty();
     }
 
     /// Returns the same for less room, as `2 down` or `▲ 3`.
     public Optional<BadgeText> brief() {
         int others = failed + due;
         Tone tone = grave() ? Tone.DANGER : Tone.ATTENTION;
-        return down > 0 || none()
-                ? mark(down)
+        return down > 0 || others == 0
+                ? mark(0)
                 : Optional.of(badge("board.wrong", others, others, tone));
     }
 
@@ -65,6 +83,9 @@ public record MountTrouble(int down, int failed, int due) {
     public String sentence() {
         String first = down > 0 ? Messages.text("trouble.down", down, 0) : "";
         String second = failed + due > 0 ? Messages.text("board.due.plain", failed + due) : "";
-        return first + (first.isEmpty() || second.isEmpty() ? "" : ", ") + second;
+        String third = unanswered > 0 ? Messages.text("trouble.unknown", unanswered, 0) : "";
+        return Stream.of(first, second, third)
+                .filter(s -> !s.isEmpty())
+                .collect(Collectors.joining(", "));
     }
 }

@@ -8,6 +8,7 @@ import dev.reseat.vault.VaultFailure;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /// Word, color and reason for the state of a node, shared by all screens. Judges the node as of its last read, so a pause in
@@ -20,23 +21,39 @@ public final class NodeBadge {
 
     private NodeBadge() {}
 
-    /// Returns the badge for the most serious problem: the node's own, then mounts that are down there or differ.
+    /// Returns the badge for the most serious problem: the node's own, then mounts that are down there, differ or are unknown.
     public static BadgeText of(Node node, Assessment assessment) {
         Instant readAt = assessment.snapshot().nodes().whenRead().orElse(Instant.EPOCH);
         BadgeText own = of(node, readAt);
         NodeMounts mounts = assessment.at(node);
-        if (own.tone() == Tone.SUCCESS && !mounts.down().isEmpty()) {
-            return new BadgeText(
-                    Messages.text("node.down", mounts.down().size()),
-                    Tone.DANGER,
-                    Messages.text("node.down.why", some(mounts.down())));
+        if (own.tone() != Tone.SUCCESS) {
+            return own;
         }
-        return own.tone() == Tone.SUCCESS && !mounts.different().isEmpty()
-                ? new BadgeText(
-                        Messages.text("node.differs", mounts.different().size()),
-                        Tone.ATTENTION,
-                        Messages.text("node.differs.why", some(mounts.different())))
-                : own;
+        return about(mounts.down(), "node.down", "node.down.why", Tone.DANGER)
+                .or(() ->
+                        about(
+                                mounts.different(),
+                                "node.differs",
+                                "node.differs.why",
+                                Tone.ATTENTION))
+                .or(() ->
+                        about(
+                                mounts.unanswered(),
+                                "node.unknown",
+                                "node.unknown.why",
+                                Tone.NEUTRAL))
+                .orElse(own);
+    }
+
+    private static Optional<BadgeText> about(
+            List<String> mounts, String word, String why, Tone tone) {
+        return mounts.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        new BadgeText(
+                                Messages.text(word, mounts.size()),
+                                tone,
+                                Messages.text(why, some(mounts))));
     }
 
     /// Names the first mounts and counts the rest.

@@ -16,7 +16,7 @@ import java.util.Optional;
 ///
 /// @param updated when the shown data was read
 /// @param snapshot the same, and how much it contains
-/// @param trouble how many mounts are down, or else how many need a reload; empty if none does
+/// @param trouble how many mounts are down, or else how many need a reload or may be down; empty if all are in order
 /// @param mounts the filter that shows them
 record StatusFacts(String updated, String snapshot, String trouble, MountFilter mounts) {
     static final StatusFacts NOTHING = new StatusFacts("", "", "", MountFilter.DUE);
@@ -55,6 +55,10 @@ record StatusFacts(String updated, String snapshot, String trouble, MountFilter 
             return new StatusFacts(parts.getFirst(), text, unsaved, MountFilter.ALL);
         }
         int due = assessment.due();
+        if (due == 0 && !assessment.unanswered().isEmpty()) {
+            String unknown = Messages.text("shell.unknown", assessment.unanswered().size());
+            return new StatusFacts(parts.getFirst(), text, unknown, MountFilter.UNKNOWN);
+        }
         return new StatusFacts(
                 parts.getFirst(),
                 text,

@@ -21,7 +21,8 @@ record Conclusion(Evidence e) {
             case MountState.NeedsReload _ -> reload();
             case MountState.LastReloadFailed _ ->
                     "Fix the cause shown in the server log, then reload this mount.";
-            case MountState.Down _ when e.assessed().next() instanceof NextStart.NoRow ->
+            case MountState.Down d
+                    when !d.tainted() && e.assessed().next() instanceof NextStart.NoRow ->
                     register();
             case MountState.Down _ ->
                     e.snapshot()
@@ -39,6 +40,7 @@ record Conclusion(Evidence e) {
             case MountState.Unknown _ when e.mount().unnamed() ->
                     "It is an external plugin, so keep the unversioned entries of the catalog.";
             case MountState.Unknown u -> tell(u);
+            case MountState.Unanswered u -> u.sentence();
             case MountState.InOrder _ -> inOrder();
         };
     }

@@ -22,7 +22,8 @@ final class ReasonSteps {
         e = evidence;
     }
 
-    List<Reason> all() {
+    /// @param unanswered the probes without a clear answer, which a graver state doesn't show
+    List<Reason> all(Optional<MountState.Unanswered> unanswered) {
         configured();
         pin();
         catalog();
@@ -30,6 +31,7 @@ final class ReasonSteps {
         nodes();
         standbys();
         reload();
+        unanswered.ifPresent(u -> unseen(About.NODES, u.sentence()));
         return reasons;
     }
 
@@ -235,6 +237,7 @@ final class ReasonSteps {
             case MountState.InOrder _,
                     MountState.NoCatalogRow _,
                     MountState.Unknown _,
+                    MountState.Unanswered _,
                     MountState.Down _,
                     MountState.CannotSave _,
                     MountState.Differs _ -> {}

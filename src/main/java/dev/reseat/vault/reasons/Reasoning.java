@@ -40,7 +40,9 @@ public record Reasoning(String question, String answer, String quote, List<Reaso
                     "",
                     List.of(new Reason(Reason.Kind.EXPLAINS, About.RELOAD, why)));
         }
-        List<Reason> reasons = new ReasonSteps(e).all();
+        List<Reason> reasons =
+                new ReasonSteps(e)
+                        .all(Optional.ofNullable(assessment.unanswered().get(assessed.location())));
         String change = new Conclusion(e).sentence();
         String answer =
                 cause(assessed.state(), reasons).map(c -> c.sentence() + " ").orElse("") + change;
@@ -52,7 +54,8 @@ public record Reasoning(String question, String answer, String quote, List<Reaso
             Assessment assessment, Assessed assessed, NodeReports words) {
         Evidence e = new Evidence(assessment.snapshot(), assessed, words);
         boolean free =
-                assessed.state() instanceof MountState.InOrder
+                (assessed.state() instanceof MountState.InOrder
+                                || assessed.state() instanceof MountState.Unanswered)
                         && !assessed.mount().singleton()
                         && !assessed.mount().builtin()
                         && e.pin().isEmpty()
@@ -62,7 +65,8 @@ public record Reasoning(String question, String answer, String quote, List<Reaso
 
     private static Optional<Reason> cause(MountState state, List<Reason> reasons) {
         return switch (state) {
-            case MountState.Down _, MountState.CannotSave _ -> Optional.empty();
+            case MountState.Down _, MountState.CannotSave _, MountState.Unanswered _ ->
+                    Optional.empty();
             case MountState.LastReloadFailed _ ->
                     first(reasons, Reason.Kind.EXPLAINS, About.RELOAD);
             case MountState.Unknown _ ->
@@ -95,7 +99,7 @@ public record Reasoning(String question, String answer, String quote, List<Reaso
             case MountState.CannotSave _ -> "Why can’t it save?";
             case MountState.Differs _ -> "Why do its nodes differ?";
             case MountState.NoCatalogRow _ -> "Why would its next start fail?";
-            case MountState.Unknown _ -> "Why is its state unknown?";
+            case MountState.Unknown _, MountState.Unanswered _ -> "Why is its state unknown?";
             case MountState.InOrder _ ->
                     e.words().drift()
                             ? "Why do its nodes differ?"

@@ -100,11 +100,12 @@ record CardContent(boolean dense, boolean byNamespace) {
                         .or(() -> card.trouble().mark(card.mounts().size()));
         List<Detail> icons = icons(card.flags(), status);
         if (status.run().isEmpty() && !card.trouble().none()) {
-            boolean grave = card.trouble().grave();
             icons.add(
-                    Icon.of(
-                            grave ? Glyph.BROKEN : Glyph.DUE,
-                            grave ? Tone.DANGER : Tone.ATTENTION));
+                    card.trouble().grave()
+                            ? Icon.of(Glyph.BROKEN, Tone.DANGER)
+                            : card.trouble().due() > 0
+                                    ? Icon.of(Glyph.DUE, Tone.ATTENTION)
+                                    : Icon.of(Glyph.UNKNOWN, Tone.NEUTRAL));
         }
         if (dense) {
             Stream<Detail> words =
