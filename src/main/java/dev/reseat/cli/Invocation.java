@@ -23,6 +23,7 @@ import dev.reseat.vault.Cluster;
 import dev.reseat.vault.Namespace;
 import dev.reseat.vault.Node;
 import dev.reseat.vault.NodeAddress;
+import dev.reseat.vault.Tunnel;
 import dev.reseat.vault.signin.Environment;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -218,7 +219,7 @@ final class Invocation implements AutoCloseable {
                         connection, runs, InstantSource.system(), new KeptTestReads(memory)::of);
         runs.awaitConnected();
         throwAways.all().stream()
-                .filter(m -> m.address().equals(connection.address()))
+                .filter(m -> m.isOn(connection.address(), connection.cluster()))
                 .forEach(m ->
                         output.note(
                                 "A rehearsal has left the mount %s. The window and the next command that changes this cluster remove it."
@@ -279,7 +280,9 @@ final class Invocation implements AutoCloseable {
                                 environment(on).label(),
                                 on.cluster().readOnly() ? ", read-only" : "",
                                 now.snapshot().traits().label(),
-                                on.address(),
+                                on.kubernetes()
+                                        .map(Tunnel.Kubernetes::label)
+                                        .orElse(on.address().value()),
                                 RunText.namespace(namespace)));
         return now;
     }

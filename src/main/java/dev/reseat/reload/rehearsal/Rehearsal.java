@@ -142,7 +142,7 @@ public final class Rehearsal {
         return new ThrowAwayMount(
                 ThrowAwayMount.newName(),
                 address,
-                cluster.name(),
+                ThrowAwayMount.nameOf(cluster),
                 cluster.namespace(),
                 change.type(),
                 trial.firstVersion(),
@@ -198,8 +198,7 @@ public final class Rehearsal {
     public RehearsalResult removeLeftovers() {
         List<ThrowAwayMount> left =
                 mounts.all().stream()
-                        .filter(m -> m.address().equals(address))
-                        .filter(m -> m.cluster().isEmpty() || m.cluster().equals(cluster.name()))
+                        .filter(m -> m.isOn(address, cluster))
                         .filter(m -> m.namespace().equals(cluster.namespace()))
                         .toList();
         List<PlannedNode> nodes = left.isEmpty() ? List.of() : nodes(listed());

@@ -5,6 +5,7 @@ import static dev.reseat.reload.PlannedRequests.quoted;
 import dev.reseat.reload.PlannedRequests;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
+import dev.reseat.vault.Cluster;
 import dev.reseat.vault.MountPath;
 import dev.reseat.vault.MountReading;
 import dev.reseat.vault.Namespace;
@@ -14,6 +15,7 @@ import dev.reseat.vault.PluginBuild;
 import dev.reseat.vault.PluginProgram;
 import dev.reseat.vault.PluginType;
 import dev.reseat.vault.Rights;
+import dev.reseat.vault.Tunnel;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -23,7 +25,7 @@ import java.util.stream.Collectors;
 ///
 /// @param name the name of both the mount and its plugin
 /// @param address of the connection that made it
-/// @param cluster the name that the cluster has given itself; empty if it isn't known
+/// @param cluster as [#nameOf]; earlier releases stored only the cluster's own name, or nothing
 /// @param first the version that it starts with
 /// @param tried the version that it tries; equal to `first` if nothing else runs plugins
 public record ThrowAwayMount(
@@ -39,6 +41,18 @@ public record ThrowAwayMount(
 
     static String newName() {
         return Rights.REHEARSAL + UUID.randomUUID().toString().substring(0, 8);
+    }
+
+    /// Returns the name that a cluster has given itself. Adds a Kubernetes context, because address and name can be equal in two.
+    static String nameOf(Cluster cluster) {
+        return cluster.tunnel().orElse(null) instanceof Tunnel.Kubernetes pods
+                ? cluster.name() + " in " + pods.context()
+                : cluster.name();
+    }
+
+    /// Returns true if it was made on the cluster that a connection leads to, in any namespace.
+    public boolean isOn(NodeAddress connected, Cluster now) {
+        return address.equals(connected) && List.of("", now.name(), nameOf(now)).contains(cluster);
     }
 
     MountPath path() {

@@ -38,6 +38,7 @@ import dev.reseat.vault.PluginType;
 import dev.reseat.vault.Product;
 import dev.reseat.vault.ServerVersion;
 import dev.reseat.vault.TraitsTable;
+import dev.reseat.vault.Tunnel;
 import dev.reseat.vault.VaultFailure;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -373,6 +374,20 @@ class RehearsalTest {
 
         assertEquals(List.of(elsewhere, behindTheSameTunnel), kept.all());
         assertTrue(sent().stream().noneMatch(s -> s.contains("mounts/")), sent()::toString);
+    }
+
+    @Test
+    void aLeftoverInAnotherKubernetesContextStaysListed() {
+        cluster.through(new Tunnel.Kubernetes("prod", "vault", "vault-0"));
+        ThrowAwayMount inProd = left("reseat-rehearsal-1", HERE, ThrowAwayMount.nameOf(cluster));
+        kept.add(inProd);
+        kept.add(left("reseat-rehearsal-2", HERE, cluster.name()));
+        cluster.through(new Tunnel.Kubernetes("restored", "vault", "vault-0"));
+        cluster.reads((_, _, _) -> new MountReading.NoMount());
+
+        new Rehearsal(cluster, HERE, clock, kept, journal::begin).removeLeftovers();
+
+        assertEquals(List.of(inProd), kept.all());
     }
 
     private static ThrowAwayMount left(String name, NodeAddress address, String cluster) {
