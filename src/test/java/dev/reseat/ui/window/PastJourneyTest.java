@@ -17,6 +17,8 @@ import dev.reseat.vault.Answer;
 import dev.reseat.vault.MountPath;
 import dev.reseat.vault.signin.Environment;
 import java.util.List;
+import javafx.scene.Node;
+import javafx.scene.control.Labeled;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.TableView;
 import javafx.scene.input.Clipboard;
@@ -98,6 +100,25 @@ class PastJourneyTest {
         assertEquals("MARKDOWN of " + PastRun.partial().events().size() + " events", copied[0]);
         robot.push(KeyCode.ESCAPE);
         until(() -> robot.focused("#past-table"));
+    }
+
+    @Test
+    void theHistoryShowsAndSpeaksTheNamespaceOfARun() {
+        past.whole(PastRun.elsewhere());
+        open(1400);
+        robot.push(QuickRobot.SHORTCUT, KeyCode.Y);
+
+        until(() ->
+                robot.lookup((Node n) ->
+                                n instanceof Labeled l
+                                        && String.valueOf(l.getText()).matches("staging.*team-a"))
+                        .tryQuery()
+                        .isPresent());
+        assertTrue(
+                robot.lookup(".table-row-cell").queryAll().stream()
+                        .anyMatch(row ->
+                                String.valueOf(row.getAccessibleText())
+                                        .contains("staging / team-a")));
     }
 
     @Test

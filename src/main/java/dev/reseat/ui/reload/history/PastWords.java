@@ -5,6 +5,7 @@ import dev.reseat.ui.text.BadgeText;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.Tone;
 import dev.reseat.ui.text.VerdictBadge;
+import dev.reseat.vault.Namespace;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -46,10 +47,12 @@ public record PastWords(Clock clock) {
     }
 
     /// Formats `prod-eu`. Adds the namespace unless it is the root.
-    static String place(Journal.Where where) {
-        return where.namespace().root()
-                ? where.connection()
-                : Messages.text("past.place", where.connection(), where.namespace().label());
+    private static String place(Journal.Where where) {
+        return place(where.connection(), where.namespace());
+    }
+
+    static String place(String cluster, Namespace namespace) {
+        return namespace.root() ? cluster : Messages.text("past.place", cluster, namespace.label());
     }
 
     /// Returns the text that the search shows and matches next to what was reloaded: result, ticket, time, place and versions.
@@ -75,6 +78,6 @@ public record PastWords(Clock clock) {
                 when(run.begunAt()),
                 mark.word(),
                 mark.why(),
-                run.where().address());
+                joined(", ", place(run.where()), run.where().address()));
     }
 }

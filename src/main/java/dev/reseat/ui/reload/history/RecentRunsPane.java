@@ -97,13 +97,14 @@ final class RecentRunsPane extends VBox {
         return column;
     }
 
-    /// Adds the address for other clusters, because connection names can repeat.
+    /// Adds the address for other clusters, because connection names can repeat. It stands in the middle, where a narrow cell is cut.
     private String where(Summary run) {
-        String place = PastWords.place(run.where());
+        String name = run.where().connection();
         String host = new NodeAddress(run.where().address()).host();
-        return past.here(run.where()) || place.startsWith(host)
-                ? place
-                : Messages.text("past.elsewhere", place, host);
+        boolean plain = past.here(run.where()) || name.startsWith(host);
+        return PastWords.place(
+                plain ? name : Messages.text("past.elsewhere", name, host),
+                run.where().namespace());
     }
 
     private void show(PastModel.Told all) {
