@@ -5,10 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.cli.Commands;
 import dev.reseat.cli.Host;
+import dev.reseat.fakes.FakeKeychain;
 import dev.reseat.practice.ClusterCopy;
 import dev.reseat.practice.Flavour;
 import dev.reseat.practice.PracticeCluster;
 import dev.reseat.profile.Directories;
+import dev.reseat.profile.Keychain;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -27,6 +29,7 @@ import tools.jackson.databind.json.JsonMapper;
 /// A user who runs commands in this process, with own variables, folder and terminal.
 final class CommandUser {
     final Map<String, String> environment = new HashMap<>();
+    final FakeKeychain keychain = new FakeKeychain();
     private final Path folder;
     private Optional<Deque<String>> answers = Optional.empty();
     private Consumer<String> reader = _ -> {};
@@ -170,6 +173,11 @@ final class CommandUser {
         @Override
         public Optional<String> secret(String question) {
             return line(question);
+        }
+
+        @Override
+        public Keychain keychain() {
+            return keychain;
         }
 
         @Override

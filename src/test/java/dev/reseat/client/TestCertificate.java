@@ -85,7 +85,7 @@ public record TestCertificate(KeyPair keys, List<X509Certificate> chain) {
     }
 
     /// Serves with this certificate.
-    SSLContext context(TrustManager... clients) {
+    public SSLContext context(TrustManager... clients) {
         try {
             // PKCS12 would encrypt the key for 50 ms.
             KeyStore store = store("JKS", new char[0]);

@@ -1,6 +1,8 @@
 package dev.reseat.profile;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -75,6 +77,19 @@ class DirectoriesTest {
             }
         }
         assertEquals(other, Directories.of(Path.of("/data"), "Linux", set, HOME).home());
+    }
+
+    /// Java's `user.home` is `?` for a user whom the system doesn't list.
+    @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "no folder there can have that name")
+    void aUserWithoutAnAccountGetsTheVariableHomeOrNoFolder() {
+        Path unknown = Path.of("?");
+        Directories set = Directories.of(null, "Linux", Map.of("HOME", HOME.toString()), unknown);
+        assertEquals(HOME.resolve(".local/state/reseat"), set.state());
+
+        Directories none = Directories.of(null, "Linux", Map.of(), unknown);
+        assertTrue(none.homeless());
+        assertThrows(IOException.class, none::makeState);
     }
 
     @Test
