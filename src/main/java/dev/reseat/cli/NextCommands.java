@@ -102,7 +102,8 @@ record NextCommands(
                 };
         if (step != null && form == Kind.HEAL) {
             step.mounts().forEach(m -> command.option("--mount", m));
-            command.option("--scope", step.nodes().isEmpty() ? Words.of(Scope.of(choice)) : null);
+            command.option(
+                    "--scope", nodes(step, form).isEmpty() ? Words.of(Scope.of(choice)) : null);
         }
         call.aimed(command);
         if (step != null) {
@@ -127,14 +128,21 @@ record NextCommands(
     }
 
     /// Names the run's own node for a reload without nodes, because `--scope this-node` alone means the one at the address.
+    /// That is also the only way to a standby without a name.
     private List<PlannedNode> nodes(NextStep step, Kind form) {
         ReloadPlan plan = after.run().plan();
-        return form == Kind.HEAL
-                        && step.nodes().isEmpty()
-                        && step.scope() == ReloadScope.LOCAL
-                        && !plan.followsActive()
-                ? plan.nodes().stream().limit(1).filter(n -> n.unseen() == null).toList()
-                : step.nodes();
+        List<PlannedNode> nodes =
+                form == Kind.HEAL
+                                && step.nodes().isEmpty()
+                                && step.scope() == ReloadScope.LOCAL
+                                && !plan.followsActive()
+                        ? plan.nodes().stream().limit(1).filter(n -> n.unseen() == null).toList()
+                        : step.nodes();
+        boolean onlyByAddress =
+                nodes.size() == 1
+                        && nodes.getFirst().unnamedStandby()
+                        && nodes.getFirst().asked().value().equals(plan.origin().address());
+        return onlyByAddress ? List.of() : nodes;
     }
 
     private long waysBack() {
