@@ -10,6 +10,8 @@ import dev.reseat.profile.Directories;
 import dev.reseat.profile.EnvironmentOffer;
 import dev.reseat.profile.Keychain;
 import dev.reseat.profile.SystemKeychain;
+import dev.reseat.reload.Journal;
+import dev.reseat.reload.JournalException;
 import dev.reseat.reload.rehearsal.ThrowAwayMounts;
 import dev.reseat.session.JournaledRuns;
 import dev.reseat.tunnel.Prompts;
@@ -17,6 +19,7 @@ import dev.reseat.tunnel.Tunnels;
 import dev.reseat.vault.signin.EnvironmentDefaults.Sourced;
 import dev.reseat.vault.signin.SignIn;
 import java.io.Console;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Map;
@@ -127,7 +130,17 @@ class CommandHost implements Host {
     @Override
     public JournaledRuns runs(Directories folders, ThrowAwayMounts throwAways) {
         return new JournaledRuns(
-                () -> SqliteJournal.open(folders.journalFile(), Clock.systemUTC()),
+                new JournaledRuns.Opening() {
+                    @Override
+                    public Journal open() throws JournalException {
+                        return SqliteJournal.open(folders.journalFile(), Clock.systemUTC());
+                    }
+
+                    @Override
+                    public boolean exists() {
+                        return Files.exists(folders.journalFile());
+                    }
+                },
                 new SystemClock(),
                 Thread::startVirtualThread,
                 throwAways);

@@ -31,6 +31,7 @@ final class PlanText {
     static void print(ReloadPlan plan, boolean passed, Output out) {
         out.say("");
         out.say(Tone.STRONG, "Plan: " + RunName.of(plan));
+        checks(plan.failedBefore(), out);
         if (!plan.mounts().isEmpty()) {
             Scope scope = Scope.of(plan.choice());
             String nodes =
@@ -53,7 +54,10 @@ final class PlanText {
                 plan.interrupted(),
                 m -> List.of(m.seenFrom(plan.origin().namespace())));
         list(out, "Requests", plan.steps(), s -> List.of((s.number() + 1) + ".", step(plan, s)));
-        List<Check> checks = plan.checks().stream().filter(c -> passed || !passed(c)).toList();
+        List<Check> checks =
+                plan.checks().stream()
+                        .filter(c -> c.code() != Check.Code.FAILED_BEFORE && (passed || !passed(c)))
+                        .toList();
         if (!checks.isEmpty()) {
             out.say("Checks");
             checks(checks, out);
@@ -91,7 +95,7 @@ final class PlanText {
             Tone tone =
                     switch (check.level()) {
                         case PASS, NOTE -> Tone.PLAIN;
-                        case WARNING -> check.fails() ? Tone.BAD : Tone.WARNING;
+                        case WARNING -> check.alarming() ? Tone.BAD : Tone.WARNING;
                         case STOP -> Tone.BAD;
                     };
             out.say(

@@ -35,7 +35,7 @@ final class StatusCommand extends Subcommand {
             names = "--check",
             order = 1,
             description =
-                    "Probe every external mount, not only the first 300. Exit with 3 if anything is down or due, or if Reseat can't tell.")
+                    "Probe every external mount, not only the first 300. Exit with 3 if anything is down, due or failed, or if Reseat can't tell.")
     boolean check;
 
     @Mixin ClusterOptions where = new ClusterOptions();
@@ -52,6 +52,7 @@ final class StatusCommand extends Subcommand {
         if (!out.json()) {
             print(status, out);
         }
+        new FailureReport(call, where, session.connection(), now).print();
         health.gaps().forEach(out::note);
         List<Health.Concern> concerns = health.concerns();
         out.say(concerns.isEmpty() ? Tone.GOOD : Tone.WARNING, summary(now, concerns));
@@ -72,6 +73,10 @@ final class StatusCommand extends Subcommand {
                                                     + ".";
                                     case DUE ->
                                             "Needs reload: " + Plurals.of(now.due(), "mount") + ".";
+                                    case LAST_RELOAD_FAILED ->
+                                            "Last reload failed: "
+                                                    + Plurals.of(now.failed(), "mount")
+                                                    + ".";
                                     case CANNOT_SAVE ->
                                             "Can’t save: "
                                                     + Plurals.of(now.unsaved(), "mount")

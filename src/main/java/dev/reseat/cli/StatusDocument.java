@@ -41,6 +41,7 @@ final class StatusDocument {
                 .put("mounts", now.reloadable())
                 .put("down", now.downEverywhere())
                 .put("due", now.due())
+                .put("failed", now.failed())
                 .put("unknown", now.unknown());
         ArrayNode unknown = status.putArray("unknown");
         health.unknown()

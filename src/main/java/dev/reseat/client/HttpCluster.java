@@ -37,6 +37,7 @@ import dev.reseat.vault.TraitsTable;
 import dev.reseat.vault.Tunnel;
 import dev.reseat.vault.VaultFailure;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -213,6 +214,11 @@ final class HttpCluster implements Cluster {
     @Override
     public Part<Instant> readStart(NodeAddress node) {
         return part(() -> ProcessStart.of(connection.client(), node));
+    }
+
+    @Override
+    public Optional<Duration> readUptime(NodeAddress node) {
+        return NodeUptime.of(connection.client(), node);
     }
 
     @Override

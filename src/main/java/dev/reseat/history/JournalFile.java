@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.sqlite.SQLiteErrorCode;
 
-/// Contains all SQL of the journal. Used only on the journal's own thread.
+/// Runs all SQL of the journal. Used only on the journal's own thread.
 final class JournalFile implements AutoCloseable {
     /// The detail of a run's verdict. Its event is among the last ones of the run.
     private static final String DETAIL =
@@ -216,6 +216,14 @@ final class JournalFile implements AutoCloseable {
                 Math.max(0, limit));
     }
 
+    String revision() throws SQLException {
+        return query(Outlines.REVISION, row -> row.getString(1)).getFirst();
+    }
+
+    List<Journal.Outline> sinceFirstFailure(Instant from) throws SQLException {
+        return query(Outlines.SINCE_FIRST_FAILURE, Outlines::of, from.toString());
+    }
+
     @FunctionalInterface
     private interface RowReader<T> {
         T read(ResultSet row) throws SQLException;
@@ -289,7 +297,7 @@ final class JournalFile implements AutoCloseable {
     }
 
     /// Returns 1970 for a damaged time, so that the history stays readable.
-    private static Instant time(String stored) {
+    static Instant time(String stored) {
         try {
             return Instant.parse(stored);
         } catch (DateTimeParseException _) {

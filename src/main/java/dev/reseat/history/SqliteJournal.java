@@ -169,6 +169,16 @@ public final class SqliteJournal implements Journal {
     }
 
     @Override
+    public String revision() throws JournalException {
+        return call(JournalFile::revision);
+    }
+
+    @Override
+    public List<Outline> sinceFirstFailure(Instant from) throws JournalException {
+        return call(file -> file.sinceFirstFailure(from));
+    }
+
+    @Override
     public Optional<Stored> read(RunId run) throws JournalException {
         Optional<PlanRow> row = call(file -> file.plan(run));
         return row.isEmpty() ? Optional.empty() : Optional.of(stored(row.get()));

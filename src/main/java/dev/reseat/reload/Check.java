@@ -104,6 +104,11 @@ public record Check(
         START_UNKNOWN,
         NO_REHEARSAL,
 
+        // The history
+        /// A version that the plan starts has failed before. The user needn't accept that.
+        FAILED_BEFORE,
+        HISTORY_UNREAD,
+
         // Mounts of the plan
         NO_MOUNTS,
         MOUNTS_UNREAD,
@@ -214,6 +219,11 @@ public record Check(
                 || code == Code.ABSENT_NODES
                 || code == Code.STARTS_LATER
                 || code == Code.FILE_UNCHECKED;
+    }
+
+    /// Returns true if a version is known to fail, or has failed lately.
+    public boolean alarming() {
+        return fails || (code == Code.FAILED_BEFORE && level == Level.WARNING);
     }
 
     /// Returns true if it names the versions that the user can go back to.

@@ -3,6 +3,7 @@ package dev.reseat.reload;
 import dev.reseat.reload.ReloadEvent.CellRef;
 import dev.reseat.reload.ReloadEvent.DownMount;
 import dev.reseat.vault.Cluster;
+import dev.reseat.vault.FailedReload;
 import dev.reseat.vault.MountLocation;
 import dev.reseat.vault.MountReading;
 import dev.reseat.vault.Node;
@@ -35,6 +36,9 @@ public final class CheckAgain {
     private final Recorder recorder;
     private final RunClock clock;
 
+    /// The last reloads that failed, by mount.
+    private final Map<MountLocation, List<FailedReload>> failed;
+
     /// What is down, by its place. What was down before counts until it answers.
     private final Map<DownMount.Key, DownMount> down = new ConcurrentHashMap<>();
 
@@ -47,19 +51,33 @@ public final class CheckAgain {
     /// Number of probes that told something.
     private final AtomicInteger looked = new AtomicInteger();
 
-    CheckAgain(Cluster cluster, Recorder recorder, RunClock clock) {
+    private CheckAgain(
+            Cluster cluster, Recorder recorder, RunClock clock, List<FailedReload> failed) {
+        this.failed = failed.stream().collect(Collectors.groupingBy(FailedReload::mount));
         this.cluster = cluster;
         this.recorder = recorder;
         this.clock = clock;
     }
 
-    /// Checks an ended run. Blocks.
-    ///
-    /// @return the events to append to the run
+    /// Checks an ended run that no other has followed. Blocks.
     public static List<ReloadEvent> of(
             ReloadRun run, Cluster cluster, RunClock clock, Executor threads) {
+        return of(run, ReloadResults.of(run).failed(), cluster, clock, threads);
+    }
+
+    /// Checks an ended run. Blocks.
+    ///
+    /// @param failed the last reloads that failed by the history, of this run or another
+    /// @return the events to append to the run
+    public static List<ReloadEvent> of(
+            ReloadRun run,
+            List<FailedReload> failed,
+            Cluster cluster,
+            RunClock clock,
+            Executor threads) {
         InMemory log = new InMemory(new ArrayList<>());
-        new CheckAgain(cluster, new Recorder(run, log, clock, _ -> {}), clock).perform(threads);
+        new CheckAgain(cluster, new Recorder(run, log, clock, _ -> {}), clock, failed)
+                .perform(threads);
         return List.copyOf(log.events());
     }
 
@@ -79,6 +97,7 @@ public final class CheckAgain {
                 .forEach(d -> down.put(d.key(), d));
         List<PlannedNode> nodes = nodes();
         List<Node> listed = cluster.readNodes().known().orElse(List.of());
+        Restarts restarts = new Restarts(cluster, listed, clock::now);
         List<Runnable> tasks = new ArrayList<>();
         for (int i = 0; i < nodes.size(); i++) {
             int column = i;
@@ -86,7 +105,7 @@ public final class CheckAgain {
             if (node.unseen() == null) {
                 routed(node, listed)
                         .ifPresentOrElse(
-                                now -> tasks.add(() -> node(column, now, threads)),
+                                now -> tasks.add(() -> node(column, now, restarts, threads)),
                                 () ->
                                         untold.add(
                                                 node.name()
@@ -208,7 +227,7 @@ public final class CheckAgain {
     }
 
     /// Checks what was reloaded at a node, and what was only set: the node may have started that by itself since.
-    private void node(int column, PlannedNode node, Executor threads) {
+    private void node(int column, PlannedNode node, Restarts restarts, Executor threads) {
         ReloadRun run = recorder.run();
         BitSet set = run.mountsSet(StepState::touched);
         set.or(run.mountsTouchedAt(column));
@@ -224,7 +243,8 @@ public final class CheckAgain {
                                         run,
                                         new CellRef(
                                                 Objects.requireNonNull(mounts.get(mount)), column),
-                                        node));
+                                        node,
+                                        restarts));
     }
 
     /// The nodes without cells that have started the mounts too: the reload spread there, or they have returned or become active.
@@ -275,7 +295,7 @@ public final class CheckAgain {
                         (there, mount) -> probe(there, mount, node.name(), node.asked()));
     }
 
-    private Probe cell(ReloadRun run, CellRef place, PlannedNode node) {
+    private Probe cell(ReloadRun run, CellRef place, PlannedNode node, Restarts restarts) {
         PlannedMount mount = run.plan().mounts().get(place.mount());
         MountReading seen = cluster.readMount(node.asked(), mount.path());
         boolean open = open(run, place, seen);
@@ -291,6 +311,16 @@ public final class CheckAgain {
         Probe probe = probe(cluster, here, node.name(), node.asked());
         if (open) {
             recorder.record((n, at) -> new ReloadEvent.Probed(n, at, place, probe, 0));
+        }
+        if (probe instanceof Probe.Serves
+                && failed.getOrDefault(here, List.of()).stream()
+                        .filter(f -> !f.node().alone() || f.node().is(node.name(), node.asked()))
+                        .anyMatch(f ->
+                                !f.endedBy(seen, run.plan().traits())
+                                        && !f.endedBy(probe)
+                                        && !restarts.since(f))) {
+            impaired.add(
+                    mount.path() + " responds on " + node.name() + ", but its last reload failed");
         }
         TestRead read = mount.testRead();
         if (read != null

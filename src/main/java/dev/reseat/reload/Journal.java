@@ -1,8 +1,10 @@
 package dev.reseat.reload;
 
+import dev.reseat.vault.MountPath;
 import dev.reseat.vault.Namespace;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -23,6 +25,14 @@ public interface Journal extends AutoCloseable {
 
     /// Lists the runs that touched an item, newest first.
     List<Summary> touching(Touched what, int limit) throws JournalException;
+
+    /// Returns a text that changes whenever any process begins, continues or ends a run. Costs the same for any number of ended runs.
+    String revision() throws JournalException;
+
+    /// Lists the runs from the first one that may have failed, oldest first. Reads no events.
+    ///
+    /// @param from earlier runs don't count
+    List<Outline> sinceFirstFailure(Instant from) throws JournalException;
 
     /// Reads one complete run. Empty if there is none with this id.
     Optional<Stored> read(RunId run) throws JournalException;
@@ -67,6 +77,27 @@ public interface Journal extends AutoCloseable {
             return new Where(o.connection(), o.address(), o.namespace());
         }
     }
+
+    /// The cluster of a run.
+    ///
+    /// @param id its `cluster_id`; empty if unknown
+    /// @param place `context/namespace` in Kubernetes; empty elsewhere
+    record Site(String id, String place, String name, String address) {}
+
+    /// Enough about a run to decide whether its events have to be read.
+    ///
+    /// @param mayHaveFailed false if its verdict rules out that a mount failed
+    /// @param mounts the version that each should start; empty if it has none, or if that is unknown
+    /// @param fingerprint equal for runs that did the same on the same nodes, and ended alike
+    record Outline(
+            RunId run,
+            Instant begunAt,
+            Site site,
+            Namespace namespace,
+            boolean closed,
+            boolean mayHaveFailed,
+            Map<MountPath, String> mounts,
+            String fingerprint) {}
 
     /// One row of the history.
     ///

@@ -4,6 +4,8 @@ import dev.reseat.reload.ReloadChoice.Pinning;
 import dev.reseat.reload.ReloadEvent.CellRef;
 import dev.reseat.vault.Assessment;
 import dev.reseat.vault.Assessment.Assessed;
+import dev.reseat.vault.ClusterSnapshot;
+import dev.reseat.vault.FailedReload;
 import dev.reseat.vault.Mount;
 import dev.reseat.vault.MountLocation;
 import dev.reseat.vault.MountPath;
@@ -116,6 +118,8 @@ public record NextStep(
                 switch (mount.state()) {
                     case MountState.Down d when !d.everywhere() -> d.nodes();
                     case MountState.Differs d when traits.standbyLearnsTune() -> d.nodes();
+                    case MountState.LastReloadFailed _ ->
+                            clearingNodes(now, now.failuresOf(mount.location()));
                     default -> List.of();
                 };
         List<PlannedNode> nodes =
@@ -132,6 +136,24 @@ public record NextStep(
                                 ReloadScope.LOCAL,
                                 nodes,
                                 null));
+    }
+
+    /// Names the nodes whose reload ends these failures of one mount. Empty if the usual reload does that best.
+    public static List<String> clearingNodes(Assessment now, List<FailedReload> failures) {
+        ClusterSnapshot snapshot = now.snapshot();
+        List<String> names =
+                failures.stream()
+                        .filter(f -> f.node().alone())
+                        .flatMap(f -> f.node().in(snapshot).stream())
+                        .map(Node::name)
+                        .distinct()
+                        .sorted()
+                        .toList();
+        boolean everywhere = names.size() == snapshot.nodes().known().orElse(List.of()).size();
+        return !snapshot.traits().offersNodeByNode()
+                        || (everywhere && snapshot.traits().offersGlobal())
+                ? List.of()
+                : names;
     }
 
     /// Returns the way out of a mount that is down, or that can't start again because the catalog lacks its version. Whoever broke

@@ -4,6 +4,7 @@ import dev.reseat.vault.Cluster;
 import dev.reseat.vault.MountLocation;
 import dev.reseat.vault.Namespace;
 import dev.reseat.vault.NodeAddress;
+import dev.reseat.vault.PluginBuild;
 import dev.reseat.vault.ServerTraits;
 import dev.reseat.vault.Tunnel;
 import java.time.Instant;
@@ -42,6 +43,7 @@ public record ReloadPlan(
     /// @param by the server's name for the owner of the token; may be empty
     /// @param note what the user wrote for the report, such as a ticket; may be empty
     /// @param kubernetes null unless the cluster is reached through Kubernetes
+    /// @param clusterId the server's `cluster_id`; empty if unknown, and in plans of earlier releases
     public record Origin(
             Instant madeAt,
             String connection,
@@ -52,7 +54,8 @@ public record ReloadPlan(
             String unlisted,
             String by,
             String note,
-            Tunnel.@Nullable Kubernetes kubernetes) {
+            Tunnel.@Nullable Kubernetes kubernetes,
+            String clusterId) {
 
         public Origin(
                 Instant madeAt,
@@ -64,7 +67,18 @@ public record ReloadPlan(
                 String unlisted,
                 String by,
                 String note) {
-            this(madeAt, connection, address, cluster, namespace, traits, unlisted, by, note, null);
+            this(
+                    madeAt,
+                    connection,
+                    address,
+                    cluster,
+                    namespace,
+                    traits,
+                    unlisted,
+                    by,
+                    note,
+                    null,
+                    "");
         }
 
         /// Returns true if a connection leads to the plan's cluster and namespace. The same address is not enough: it can be a tunnel
@@ -117,7 +131,8 @@ public record ReloadPlan(
                         o.unlisted(),
                         o.by(),
                         note.strip(),
-                        o.kubernetes());
+                        o.kubernetes(),
+                        o.clusterId());
         return with(noted, interrupted, checks);
     }
 
@@ -209,6 +224,16 @@ public record ReloadPlan(
         return checks.stream().anyMatch(Check::fails);
     }
 
+    /// The checks that tell of earlier failures of the versions that it starts.
+    public List<Check> failedBefore() {
+        return checks.stream().filter(c -> c.code() == Check.Code.FAILED_BEFORE).toList();
+    }
+
+    /// Returns true if a version that it starts is known to fail, or has failed lately.
+    public boolean alarming() {
+        return checks.stream().anyMatch(Check::alarming);
+    }
+
     /// The checks that name nodes which the reload reaches and Reseat can't see. The user has to accept them.
     public List<Check> unseen() {
         return checks.stream().filter(c -> c.code() == Check.Code.UNSEEN_NODES).toList();
@@ -262,11 +287,25 @@ public record ReloadPlan(
 
     /// The version that a mount starts next, once the plan has set it.
     String startsAfter(PlannedMount mount) {
+        return startsAfter(choice, mount);
+    }
+
+    private static String startsAfter(ReloadChoice choice, PlannedMount mount) {
         if (choice.changesPin(mount.pinned())) {
             String pin = choice.pinAfter(mount.pinned());
             return pin.isEmpty() ? mount.configuredVersion() : pin;
         }
         return Objects.requireNonNullElse(choice.version(), startsBefore(mount));
+    }
+
+    /// The build that a choice starts on a mount. It has no sha256 if the catalog doesn't tell.
+    public static PluginBuild starts(ReloadChoice choice, PlannedMount mount) {
+        return switch (mount.expectation()) {
+            case Expectation.Changes(var to) -> to;
+            case Expectation.SameBinary(var same) -> same;
+            case Expectation.Builtin(var builtin) -> builtin;
+            case Expectation.Unknown _ -> new PluginBuild(startsAfter(choice, mount), "");
+        };
     }
 
     /// Index of the node that gets the step's request; -1 if that node has no column.

@@ -2,6 +2,8 @@ package dev.reseat.reload;
 
 /// Risks of a reload, worst first. Warnings on the screen have the same order.
 public enum Risk {
+    /// The version has failed before.
+    FAILED_BEFORE,
     /// A node can't start the new version.
     FAILS,
     /// The running binary can't be restored.

@@ -36,11 +36,12 @@ public final class Due {
 
     /// Returns why mounts may still need a reload after all due ones had theirs.
     public static List<Health.Concern> remaining(Health health) {
-        return health.concerns().stream()
-                .filter(c ->
-                        c == Health.Concern.UNREAD
-                                || (c == Health.Concern.DOWN && health.now().down() > 0))
-                .toList();
+        return new Health(health.now().withoutHistory())
+                .concerns().stream()
+                        .filter(c ->
+                                c == Health.Concern.UNREAD
+                                        || (c == Health.Concern.DOWN && health.now().down() > 0))
+                        .toList();
     }
 
     private static Stream<Assessed> due(Assessment now) {

@@ -40,6 +40,9 @@ final class Gaps {
         probes();
         otherLists();
         connections();
+        if (!now.failures().unread().isEmpty()) {
+            found.add(new Gap(Open.FAILED_RELOADS, now.failures().unread()));
+        }
     }
 
     List<Gap> all() {

@@ -15,6 +15,8 @@ public record Health(Assessment now) {
         /// A mount of any namespace serves no requests at a node.
         DOWN,
         DUE,
+        /// The history has a recent failure of a mount that isn't down, and nothing has changed since.
+        LAST_RELOAD_FAILED,
         CANNOT_SAVE,
         /// The catalog lacks the version that a mount starts next.
         NOT_IN_CATALOG,
@@ -32,6 +34,8 @@ public record Health(Assessment now) {
         DOWN,
         /// More mounts may need a reload.
         DUE,
+        /// More reloads may have failed.
+        FAILED_RELOADS,
         /// More nodes may exist or be stopped.
         NODES,
         /// More database connections may exist, use a version, or need a reload.
@@ -57,6 +61,7 @@ public record Health(Assessment now) {
         return switch (concern) {
             case DOWN -> now.downEverywhere() > 0;
             case DUE -> now.due() > 0;
+            case LAST_RELOAD_FAILED -> now.failed() > 0;
             case CANNOT_SAVE -> now.unsaved() > 0;
             case NOT_IN_CATALOG ->
                     now.mounts().stream()

@@ -8,6 +8,7 @@ import dev.reseat.reload.Progress;
 import dev.reseat.reload.Recovery;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.ReloadResults;
 import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.ReportFormat;
 import dev.reseat.reload.RunClock;
@@ -22,15 +23,19 @@ import dev.reseat.reload.rehearsal.Rehearsal;
 import dev.reseat.reload.rehearsal.RehearsalResult;
 import dev.reseat.reload.rehearsal.ThrowAwayMounts;
 import dev.reseat.vault.Cluster;
+import dev.reseat.vault.FailedReload;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Runs plans for all sessions and records them. Opens the journal on first use, so that it doesn't delay the window.
@@ -47,6 +52,7 @@ public final class JournaledRuns implements Runs, RunHistory, AutoCloseable {
     private final Semaphore rehearsing = new Semaphore(1);
     private final List<Begun> begun = new CopyOnWriteArrayList<>();
     private final Object starting = new Object();
+    private final FailureHistory failures = new FailureHistory();
     private volatile boolean finishing;
     private volatile CompletableFuture<Void> prepared = CompletableFuture.completedFuture(null);
 
@@ -119,6 +125,11 @@ public final class JournaledRuns implements Runs, RunHistory, AutoCloseable {
     @FunctionalInterface
     public interface Opening {
         Journal open() throws JournalException;
+
+        /// Returns false if there is no journal yet. Reading the failures then doesn't create one.
+        default boolean exists() {
+            return true;
+        }
     }
 
     /// @param throwAways what rehearsals may have left behind
@@ -308,10 +319,39 @@ public final class JournaledRuns implements Runs, RunHistory, AutoCloseable {
                 .forEach(b -> left.accept(b.told()));
     }
 
+    @Override
+    public RecordedFailures failures(Connection on) throws JournalException {
+        if (!opening.exists()) {
+            return RecordedFailures.NONE;
+        }
+        Set<RunId> going =
+                begun.stream()
+                        .filter(b -> !b.running.ended())
+                        .map(b -> b.progress().run())
+                        .filter(run -> run.verdict().isEmpty())
+                        .map(run -> run.plan().id())
+                        .collect(Collectors.toSet());
+        return failures.of(on, journal(), going, clock.now());
+    }
+
+    /// Returns the failures that a later check has to look at: the run's own, unless the history knows better.
+    private List<FailedReload> failuresFor(Connection on, ReloadRun run) {
+        try {
+            List<FailedReload> open = failures(on).open();
+            return failures.hasRead(run.plan().id())
+                    ? open
+                    : Stream.concat(open.stream(), ReloadResults.of(run).failed().stream())
+                            .toList();
+        } catch (JournalException _) {
+            return ReloadResults.of(run).failed();
+        }
+    }
+
     /// Records the check only for an interrupted run, because the journal of others is closed.
     @Override
     public List<ReloadEvent> checkAgain(Connection on, ReloadRun run) {
-        List<ReloadEvent> check = CheckAgain.of(run, on.cluster(), clock, threads);
+        List<ReloadEvent> check =
+                CheckAgain.of(run, failuresFor(on, run), on.cluster(), clock, threads);
         recoveries.stream()
                 .filter(r -> r.progress().run().plan().id().equals(run.plan().id()))
                 .forEach(r -> r.record(check));

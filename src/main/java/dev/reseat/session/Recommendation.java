@@ -104,6 +104,8 @@ public sealed interface Recommendation {
         return run.verdict().orElseThrow().word() == Verdict.Word.FAILED
                 && !run.plan().mounts().isEmpty()
                 && run.plan().choice().nodes().isEmpty()
-                && run.checkedAgain().filter(c -> c.down().isEmpty()).isEmpty();
+                && run.checkedAgain()
+                        .filter(c -> c.down().isEmpty() && c.impaired().isEmpty())
+                        .isEmpty();
     }
 }

@@ -1,5 +1,6 @@
 package dev.reseat.session;
 
+import dev.reseat.reload.JournalException;
 import dev.reseat.reload.Progress;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
@@ -25,6 +26,9 @@ public interface Runs {
 
     /// Leaves a run whose user has disconnected. It sends no further request, unless the user wants it to finish.
     void leave(RunId run);
+
+    /// Reads the failed reloads of a connection's cluster from the history. Cheap while no run has changed.
+    RecordedFailures failures(Connection on) throws JournalException;
 
     /// Checks an ended run again.
     ///

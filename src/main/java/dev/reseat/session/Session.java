@@ -18,9 +18,11 @@ import dev.reseat.reload.rehearsal.TrialWords;
 import dev.reseat.vault.Assessment;
 import dev.reseat.vault.Cluster;
 import dev.reseat.vault.ClusterSnapshot;
+import dev.reseat.vault.FailedReloads;
 import dev.reseat.vault.MountPath;
 import dev.reseat.vault.TestRead;
 import dev.reseat.vault.Tunnel;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -39,18 +41,21 @@ public final class Session {
     private final Connection connection;
     private final Shared shared;
     private final Errand errand;
+    private final StandingFailures failures;
     private volatile @Nullable Assessment newest;
     private volatile boolean left;
 
     /// The parts that outlast a connection.
     ///
     /// @param started the runs that may have begun and that the user hasn't left, oldest first
+    /// @param opened a time before any connection was read
     private record Shared(
             Runs runs,
             InstantSource clock,
             TestReads testReads,
             KnownStarts starts,
-            Queue<RunId> started) {}
+            Queue<RunId> started,
+            Instant opened) {}
 
     /// Finds the read that the user has named to test a mount.
     @FunctionalInterface
@@ -62,6 +67,8 @@ public final class Session {
         this.connection = connection;
         this.shared = shared;
         this.errand = new Errand(shared.clock());
+        this.failures =
+                new StandingFailures(connection, shared.runs(), shared.clock(), shared.opened());
         shared.runs().connected(connection);
     }
 
@@ -70,7 +77,12 @@ public final class Session {
         return new Session(
                 connection,
                 new Shared(
-                        runs, clock, testReads, new KnownStarts(), new ConcurrentLinkedQueue<>()));
+                        runs,
+                        clock,
+                        testReads,
+                        new KnownStarts(),
+                        new ConcurrentLinkedQueue<>(),
+                        clock.instant()));
     }
 
     /// Opens the same user's next connection. What is known about the nodes still counts if it leads to the same place.
@@ -90,7 +102,7 @@ public final class Session {
         }
     }
 
-    /// Reads the whole cluster. Blocks.
+    /// Reads the whole cluster, and what the history knows about its mounts. Blocks.
     public Assessment read() {
         Cluster cluster = connection.cluster();
         AtomicReference<ClusterSnapshot> last =
@@ -101,7 +113,8 @@ public final class Session {
                                 cluster.namespace(),
                                 shared.clock().instant()));
         cluster.read(last::set);
-        Assessment now = Assessment.of(last.get());
+        failures.update(last.get());
+        Assessment now = Assessment.of(last.get()).with(failures.known());
         see(now);
         return now;
     }
@@ -121,6 +134,12 @@ public final class Session {
         return now.snapshot().external().unprobed();
     }
 
+    /// Finds the failed reloads that stand, for a caller that refreshes by itself. Blocks.
+    public FailedReloads failures(ClusterSnapshot snapshot) {
+        failures.update(snapshot);
+        return failures.known();
+    }
+
     /// Takes the newest snapshot from a caller that refreshes by itself. Approvals are compared with it.
     public void see(Assessment now) {
         newest = now;
@@ -134,6 +153,8 @@ public final class Session {
     /// Plans with what the nodes answer now about the programs that they would start. Blocks.
     public ReloadPlan plan(ReloadChoice choice) {
         Assessment now = newest();
+        // Another Reseat may have failed since the reading.
+        failures.update(now.snapshot());
         ReloadPlan draft = draft(now, choice);
         return ask(draft, now).map(known -> draft(now, choice, known)).orElse(draft);
     }
@@ -150,7 +171,7 @@ public final class Session {
                         mount -> shared.testReads().of(connection, mount),
                         plan -> TrialWords.findings(plan, known.trials(plan)));
         return planner.plan(
-                now,
+                now.with(failures.known()),
                 choice,
                 new Planner.Destination(
                         connection.name(),
@@ -159,7 +180,8 @@ public final class Session {
                         connection.cluster().entry(),
                         connection.cluster().tunnel().orElse(null) instanceof Tunnel.Kubernetes k
                                 ? k
-                                : null));
+                                : null,
+                        connection.identity().id()));
     }
 
     /// Asks the nodes of a draft for its programs. Changes nothing there. Blocks.

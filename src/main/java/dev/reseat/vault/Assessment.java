@@ -1,5 +1,6 @@
 package dev.reseat.vault;
 
+import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toMap;
 
 import dev.reseat.vault.AllNamespaces.NamespaceMounts;
@@ -16,6 +17,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// State of every mount in a snapshot, derived from what its next start would run. Computed once per snapshot, on a
 /// background thread.
@@ -32,12 +34,24 @@ public final class Assessment {
     private final Map<MountLocation, List<String>> downUnlisted;
     private final SortedMap<MountLocation, Unanswered> unanswered;
     private final int unknown;
+    private final FailedReloads failures;
+    private final Map<MountLocation, List<FailedReload>> failuresByMount;
+    private final int failed;
+
+    /// The same without the failures; null if this has none.
+    private final @Nullable Assessment shown;
 
     /// A mount with its next start and its state.
     ///
     /// @param elsewhere true if its namespace isn't the snapshot's, so that no plan of the snapshot can hold it
+    /// @param failed true if the history has a failure of it that stands
     public record Assessed(
-            Mount mount, NextStart next, MountState state, Namespace namespace, boolean elsewhere) {
+            Mount mount,
+            NextStart next,
+            MountState state,
+            Namespace namespace,
+            boolean elsewhere,
+            boolean failed) {
         static Assessed of(
                 Mount mount,
                 Part<Catalog> catalog,
@@ -49,7 +63,8 @@ public final class Assessment {
                     NextStart.of(mount, catalog),
                     nodes.of(mount, namespace, MountState.of(mount, catalog, nodes.traits())),
                     namespace,
-                    elsewhere);
+                    elsewhere,
+                    false);
         }
 
         /// Identifies it: by its path, elsewhere by its namespace too.
@@ -62,7 +77,19 @@ public final class Assessment {
         }
 
         Assessed with(MountState newer) {
-            return new Assessed(mount, next, newer, namespace, elsewhere);
+            return new Assessed(mount, next, newer, namespace, elsewhere, failed);
+        }
+
+        private Assessed after(List<FailedReload> failures) {
+            return failures.isEmpty()
+                    ? this
+                    : new Assessed(
+                            mount,
+                            next,
+                            FailedReloads.state(state, failures),
+                            namespace,
+                            elsewhere,
+                            true);
         }
 
         /// Returns true if a reload would help at any node: the mount is down, its last reload failed, or it runs something
@@ -83,9 +110,12 @@ public final class Assessment {
             };
         }
 
-        /// Returns true if it responds everywhere, but needs a reload. A mount that is down has a graver name.
+        /// Returns true if it responds everywhere, but needs a reload. A mount that is down has a graver name, and one whose failure
+        /// only the history knows runs what it should.
         public boolean due() {
-            return needsReload() && !down();
+            return needsReload()
+                    && !down()
+                    && !(state instanceof MountState.LastReloadFailed f && f.remembered());
         }
 
         public boolean downAt(Node node) {
@@ -115,6 +145,25 @@ public final class Assessment {
             Optional<AllNamespaces> all,
             Map<MountLocation, List<String>> down,
             Map<MountLocation, Unanswered> open) {
+        this(snapshot, mounts, all, down, open, FailedReloads.NONE, null);
+    }
+
+    private Assessment(
+            ClusterSnapshot snapshot,
+            List<Assessed> assessed,
+            Optional<AllNamespaces> all,
+            Map<MountLocation, List<String>> down,
+            Map<MountLocation, Unanswered> open,
+            FailedReloads failures,
+            @Nullable Assessment shown) {
+        this.failures = failures;
+        this.shown = shown;
+        this.failuresByMount =
+                failures.standing().stream().collect(groupingBy(FailedReload::mount));
+        List<Assessed> mounts =
+                failuresByMount.isEmpty()
+                        ? assessed
+                        : assessed.stream().map(a -> a.after(failuresOf(a.location()))).toList();
         this.snapshot = snapshot;
         this.all = all;
         this.mounts = List.copyOf(mounts);
@@ -139,7 +188,19 @@ public final class Assessment {
             }
         }
         this.unknown = undecided.size();
+        this.failed =
+                count(a -> a.failed() && !a.down())
+                        + (int)
+                                unlistedFailures()
+                                        .filter(m -> !downUnlisted.containsKey(m))
+                                        .count();
         this.atNodes = NodeMounts.of(this.mounts, downUnlisted, unanswered);
+    }
+
+    private Stream<MountLocation> unlistedFailures() {
+        Set<MountLocation> unlisted = new HashSet<>(failuresByMount.keySet());
+        mounts.stream().filter(Assessed::failed).map(Assessed::location).forEach(unlisted::remove);
+        return unlisted.stream();
     }
 
     private int count(Predicate<Assessed> wanted) {
@@ -170,6 +231,9 @@ public final class Assessment {
     /// The same with the mounts of all namespaces, in the order of their tree. The catalog is one for all. Linear in the number
     /// of mounts.
     public Assessment with(AllNamespaces read) {
+        if (shown != null) {
+            return shown.with(read).with(failures);
+        }
         List<Assessed> every = new ArrayList<>();
         NodeStates nodes = new NodeStates(snapshot);
         Namespace here = snapshot.namespace();
@@ -203,6 +267,10 @@ public final class Assessment {
         if (newer.isEmpty()) {
             return this;
         }
+        if (shown != null) {
+            return shown.with(newer)
+                    .with(failures.without(m -> newer.get(m) instanceof MountState.InOrder));
+        }
         Map<MountLocation, List<String>> everyDown = new HashMap<>(downUnlisted);
         Map<MountLocation, Unanswered> open = new HashMap<>(unanswered);
         newer.forEach((mount, state) -> {
@@ -221,9 +289,46 @@ public final class Assessment {
                 open);
     }
 
+    /// The same with what the history knows, instead of what it knew before. Linear in the number of mounts.
+    public Assessment with(FailedReloads known) {
+        Assessment plain = withoutHistory();
+        return known.equals(failures)
+                ? this
+                : known.equals(FailedReloads.NONE)
+                        ? plain
+                        : new Assessment(
+                                snapshot,
+                                plain.mounts,
+                                all,
+                                plain.downUnlisted,
+                                plain.unanswered,
+                                known,
+                                plain);
+    }
+
+    /// The same with only what the cluster itself shows.
+    public Assessment withoutHistory() {
+        return shown == null ? this : shown;
+    }
+
+    public FailedReloads failures() {
+        return failures;
+    }
+
+    /// The standing failures of a mount, the newest first.
+    public List<FailedReload> failuresOf(MountLocation mount) {
+        return failuresByMount.getOrDefault(mount, List.of());
+    }
+
+    /// Counts the mounts whose failure stands and that aren't down, also in the namespaces below.
+    public int failed() {
+        return failed;
+    }
+
     /// Assesses a snapshot. Reuses the earlier results if catalog, mounts and nodes are unchanged.
     public static Assessment after(Optional<Assessment> earlier, ClusterSnapshot snapshot) {
-        return earlier.filter(e -> e.snapshot.catalog().equals(snapshot.catalog()))
+        return earlier.map(Assessment::withoutHistory)
+                .filter(e -> e.snapshot.catalog().equals(snapshot.catalog()))
                 .filter(e -> e.snapshot.secrets().equals(snapshot.secrets()))
                 .filter(e -> e.snapshot.auths().equals(snapshot.auths()))
                 .filter(e -> e.snapshot.external().equals(snapshot.external()))

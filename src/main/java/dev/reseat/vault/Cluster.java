@@ -1,6 +1,7 @@
 package dev.reseat.vault;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -84,6 +85,10 @@ public interface Cluster extends AutoCloseable {
     /// Fails without telemetry in the server's configuration ([VaultFailure.NotOffered]) and at standbys that forward
     /// requests ([VaultFailure.Standby]).
     Part<Instant> readStart(NodeAddress node);
+
+    /// Reads how long ago a node started all its plugins at most: when its process started, or when it became active. Empty if it
+    /// tells neither.
+    Optional<Duration> readUptime(NodeAddress node);
 
     /// Reads the server's own JSON about one item:
     ///

@@ -11,9 +11,14 @@ public sealed interface MountState {
     /// It runs something other than its next start would.
     record NeedsReload(String why) implements MountState {}
 
-    /// An external plugin without a running sha256: the last reload failed and none has succeeded since. It may still serve
-    /// requests.
-    record LastReloadFailed(String why) implements MountState {}
+    /// The last reload failed and none has succeeded since. It may still serve requests.
+    ///
+    /// @param remembered true if only the history knows that; false if the server reports no sha256 for an external plugin
+    record LastReloadFailed(String why, boolean remembered) implements MountState {
+        LastReloadFailed(String why) {
+            this(why, false);
+        }
+    }
 
     /// Its next start will fail.
     record NoCatalogRow(String why) implements MountState {}

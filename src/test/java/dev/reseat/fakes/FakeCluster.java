@@ -23,10 +23,13 @@ import dev.reseat.vault.TokenFacts;
 import dev.reseat.vault.Topic;
 import dev.reseat.vault.VaultFailure;
 import dev.reseat.vault.signin.Environment;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
@@ -45,6 +48,8 @@ public final class FakeCluster extends PartialCluster {
     private volatile PluginProgram program = new PluginProgram("plugin", List.of(), "");
     private boolean closed;
     private boolean readOnly;
+    private volatile Probe probe = new Probe.CannotTell("a fake has no mounts");
+    private final Map<NodeAddress, Duration> uptimes = new ConcurrentHashMap<>();
     private NodeAddress entry = SampleCluster.ADDRESS;
     private volatile Function<Topic, List<RawJson>> verbatim =
             _ -> List.of(new RawJson("GET /v1/sys/fake", new Part.Awaited<>(), List.of()));
@@ -273,9 +278,26 @@ public final class FakeCluster extends PartialCluster {
         return List.copyOf(asked);
     }
 
+    /// Sets the result of every probe.
+    public FakeCluster probing(Probe result) {
+        probe = result;
+        return this;
+    }
+
     @Override
     public Probe probe(NodeAddress node, MountPath mount) {
-        return new Probe.CannotTell("a fake has no mounts");
+        return probe;
+    }
+
+    /// Sets how long ago a node has started its plugins.
+    public FakeCluster upFor(String node, Duration time) {
+        uptimes.put(Example.address(node), time);
+        return this;
+    }
+
+    @Override
+    public Optional<Duration> readUptime(NodeAddress node) {
+        return Optional.ofNullable(uptimes.get(node));
     }
 
     @Override

@@ -13,6 +13,7 @@ import dev.reseat.reload.Verdicts;
 import dev.reseat.reload.rehearsal.PluginChange;
 import dev.reseat.reload.rehearsal.RehearsalResult;
 import dev.reseat.session.Connection;
+import dev.reseat.session.RecordedFailures;
 import dev.reseat.session.Refusal;
 import dev.reseat.session.Runs;
 import dev.reseat.session.Started;
@@ -40,6 +41,7 @@ public final class FakeRuns implements Runs {
     private String notRecorded = "";
     private RehearsalResult rehearsal = RehearsalResult.NONE;
     private int nodesAsked;
+    private volatile RecordedFailures failures = RecordedFailures.NONE;
     private boolean recording;
     private RehearsalResult rows = RehearsalResult.NONE;
 
@@ -110,6 +112,17 @@ public final class FakeRuns implements Runs {
                 asked.add("finish");
             }
         };
+    }
+
+    @Override
+    public RecordedFailures failures(Connection on) {
+        return failures;
+    }
+
+    /// Sets what the history knows.
+    public FakeRuns remembering(RecordedFailures recorded) {
+        failures = recorded;
+        return this;
     }
 
     /// Finds that everything answers.

@@ -9,6 +9,7 @@ import dev.reseat.reload.RunId;
 import dev.reseat.reload.Touched;
 import dev.reseat.reload.Verdict;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -104,6 +105,16 @@ public final class MemoryJournal implements Journal {
                                 "",
                                 "",
                                 Verdict.Detail.NONE));
+    }
+
+    @Override
+    public String revision() {
+        return "";
+    }
+
+    @Override
+    public List<Outline> sinceFirstFailure(Instant from) {
+        return List.of();
     }
 
     @Override

@@ -26,6 +26,7 @@ import dev.reseat.vault.Topic;
 import dev.reseat.vault.Tunnel;
 import dev.reseat.vault.VaultFailure;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
@@ -209,6 +210,11 @@ abstract class PartialCluster implements Cluster {
     @Override
     public void forgetNode(NodeAddress node) {
         throw unexpected();
+    }
+
+    @Override
+    public Optional<Duration> readUptime(NodeAddress node) {
+        return Optional.empty();
     }
 
     @Override

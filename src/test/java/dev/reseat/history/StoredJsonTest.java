@@ -298,7 +298,8 @@ class StoredJsonTest {
                         UNSEEN_NODES UNSEEN_OUTSIDE_PLAN ABSENT_NODES OTHER_NODES_KEEP \
                         STARTS_LATER STANDBYS_RUN_NOTHING NEEDS_FILE NEEDS_RESTART STANDBYS_KEEP_VERSION \
                         STANDBY_RELOADS_ACTIVE STANDBY_MAY_RESTART SETTING_SPREADS RELOAD_SPREADS STARTS_ON_NODES \
-                        FAILS_ON_NODE START_UNKNOWN NO_REHEARSAL NO_MOUNTS MOUNTS_UNREAD MOUNTS_PARTLY_READ \
+                        FAILS_ON_NODE START_UNKNOWN NO_REHEARSAL FAILED_BEFORE HISTORY_UNREAD \
+                        NO_MOUNTS MOUNTS_UNREAD MOUNTS_PARTLY_READ \
                         NOT_IN_CATALOG SHARED_FILE FAILURE_STAYS_DOWN STOPS_AT_FIRST_FAILURE CANNOT_SAVE \
                         MAY_NOT_SAVE BUILTINS_RESTART CONNECTIONS_REOPEN TEST_READS \
                         FILE_UNCHECKED REPLACES_LATEST BUILTIN_ONLY UNNAMED_MOUNTS \
@@ -391,7 +392,8 @@ class StoredJsonTest {
                         "",
                         "",
                         "",
-                        new Tunnel.Kubernetes("prod", "vault", "bao-0")),
+                        new Tunnel.Kubernetes("prod", "vault", "bao-0"),
+                        "cluster-id"),
                 p.interrupted(),
                 p.checks());
     }

@@ -52,7 +52,7 @@ class PodAdviceTest {
                 .plan(
                         Assessment.of(inPods),
                         Plans.moving(choice, Plans.NEW.version()),
-                        new Planner.Destination("prod", SERVICE, false, SERVICE, PODS));
+                        new Planner.Destination("prod", SERVICE, false, SERVICE, PODS, ""));
     }
 
     @Test

@@ -31,15 +31,22 @@ final class Checks {
     private final ReloadPlan plan;
     private final Instant now;
     private final Findings findings;
+    private final FailureChecks failures;
     private final CheckList found = new CheckList();
 
-    Checks(Assessment assessment, ReloadPlan plan, Instant now, Findings findings) {
+    Checks(
+            Assessment assessment,
+            ReloadPlan plan,
+            Instant now,
+            Findings findings,
+            FailureChecks failures) {
         this.assessment = assessment;
         this.snapshot = assessment.snapshot();
         this.traits = snapshot.traits();
         this.plan = plan;
         this.now = now;
         this.findings = findings;
+        this.failures = failures;
     }
 
     List<Check> all() {
@@ -72,6 +79,7 @@ final class Checks {
     }
 
     private void reload() {
+        failures.addTo(found, now);
         findings.checks().forEach(found::add);
         rights();
         token();

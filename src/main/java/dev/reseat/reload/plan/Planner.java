@@ -47,14 +47,16 @@ public final class Planner {
     /// @param readOnly true if it sends no request that changes the server
     /// @param entry the address through which the cluster is read now
     /// @param kubernetes null unless the cluster is reached through Kubernetes
+    /// @param clusterId empty if unknown
     public record Destination(
             String name,
             NodeAddress address,
             boolean readOnly,
             NodeAddress entry,
-            Tunnel.@Nullable Kubernetes kubernetes) {
+            Tunnel.@Nullable Kubernetes kubernetes,
+            String clusterId) {
         public Destination(String name, NodeAddress address, boolean readOnly) {
-            this(name, address, readOnly, address, null);
+            this(name, address, readOnly, address, null, "");
         }
 
         public Destination(String name, NodeAddress address) {
@@ -110,7 +112,13 @@ public final class Planner {
                 }
             }
         }
-        Steps.Cut cut = Steps.cut(mounts, choice, traits, nodes, snapshot.namespace());
+        FailureChecks failures = new FailureChecks(assessment, choice, mounts);
+        List<MountPath> canaries = failures.canaries();
+        if (!canaries.isEmpty() && canBeListed(choice, chosen, traits)) {
+            // One request by name has no canary.
+            return plan(assessment, listing(wanted, chosen), connection);
+        }
+        Steps.Cut cut = Steps.cut(mounts, canaries, choice, traits, nodes, snapshot.namespace());
         ConnectionPlanner databases = new ConnectionPlanner(snapshot);
         List<PlannedConnection> connections = databases.connections(choice.target(), cut.mounts());
         ReloadPlan bare =
@@ -126,7 +134,8 @@ public final class Planner {
                                 ExpectedNodes.unlisted(snapshot, choice.scope()),
                                 snapshot.token().known().map(TokenFacts::displayName).orElse(""),
                                 "",
-                                connection.kubernetes()),
+                                connection.kubernetes(),
+                                connection.clusterId()),
                         choice,
                         cut.mounts(),
                         nodes,
@@ -146,9 +155,33 @@ public final class Planner {
                                         Check.Level.STOP,
                                         Check.Code.READ_ONLY,
                                         "This connection is read-only."))
-                        : new Checks(assessment, located, clock.instant(), findings.apply(located))
+                        : new Checks(
+                                        assessment,
+                                        located,
+                                        clock.instant(),
+                                        findings.apply(located),
+                                        failures)
                                 .all();
         return located.with(located.origin(), located.interrupted(), checks);
+    }
+
+    private static boolean canBeListed(
+            ReloadChoice choice, List<Assessed> chosen, ServerTraits traits) {
+        return choice.target() instanceof ReloadTarget.OfPlugin
+                && chosen.size() > 1
+                && chosen.stream().allMatch(a -> reloads(a, traits));
+    }
+
+    private static ReloadChoice listing(ReloadChoice byName, List<Assessed> mounts) {
+        return new ReloadChoice(
+                new ReloadTarget.OfMounts(mounts.stream().map(a -> a.mount().path()).toList()),
+                byName.scope(),
+                byName.pace(),
+                byName.nodes(),
+                byName.version(),
+                byName.byBatch(),
+                byName.pinning(),
+                byName.earlier());
     }
 
     private PlannedMount planned(

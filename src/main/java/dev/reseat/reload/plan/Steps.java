@@ -14,6 +14,8 @@ import dev.reseat.vault.PlannedRequest;
 import dev.reseat.vault.ServerTraits;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,7 +26,7 @@ import java.util.stream.IntStream;
 /// Divides mounts into requests, which each node gets if they are reloaded one after the other. A
 /// version is set before the mounts are reloaded: on all of them, or on those of each request.
 /// External plugins come before builtins, one plugin after another. Mounts that change come first,
-/// so that a canary can be proved.
+/// so that a canary can be proved. A mount on which the same build has failed comes before them, alone at any pace.
 final class Steps {
     private static final int FEW = 5;
 
@@ -50,8 +52,10 @@ final class Steps {
         this.namespace = namespace;
     }
 
+    /// @param failed the mounts on which the same build has failed, the likeliest to fail again first
     static Cut cut(
             List<PlannedMount> mounts,
+            List<MountPath> failed,
             ReloadChoice choice,
             ServerTraits traits,
             List<PlannedNode> nodes,
@@ -61,7 +65,7 @@ final class Steps {
                 traits.jsonStrings() == 0 ? LARGEST : Math.min(LARGEST, traits.jsonStrings() / 2);
         switch (choice.target()) {
             case ReloadTarget.OfPlugin p -> steps.byName(p.name(), mounts);
-            case ReloadTarget.OfMounts _ -> steps.byMounts(mounts, largest);
+            case ReloadTarget.OfMounts _ -> steps.byMounts(mounts, failed, largest);
             case ReloadTarget.Rehearsal _, ReloadTarget.Connections _ -> {
                 return new Cut(List.of(), List.of());
             }
@@ -188,7 +192,14 @@ final class Steps {
                 mounts.size());
     }
 
-    private void byMounts(List<PlannedMount> mounts, int largest) {
+    private void byMounts(List<PlannedMount> chosen, List<MountPath> failed, int largest) {
+        Map<MountPath, Integer> rank = new HashMap<>();
+        failed.forEach(path -> rank.put(path, rank.size()));
+        List<PlannedMount> mounts = new ArrayList<>(chosen);
+        mounts.sort(Comparator.comparingInt(m -> rank.getOrDefault(m.path(), rank.size())));
+        if (!failed.isEmpty() && !mounts.getFirst().external() && mounts.size() > 1) {
+            list(Step.Role.CANARY, List.of(mounts.removeFirst()));
+        }
         Map<String, List<PlannedMount>> external = new LinkedHashMap<>();
         List<PlannedMount> builtins = new ArrayList<>();
         for (PlannedMount m : mounts) {
@@ -201,16 +212,22 @@ final class Steps {
         }
         for (List<PlannedMount> plugin : external.values()) {
             List<PlannedMount> changingFirst = new ArrayList<>(plugin);
-            changingFirst.sort((a, b) -> Boolean.compare(b.changes(), a.changes()));
-            external(changingFirst);
+            changingFirst.sort(
+                    Comparator.comparingInt(
+                            m -> rank.containsKey(m.path()) ? 0 : m.changes() ? 1 : 2));
+            external(changingFirst, rank.containsKey(changingFirst.getFirst().path()));
         }
         lists(builtins, choice.pace() == Pace.ONE_BY_ONE ? 1 : largest);
     }
 
-    private void external(List<PlannedMount> mounts) {
+    private void external(List<PlannedMount> mounts, boolean firstFailed) {
+        int alone = firstFailed && mounts.size() > 1 && choice.pace() != Pace.CAREFUL ? 1 : 0;
+        if (alone > 0) {
+            list(Step.Role.CANARY, mounts.subList(0, alone));
+        }
         switch (choice.pace()) {
-            case ONE_BY_ONE -> lists(mounts, 1);
-            case TOGETHER -> lists(mounts, LIST);
+            case ONE_BY_ONE -> lists(mounts.subList(alone, mounts.size()), 1);
+            case TOGETHER -> lists(mounts.subList(alone, mounts.size()), LIST);
             case CAREFUL -> {
                 int n = mounts.size();
                 list(n == 1 ? Step.Role.LIST : Step.Role.CANARY, mounts.subList(0, 1));

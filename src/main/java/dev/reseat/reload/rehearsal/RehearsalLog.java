@@ -53,7 +53,8 @@ final class RehearsalLog implements AutoCloseable {
                                 "",
                                 from.by(),
                                 "",
-                                from.kubernetes()),
+                                from.kubernetes(),
+                                from.clusterId()),
                         new ReloadChoice(
                                 new ReloadTarget.Rehearsal(
                                         change.type(), change.plugin(), change.to(), mount.path()),

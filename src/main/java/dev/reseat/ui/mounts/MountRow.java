@@ -56,7 +56,13 @@ public record MountRow(
                         .<MountState>map(MountState.NeedsReload::new)
                         .orElse(new MountState.Unknown(""));
         return new MountRow(
-                new Assessed(shown, new NextStart.Unknown(""), state, assessed.namespace(), false),
+                new Assessed(
+                        shown,
+                        new NextStart.Unknown(""),
+                        state,
+                        assessed.namespace(),
+                        false,
+                        false),
                 connection,
                 next,
                 null,

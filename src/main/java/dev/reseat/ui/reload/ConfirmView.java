@@ -114,7 +114,7 @@ public final class ConfirmView extends Overlay {
         unseen.setText(PlanWords.unseen(plan));
         Visibility.show(unseen, !plan.unseen().isEmpty());
         guard.askFor(connection.filter(_ -> model.needsName(plan)));
-        harmless = !plan.fails();
+        harmless = !plan.alarming();
         action = harmless ? PlanWords.action(plan) : PlanWords.anyway(plan);
         PanelWidgets.emphasize(send, harmless ? "primary" : "danger-button");
         allow();

@@ -52,6 +52,19 @@ public final class PlanCards {
                         .with(lines(why.stream().skip(1).toList(), Line::plain)));
     }
 
+    /// Returns the earlier failures of the plan's versions. Empty if there are none.
+    static Optional<Card> failedBefore(ReloadPlan plan) {
+        List<Check> failures = plan.failedBefore();
+        if (failures.isEmpty()) {
+            return Optional.empty();
+        }
+        Tone tone = failures.stream().anyMatch(Check::alarming) ? Tone.DANGER : Tone.NEUTRAL;
+        String title = Messages.text("reload.failedBefore", failures.size());
+        return Optional.of(
+                Card.framed("reload-failed-before", tone, title)
+                        .with(lines(failures, c -> Line.plain(c.text()))));
+    }
+
     /// @param rights checks for rights that the token lacks
     static Card denied(List<Check> rights) {
         return Card.framed("reload-denied", Tone.ATTENTION, rights.getFirst().text())
@@ -75,7 +88,7 @@ public final class PlanCards {
     private static Optional<Card> risks(String id, ReloadPlan plan, List<Check> said) {
         List<Check> risks =
                 plan.checks().stream()
-                        .filter(c -> c.level() == Check.Level.WARNING && !c.fails())
+                        .filter(c -> c.level() == Check.Level.WARNING && !c.alarming())
                         .filter(c -> !said.contains(c))
                         .toList();
         if (risks.isEmpty() || plan.steps().isEmpty()) {
@@ -184,7 +197,7 @@ public final class PlanCards {
                             Tone.DANGER,
                             Messages.text("reload.confirm.newer")));
         }
-        List<Check> fails = plan.checks().stream().filter(Check::fails).toList();
+        List<Check> fails = plan.checks().stream().filter(Check::alarming).toList();
         if (!fails.isEmpty()) {
             cards.add(
                     Card.framed("reload-confirm-fails", Tone.DANGER, "")

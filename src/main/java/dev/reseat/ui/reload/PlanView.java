@@ -168,11 +168,15 @@ final class PlanView extends VBox {
                 new RehearsalCards(plan, known, () -> model.rehearsal().check(plan), host::copying);
         List<Check> denied =
                 plan.checks().stream().filter(c -> plan.sendable() && c.denied()).toList();
-        List<Check> said = Stream.concat(denied.stream(), rehearsal.results().stream()).toList();
+        List<Check> said =
+                Stream.of(denied, rehearsal.results(), plan.failedBefore())
+                        .flatMap(List::stream)
+                        .toList();
         List<Card> news = new ArrayList<>();
         if (!trouble.isEmpty()) {
             news.add(PlanCards.notStarted(trouble));
         }
+        PlanCards.failedBefore(plan).ifPresent(news::add);
         PlanCards.stops(plan).ifPresent(news::add);
         if (!denied.isEmpty()) {
             news.add(PlanCards.denied(denied));
@@ -204,7 +208,7 @@ final class PlanView extends VBox {
         rehearse.setDisable(refused && !busy);
         // then the next step is another token
         String look = refused || !denied.isEmpty() ? "" : "primary";
-        PanelWidgets.emphasize(send, plan.fails() ? "danger-button" : look);
+        PanelWidgets.emphasize(send, plan.alarming() ? "danger-button" : look);
         send.setText(busy ? Messages.text("reload.starting") : action(plan));
         send.setDisable(busy || known.busy() || refused || !plan.sendable());
         reason.setText(
@@ -218,7 +222,7 @@ final class PlanView extends VBox {
                 ? Messages.text("reload.review.nothing")
                 : Messages.text(
                         "reload.review",
-                        plan.fails() ? PlanWords.anyway(plan) : PlanWords.action(plan));
+                        plan.alarming() ? PlanWords.anyway(plan) : PlanWords.action(plan));
     }
 
     private Action cancel() {

@@ -41,6 +41,7 @@ public final class WindowSession {
                     Optional.of(
                             last.map(s -> s.next(now.get()))
                                     .orElseGet(() -> first.apply(now.get())));
+            last.ifPresent(s -> snapshots.recallWith(s::failures));
             see();
         } else {
             last.ifPresent(Session::leave);

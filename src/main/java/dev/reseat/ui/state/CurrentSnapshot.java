@@ -2,12 +2,14 @@ package dev.reseat.ui.state;
 
 import dev.reseat.vault.Assessment;
 import dev.reseat.vault.ClusterSnapshot;
+import dev.reseat.vault.FailedReloads;
 import dev.reseat.vault.Part;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import javafx.beans.property.ReadOnlyObjectProperty;
 
 /// Passes each snapshot to the screens. Assesses it once in the background, then publishes the newest on the FX thread.
@@ -23,6 +25,12 @@ public final class CurrentSnapshot {
     private final ShownMounts mounts;
     private volatile Taken before = new Taken(0, Optional.empty());
     private volatile Optional<Assessment> assessed = Optional.empty();
+    private final LatestOnlyWorker<Taken> recalling;
+    private volatile History history = new History(-1, _ -> FailedReloads.NONE);
+    private FailedReloads failures = FailedReloads.NONE;
+
+    /// The source of the failed reloads of one connection.
+    private record History(int era, Function<ClusterSnapshot, FailedReloads> failures) {}
 
     /// A snapshot with the number of its connection, so that no data carries over to the next one.
     private record Taken(int era, Optional<ClusterSnapshot> snapshot) {}
@@ -30,6 +38,7 @@ public final class CurrentSnapshot {
     public CurrentSnapshot(Threads threads) {
         this.shown = new FxValue<>(Optional.empty(), threads.fx());
         this.latest = new LatestOnlyWorker<>(threads.background(), this::assess);
+        this.recalling = new LatestOnlyWorker<>(threads.background(), this::recall);
         this.mounts = new ShownMounts(threads);
         follow(mounts::show);
     }
@@ -37,6 +46,13 @@ public final class CurrentSnapshot {
     /// Accepts a complete or partial snapshot. Returns at once; callable on any thread.
     public void publish(ClusterSnapshot snapshot) {
         latest.ask(new Taken(era.get(), Optional.of(snapshot)));
+    }
+
+    /// Adds the failed reloads to the present connection's assessments. No snapshot waits for them.
+    ///
+    /// @param source called in the background, where it may block
+    public void recallWith(Function<ClusterSnapshot, FailedReloads> source) {
+        history = new History(era.get(), source);
     }
 
     /// Clears everything when the connection ends.
@@ -63,10 +79,11 @@ public final class CurrentSnapshot {
         return changed;
     }
 
-    private void assess(Taken taken) {
+    private synchronized void assess(Taken taken) {
         if (taken.era() != before.era()) {
             // the worker skips `clear()` if the next connection's first snapshot follows at once
             before = new Taken(taken.era(), Optional.empty());
+            failures = FailedReloads.NONE;
             show(Optional.empty());
         }
         taken.snapshot()
@@ -74,11 +91,29 @@ public final class CurrentSnapshot {
                     ClusterSnapshot now = before.snapshot().map(b -> carried(b, s)).orElse(s);
                     before = new Taken(taken.era(), Optional.of(now));
                     show(Optional.of(Assessment.after(assessed, now)));
+                    recalling.ask(before);
                 });
     }
 
-    private void show(Optional<Assessment> assessment) {
-        assessed = assessment;
+    private void recall(Taken taken) {
+        History source = history;
+        if (source.era() == taken.era()) {
+            taken.snapshot()
+                    .map(source.failures())
+                    .ifPresent(found -> remember(taken.era(), found));
+        }
+    }
+
+    private synchronized void remember(int of, FailedReloads found) {
+        if (of == before.era() && !found.equals(failures)) {
+            failures = found;
+            show(assessed);
+        }
+    }
+
+    private void show(Optional<Assessment> read) {
+        assessed = read;
+        Optional<Assessment> assessment = read.map(a -> a.with(failures));
         followers.forEach(f -> f.accept(assessment));
         shown.publish(assessment);
     }

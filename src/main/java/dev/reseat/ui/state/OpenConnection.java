@@ -61,6 +61,7 @@ public record OpenConnection(
         }
         return Stream.of(
                         problem("shell.unsaved", now.unsaved(), Tone.DANGER),
+                        problem("shell.failed", now.failed(), Tone.DANGER),
                         problem("shell.nodes.unhealthy", unhealthy, Tone.DANGER),
                         problem("shell.due", now.due(), Tone.ATTENTION),
                         problem("shell.unknown", now.unanswered().size(), Tone.NEUTRAL))

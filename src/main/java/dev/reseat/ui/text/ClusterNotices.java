@@ -1,11 +1,14 @@
 package dev.reseat.ui.text;
 
+import dev.reseat.vault.Assessment;
 import dev.reseat.vault.ClusterSnapshot;
 import dev.reseat.vault.Databases;
+import dev.reseat.vault.FailedReload;
 import dev.reseat.vault.Part;
 import dev.reseat.vault.Raft;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /// Messages about what couldn't be read from the cluster.
 public final class ClusterNotices {
@@ -37,6 +40,28 @@ public final class ClusterNotices {
             }
         }
         return List.copyOf(notices);
+    }
+
+    /// Tells of the mounts whose last reload failed although they aren't down. The newest failure gives the words.
+    public static Optional<Notice> failed(Assessment now) {
+        if (now.failed() == 0) {
+            return Optional.empty();
+        }
+        FailedReload newest =
+                now.failures().standing().stream()
+                        .filter(f ->
+                                !f.mount().namespace().equals(now.snapshot().namespace())
+                                        || now.mount(f.mount().path())
+                                                .filter(Assessment.Assessed::down)
+                                                .isEmpty())
+                        .findFirst()
+                        .orElseThrow();
+        String mount = newest.mount().seenFrom(now.snapshot().namespace());
+        return Optional.of(
+                new Notice(
+                        Messages.text("notice.failed", mount, now.failed() - 1),
+                        Messages.text("notice.failed.about", newest.when(), newest.words()),
+                        Tone.DANGER));
     }
 
     private static void add(String key, Part<?> part, List<Notice> notices) {

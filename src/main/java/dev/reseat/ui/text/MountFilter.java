@@ -13,6 +13,8 @@ public enum MountFilter {
     DUE("mounts.due"),
     EXTERNAL("mounts.external"),
     DIFFERS("mounts.differs"),
+    /// Mounts that aren't down, but whose failure in the history stands.
+    FAILED("mounts.failed"),
     /// Mounts that [#DOWN] and [#DUE] can't count, for example because a probe got no clear answer.
     UNKNOWN("mounts.unknown");
 
@@ -70,7 +72,7 @@ public enum MountFilter {
         return switch (this) {
             case DOWN -> Messages.text(unknown == 0 ? "mounts.down.none" : "mounts.down.unknown");
             case DUE -> Messages.text(unknown == 0 ? "mounts.due.none" : "mounts.due.unknown");
-            case ALL, EXTERNAL, DIFFERS, UNKNOWN -> Messages.text("table.noMatch");
+            case ALL, EXTERNAL, DIFFERS, FAILED, UNKNOWN -> Messages.text("table.noMatch");
         };
     }
 
@@ -80,6 +82,7 @@ public enum MountFilter {
             case DOWN -> mount.down();
             case DUE -> mount.due();
             case EXTERNAL -> mount.mount().external();
+            case FAILED -> mount.failed() && !mount.down();
             case DIFFERS -> mount.state() instanceof MountState.Differs;
             case UNKNOWN -> mount.unknown();
         };
@@ -104,6 +107,6 @@ public enum MountFilter {
 
     /// Returns true if it is hidden while it has no mounts, because that is the usual case.
     public boolean rare() {
-        return this == DOWN || this == DIFFERS || this == UNKNOWN;
+        return this == DOWN || this == DIFFERS || this == FAILED || this == UNKNOWN;
     }
 }

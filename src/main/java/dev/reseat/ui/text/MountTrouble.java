@@ -20,6 +20,7 @@ public record MountTrouble(int down, int failed, int due, int unanswered) {
         return switch (mount.state()) {
             case MountState.Down _ -> new MountTrouble(1, 0, 0);
             case MountState.LastReloadFailed _ -> new MountTrouble(0, 1, 0);
+            case MountState _ when mount.failed() -> new MountTrouble(0, 1, 0);
             case MountState.Unanswered _ -> new MountTrouble(0, 0, 0, 1);
             default -> mount.due() ? new MountTrouble(0, 0, 1) : NONE;
         };

@@ -71,6 +71,7 @@ final class Banners {
                         model.addresses().elsewhereProperty(),
                         model.addresses().askedProperty(),
                         model.snapshots().shownProperty(),
+                        model.snapshots().mounts().runProperty().map(Optional::isPresent),
                         model.navigation().all().noticesProperty())
                 .forEach(source -> source.subscribe(_ -> update()));
     }
@@ -176,9 +177,23 @@ final class Banners {
     private List<Notice> unread() {
         return Stream.concat(
                         model.snapshots().shownProperty().get().stream()
-                                .flatMap(a -> ClusterNotices.of(a.snapshot()).stream()),
+                                .flatMap(a ->
+                                        Stream.concat(
+                                                history(a),
+                                                ClusterNotices.of(a.snapshot()).stream())),
                         model.navigation().all().noticesProperty().getValue().stream())
                 .toList();
+    }
+
+    /// Leaves out what a shown run or another banner says already.
+    private Stream<Notice> history(Assessment now) {
+        boolean told = model.snapshots().mounts().runProperty().get().isPresent();
+        Stream<Notice> unread =
+                Stream.of(now.failures().unread())
+                        .filter(why ->
+                                !why.isEmpty() && background.unreadableProperty().get().isEmpty())
+                        .map(why -> new Notice(why, "", Tone.ATTENTION));
+        return Stream.concat(told ? Stream.empty() : ClusterNotices.failed(now).stream(), unread);
     }
 
     private Card answer(Notice notice) {

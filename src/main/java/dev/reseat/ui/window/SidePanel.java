@@ -127,7 +127,7 @@ public final class SidePanel extends StackPane {
             boolean ready =
                     p.filter(ReloadPlan::sendable)
                             .filter(r ->
-                                    r.checks().stream().noneMatch(c -> c.fails() || c.denied()))
+                                    r.checks().stream().noneMatch(c -> c.alarming() || c.denied()))
                             .isPresent();
             PanelWidgets.emphasize(button, ready ? "primary" : "");
             button.setAccessibleText(

@@ -54,6 +54,10 @@ record StatusFacts(String updated, String snapshot, String trouble, MountFilter 
             String unsaved = Messages.text("shell.unsaved", assessment.unsaved());
             return new StatusFacts(parts.getFirst(), text, unsaved, MountFilter.ALL);
         }
+        if (assessment.failed() > 0) {
+            String failed = Messages.text("shell.failed", assessment.failed());
+            return new StatusFacts(parts.getFirst(), text, failed, MountFilter.FAILED);
+        }
         int due = assessment.due();
         if (due == 0 && !assessment.unanswered().isEmpty()) {
             String unknown = Messages.text("shell.unknown", assessment.unanswered().size());

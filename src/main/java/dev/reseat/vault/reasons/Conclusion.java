@@ -19,6 +19,8 @@ record Conclusion(Evidence e) {
             case MountState.NeedsReload _ when e.next().isEmpty() ->
                     "A reload of this engine would open its connections with the versions that apply now.";
             case MountState.NeedsReload _ -> reload();
+            case MountState.LastReloadFailed f when f.remembered() ->
+                    "It may respond without working. Remove the cause, then reload this mount.";
             case MountState.LastReloadFailed _ ->
                     "Fix the cause shown in the server log, then reload this mount.";
             case MountState.Down d

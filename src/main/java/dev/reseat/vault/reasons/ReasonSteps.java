@@ -159,7 +159,8 @@ final class ReasonSteps {
             boolean expected =
                     !((e.assessed().state() instanceof MountState.NeedsReload
                                     && e.next().isPresent())
-                            || e.assessed().state() instanceof MountState.LastReloadFailed);
+                            || (e.assessed().state() instanceof MountState.LastReloadFailed f
+                                    && !f.remembered()));
             reasons.add(
                     new Reason(
                             expected ? Kind.PASSES : Kind.EXPLAINS,
@@ -225,6 +226,8 @@ final class ReasonSteps {
         switch (e.assessed().state()) {
             // A database engine runs as it should, but one of its connections doesn't.
             case MountState.NeedsReload s when e.next().isEmpty() ->
+                    explains(About.RELOAD, s.why());
+            case MountState.NeedsReload s when e.assessed().failed() ->
                     explains(About.RELOAD, s.why());
             case MountState.NeedsReload _ ->
                     explains(

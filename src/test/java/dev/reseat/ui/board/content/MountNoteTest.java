@@ -51,6 +51,7 @@ class MountNoteTest {
                                 part,
                                 TraitsTable.of(Product.OPENBAO, ServerVersion.of("2.6.1"))),
                         Namespace.ROOT,
+                        false,
                         false);
         return glyphs(
                 MountNote.of(

@@ -1,0 +1,96 @@
+package dev.reseat.cli;
+
+import dev.reseat.cli.Output.Tone;
+import dev.reseat.reload.NextStep;
+import dev.reseat.session.Connection;
+import dev.reseat.vault.Assessment;
+import dev.reseat.vault.FailedReload;
+import dev.reseat.vault.FailedReloads;
+import dev.reseat.vault.MountLocation;
+import dev.reseat.vault.Namespace;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/// Adds to `status` the failed reloads that the history knows, and the commands that clear them.
+record FailureReport(Invocation call, ClusterOptions where, Connection on, Assessment now) {
+    /// Limits the notes, and the mounts of a printed command. The document has all.
+    private static final int LISTED = 20;
+
+    /// The mounts that one command can reload.
+    private record Group(Namespace namespace, List<String> nodes) {}
+
+    void print() {
+        Output out = call.output();
+        Namespace here = now.snapshot().namespace();
+        ArrayNode listed = out.document().putArray("failedReloads");
+        Map<Group, List<MountLocation>> groups = new LinkedHashMap<>();
+        List<String> notes = new ArrayList<>();
+        for (boolean recent : List.of(true, false)) {
+            byMount(recent ? now.failures().standing() : now.failures().old())
+                    .forEach((mount, failures) -> {
+                        Group group =
+                                new Group(mount.namespace(), NextStep.clearingNodes(now, failures));
+                        ShellCommand command = clearing(group, List.of(mount));
+                        failures.forEach(f -> describe(listed.addObject(), f, recent, command));
+                        if (recent) {
+                            groups.computeIfAbsent(group, _ -> new ArrayList<>()).add(mount);
+                        }
+                        if (!recent || !mount.namespace().equals(here)) {
+                            notes.add(
+                                    mount.seenFrom(here)
+                                            + ": "
+                                            + FailedReloads.sentence(failures)
+                                            + (recent
+                                                    ? ""
+                                                    : " Somebody may have repaired it since."));
+                        }
+                    });
+        }
+        notes.stream().limit(LISTED).forEach(out::note);
+        if (!groups.isEmpty()) {
+            out.say(Tone.STRONG, "To clear a failed reload, remove its cause, then reload:");
+            groups.forEach((group, mounts) ->
+                    out.say("  " + clearing(group, mounts.stream().limit(LISTED).toList()).text()));
+            out.say("");
+        }
+    }
+
+    private static Map<MountLocation, List<FailedReload>> byMount(List<FailedReload> failures) {
+        return failures.stream()
+                .collect(
+                        Collectors.groupingBy(
+                                FailedReload::mount, TreeMap::new, Collectors.toList()));
+    }
+
+    private ShellCommand clearing(Group group, List<MountLocation> mounts) {
+        ShellCommand command = call.command("reload");
+        mounts.forEach(m -> command.option("--mount", m.path()));
+        group.nodes().forEach(node -> command.option("--node", node));
+        where.repeatIn(
+                command,
+                group.namespace().equals(now.snapshot().namespace())
+                        ? on
+                        : on.in(group.namespace()));
+        return command;
+    }
+
+    private static void describe(
+            ObjectNode to, FailedReload failure, boolean recent, ShellCommand command) {
+        to.put("namespace", failure.mount().namespace().path())
+                .put("path", failure.mount().path().value())
+                .put("node", failure.node().name())
+                .put("version", failure.tried().version())
+                .put("time", failure.at().toString())
+                .put("run", failure.run())
+                .put("why", failure.words())
+                .put("recent", recent)
+                .put("command", command.text());
+        command.arguments().forEach(to.putArray("arguments")::add);
+    }
+}

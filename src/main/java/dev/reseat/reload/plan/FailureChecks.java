@@ -1,0 +1,161 @@
+package dev.reseat.reload.plan;
+
+import dev.reseat.reload.Check;
+import dev.reseat.reload.Check.Code;
+import dev.reseat.reload.PlannedMount;
+import dev.reseat.reload.Plurals;
+import dev.reseat.reload.ReloadChoice;
+import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.Risk;
+import dev.reseat.vault.Assessment;
+import dev.reseat.vault.Assessment.Assessed;
+import dev.reseat.vault.FailedReload;
+import dev.reseat.vault.FailedReloads;
+import dev.reseat.vault.MountPath;
+import dev.reseat.vault.MountState;
+import dev.reseat.vault.Namespace;
+import dev.reseat.vault.PluginBuild;
+import dev.reseat.vault.PluginType;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// Finds the earlier failures of the builds that a plan starts. The plan names them, and begins with a mount that failed.
+final class FailureChecks {
+    private final Assessment now;
+    private final Namespace here;
+    private final List<FailedReload> repeated = new ArrayList<>();
+    private final List<FailedReload> selected = new ArrayList<>();
+
+    private record PluginKey(PluginType type, String name) {
+        static PluginKey of(FailedReload failure) {
+            return new PluginKey(failure.mount().path().type(), failure.plugin());
+        }
+    }
+
+    FailureChecks(Assessment now, ReloadChoice choice, List<PlannedMount> mounts) {
+        this.now = now;
+        this.here = now.snapshot().namespace();
+        FailedReloads known = now.failures();
+        List<FailedReload> open =
+                Stream.concat(known.standing().stream(), known.old().stream()).toList();
+        if (open.isEmpty() && known.past().isEmpty()) {
+            return;
+        }
+        Map<MountPath, PlannedMount> planned = new HashMap<>();
+        Map<PluginKey, Set<PluginBuild>> started = new HashMap<>();
+        for (PlannedMount m : mounts) {
+            planned.put(m.path(), m);
+            // A builtin is no version of its own, so its failure says nothing about other mounts.
+            if (m.external()) {
+                add(
+                        started,
+                        new PluginKey(m.path().type(), m.plugin()),
+                        ReloadPlan.starts(choice, m));
+            }
+        }
+        Map<PluginKey, Set<PluginBuild>> working = working();
+        Set<FailedReload> past = new HashSet<>(known.past());
+        for (FailedReload f : Stream.concat(open.stream(), known.past().stream()).toList()) {
+            boolean over = past.contains(f);
+            PlannedMount own =
+                    f.mount().namespace().equals(here) ? planned.get(f.mount().path()) : null;
+            if (own != null
+                    && f.isAbout(own.accessor())
+                    && f.tried(ReloadPlan.starts(choice, own))) {
+                if (!over || own.changes()) {
+                    selected.add(f);
+                    repeated.add(f);
+                }
+            } else if (has(started, f) && !(over && has(working, f))) {
+                repeated.add(f);
+            }
+        }
+    }
+
+    /// Collects the builds that a mount runs without a known fault.
+    private Map<PluginKey, Set<PluginBuild>> working() {
+        Map<PluginKey, Set<PluginBuild>> builds = new HashMap<>();
+        for (Assessed a : now.mounts()) {
+            PluginBuild running = a.mount().running();
+            if (running != null && a.state() instanceof MountState.InOrder) {
+                add(builds, new PluginKey(a.mount().path().type(), a.mount().plugin()), running);
+            }
+        }
+        return builds;
+    }
+
+    private static void add(
+            Map<PluginKey, Set<PluginBuild>> to, PluginKey plugin, PluginBuild build) {
+        to.computeIfAbsent(plugin, _ -> new HashSet<>()).add(build);
+    }
+
+    private static boolean has(Map<PluginKey, Set<PluginBuild>> builds, FailedReload failure) {
+        return builds.getOrDefault(PluginKey.of(failure), Set.of()).stream()
+                .anyMatch(failure::tried);
+    }
+
+    /// Returns the plan's mounts on which the same build has failed, the likeliest to fail again first.
+    List<MountPath> canaries() {
+        return selected.stream()
+                .sorted(
+                        Comparator.comparing(FailedReload::sign)
+                                // The server stops at the mount that fails, so it never reached
+                                // those that show the old build.
+                                .thenComparing(f -> f.showed().stream().noneMatch(f::tried)))
+                .map(f -> f.mount().path())
+                .distinct()
+                .toList();
+    }
+
+    void addTo(CheckList found, Instant time) {
+        Map<List<Object>, List<FailedReload>> byBuild = new LinkedHashMap<>();
+        repeated.stream()
+                .sorted(Comparator.comparing(FailedReload::at).reversed())
+                .forEach(f ->
+                        byBuild.computeIfAbsent(
+                                        List.of(PluginKey.of(f), f.tried()), _ -> new ArrayList<>())
+                                .add(f));
+        byBuild.values().forEach(all -> found.warn(Risk.FAILED_BEFORE, check(all, time)));
+        Optional.of(now.failures().unread())
+                .filter(why -> !why.isEmpty())
+                .ifPresent(why -> found.warn(Risk.UNSEEN, Code.HISTORY_UNREAD, why));
+    }
+
+    /// Tells the newest failure of one build.
+    private Check check(List<FailedReload> all, Instant time) {
+        FailedReload newest = all.getFirst();
+        List<FailedReload> same = all.stream().filter(f -> f.run().equals(newest.run())).toList();
+        List<String> nodes = same.stream().map(f -> f.node().name()).distinct().sorted().toList();
+        List<String> mounts = same.stream().map(f -> f.mount().seenFrom(here)).distinct().toList();
+        String text =
+                "%s %s failed on %s, for %s%s on %s: %s"
+                        .formatted(
+                                newest.plugin(),
+                                newest.tried().version().isEmpty() || newest.tried().builtin()
+                                        ? "(" + newest.tried().label() + ")"
+                                        : newest.tried().label(),
+                                newest.when(),
+                                newest.sign() == FailedReload.Sign.SUSPECTED
+                                        ? "at least one of "
+                                        : "",
+                                Plurals.some(mounts),
+                                Plurals.some(nodes),
+                                newest.words());
+        boolean recent = newest.at().plus(FailedReload.RECENT).isAfter(time);
+        return new Check(
+                recent ? Check.Level.WARNING : Check.Level.NOTE,
+                Code.FAILED_BEFORE,
+                nodes,
+                text,
+                "");
+    }
+}

@@ -1,0 +1,202 @@
+package dev.reseat.session;
+
+import dev.reseat.fakes.Example;
+import dev.reseat.fakes.FakeClock;
+import dev.reseat.fakes.FakeCluster;
+import dev.reseat.fakes.FakeRuns;
+import dev.reseat.fakes.MemoryThrowAwayMounts;
+import dev.reseat.fakes.Plans;
+import dev.reseat.fakes.RecordedCalls;
+import dev.reseat.history.SqliteJournal;
+import dev.reseat.profile.ClusterIdentity;
+import dev.reseat.reload.Journal;
+import dev.reseat.reload.JournalException;
+import dev.reseat.reload.Pace;
+import dev.reseat.reload.ReloadChoice;
+import dev.reseat.reload.ReloadEvent;
+import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.ReloadRun;
+import dev.reseat.reload.ReloadScope;
+import dev.reseat.reload.ReloadTarget;
+import dev.reseat.vault.Answer;
+import dev.reseat.vault.ClusterSnapshot;
+import dev.reseat.vault.ExternalMounts;
+import dev.reseat.vault.Mount;
+import dev.reseat.vault.MountLocation;
+import dev.reseat.vault.MountPath;
+import dev.reseat.vault.Namespace;
+import dev.reseat.vault.Node;
+import dev.reseat.vault.NodeAddress;
+import dev.reseat.vault.PluginBuild;
+import dev.reseat.vault.ServerTraits;
+import dev.reseat.vault.signin.Environment;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/// A real journal, and a cluster of three nodes whose mounts a test sets. Each session is a new command.
+final class FailureRig implements AutoCloseable {
+    static final String CAUSE = "schema 2 needs a migration";
+
+    final FakeClock clock = new FakeClock();
+    final SqliteJournal journal;
+    final FakeCluster cluster;
+    private final ServerTraits traits;
+    private final Map<String, Mount> mounts = new TreeMap<>();
+    private List<Node> nodes = Example.threeNodes();
+    private UnaryOperator<ExternalMounts.Row> rows = UnaryOperator.identity();
+    String clusterId = "cluster-a";
+    NodeAddress address = Plans.CONNECTION.address();
+
+    /// Begins with `billing/`, `crm/` and `payroll/`, which run [Plans#OLD] and are set to [Plans#NEW].
+    FailureRig(Path folder, ServerTraits traits) throws JournalException {
+        this.traits = traits;
+        this.journal = SqliteJournal.open(folder.resolve("journal.db"), clock::now);
+        this.cluster = new FakeCluster(snapshot()).probing(RecordedCalls.SERVES);
+        Stream.of("billing/", "crm/", "payroll/").forEach(path -> runs(path, Plans.OLD));
+    }
+
+    void runs(String path, PluginBuild build) {
+        put(Example.mount(path, "docs", Plans.NEW.version(), build));
+    }
+
+    void put(Mount mount) {
+        mounts.put(mount.path().value(), mount);
+        cluster.become(snapshot());
+    }
+
+    void remove(String path) {
+        mounts.remove(path);
+        cluster.become(snapshot());
+    }
+
+    void nodes(List<Node> now) {
+        nodes = now;
+        cluster.become(snapshot());
+    }
+
+    /// Changes what each node reports about each mount.
+    void rows(UnaryOperator<ExternalMounts.Row> change) {
+        rows = change;
+        cluster.become(snapshot());
+    }
+
+    ClusterSnapshot snapshot() {
+        List<ExternalMounts.Row> all = new ArrayList<>();
+        for (Node node : nodes) {
+            for (Mount m : mounts.values()) {
+                if (node.active() || traits.othersRunPlugins()) {
+                    MountLocation at = new MountLocation(Namespace.ROOT, m.path());
+                    all.add(
+                            rows.apply(
+                                    new ExternalMounts.Row(
+                                            node.asked(),
+                                            at,
+                                            "docs",
+                                            Objects.requireNonNull(m.running()))));
+                }
+            }
+        }
+        return Example.snapshot(traits, List.copyOf(mounts.values()), Plans.ROWS)
+                .withNodes(Example.known(nodes))
+                .withExternal(Example.known(new ExternalMounts(all, List.of())));
+    }
+
+    Session session() {
+        return session(() -> journal);
+    }
+
+    Session session(JournaledRuns.Opening opening) {
+        Connection on =
+                new Connection(
+                        cluster,
+                        "prod",
+                        Environment.STAGING,
+                        address,
+                        "",
+                        Set.of(),
+                        new ClusterIdentity(clusterId, ""));
+        Runs runs = new JournaledRuns(opening, clock, Runnable::run, new MemoryThrowAwayMounts());
+        return Session.open(on, runs, clock::now, (_, _) -> Optional.empty());
+    }
+
+    ReloadChoice choice(Pace pace, String... paths) {
+        return new ReloadChoice(
+                new ReloadTarget.OfMounts(Stream.of(paths).map(MountPath::new).toList()),
+                traits.offersGlobal() ? ReloadScope.GLOBAL : ReloadScope.LOCAL,
+                pace);
+    }
+
+    ReloadPlan plan(String... paths) {
+        return plan(choice(Pace.CAREFUL, paths));
+    }
+
+    ReloadPlan plan(ReloadChoice choice) {
+        Session session = session();
+        return session.draft(session.read(), choice);
+    }
+
+    /// Records a run, and lets a minute pass.
+    ReloadRun record(ReloadPlan plan, Consumer<FakeRuns> play) throws JournalException {
+        List<ReloadEvent> events = new ArrayList<>();
+        FakeRuns runs = FakeRuns.willing().at(clock.now());
+        runs.start(plan, p -> p.run().newest().ifPresent(events::add));
+        play.accept(runs);
+        try (Journal.RunLog log = journal.begin(plan)) {
+            for (ReloadEvent event : events) {
+                log.append(event, false);
+            }
+        }
+        pass(Duration.ofMinutes(1));
+        return runs.run();
+    }
+
+    void pass(Duration time) {
+        clock.set(time);
+    }
+
+    static Answer failed(String path) {
+        return new Answer.Failed(500, CAUSE, List.of(new Answer.Item(path, CAUSE)));
+    }
+
+    /// Records that a mount starts the new build and responds, but can't initialize.
+    ReloadRun failsToInitialize(String path) throws JournalException {
+        ReloadRun run =
+                record(
+                        plan(path),
+                        r -> r.sent(0).answered(0, failed(path)).seen(0, 0, Plans.NEW).closed());
+        runs(path, Plans.NEW);
+        return run;
+    }
+
+    /// Records a good reload on every node of a plan for one mount.
+    void succeeds(ReloadPlan plan, PluginBuild build) throws JournalException {
+        record(
+                plan,
+                r -> {
+                    r.sent(0).done(0);
+                    plan.steps().getFirst().nodes().forEach(n -> r.seen(0, n, build));
+                    r.closed();
+                });
+    }
+
+    List<String> standing() {
+        return session().read().failures().standing().stream()
+                .map(f -> f.mount().fullPath() + " on " + f.node().name())
+                .toList();
+    }
+
+    @Override
+    public void close() {
+        journal.close();
+    }
+}

@@ -1,0 +1,393 @@
+package dev.reseat.session;
+
+import static dev.reseat.fakes.Plans.NEW;
+import static dev.reseat.fakes.Plans.OLD;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.reseat.fakes.Example;
+import dev.reseat.fakes.FakeRuns;
+import dev.reseat.fakes.RecordedCalls;
+import dev.reseat.reload.Journal;
+import dev.reseat.reload.JournalException;
+import dev.reseat.reload.NextStep;
+import dev.reseat.reload.Pace;
+import dev.reseat.reload.PlannedNode;
+import dev.reseat.reload.ReloadChoice;
+import dev.reseat.reload.ReloadEvent;
+import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.ReloadRun;
+import dev.reseat.reload.ReloadScope;
+import dev.reseat.reload.ReloadTarget;
+import dev.reseat.session.Health.Concern;
+import dev.reseat.vault.Answer;
+import dev.reseat.vault.Assessment;
+import dev.reseat.vault.Mount;
+import dev.reseat.vault.MountPath;
+import dev.reseat.vault.MountReading;
+import dev.reseat.vault.MountState;
+import dev.reseat.vault.Namespace;
+import dev.reseat.vault.NodeAddress;
+import dev.reseat.vault.NodeRole;
+import dev.reseat.vault.PluginType;
+import dev.reseat.vault.ServerTraits;
+import java.io.IOException;
+import java.lang.reflect.Proxy;
+import java.nio.file.Path;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// A failure stands until something has changed.
+class StandingFailuresTest {
+    private static final String BILLING = "billing/";
+    private static final List<String> STANDS = List.of("billing/ on bao-0");
+
+    @TempDir private Path folder;
+    private FailureRig rig;
+
+    @BeforeEach
+    void open() throws JournalException {
+        rig = new FailureRig(folder, Example.VAULT_1_20);
+    }
+
+    @AfterEach
+    void close() {
+        rig.close();
+    }
+
+    private void on(ServerTraits traits) throws JournalException {
+        rig.close();
+        rig = new FailureRig(folder, traits);
+    }
+
+    private Assessment alone() {
+        rig.remove("crm/");
+        rig.remove("payroll/");
+        return rig.session().read();
+    }
+
+    private static Assessment.Assessed billing(Assessment now) {
+        return now.mount(new MountPath(BILLING)).orElseThrow();
+    }
+
+    private void goesDown() throws JournalException {
+        rig.record(
+                rig.plan(BILLING),
+                r ->
+                        r.sent(0)
+                                .answered(0, FailureRig.failed(BILLING))
+                                .seen(0, 0, OLD)
+                                .down(0, 0)
+                                .closed());
+    }
+
+    private ReloadEvent.CheckedAgain checkAgain(ReloadRun run) {
+        return (ReloadEvent.CheckedAgain) rig.session().checkAgain(run).getLast();
+    }
+
+    @Test
+    void aMountThatAnswersUninitializedIsNeitherHealthyNorDownNorDue() throws JournalException {
+        rig.failsToInitialize(BILLING);
+        Assessment now = alone();
+
+        String why =
+                assertInstanceOf(MountState.LastReloadFailed.class, billing(now).state()).why();
+        assertTrue(why.contains(FailureRig.CAUSE) && why.contains("2026-03-04 at 10:00 UTC"), why);
+        assertEquals(List.of(Concern.LAST_RELOAD_FAILED), new Health(now).concerns());
+        assertEquals(List.of(0, 0, 1), List.of(now.down(), now.due(), now.failed()));
+        assertEquals(List.of(), Due.mounts(now));
+        assertEquals(List.of(), Due.remaining(new Health(now)));
+    }
+
+    @Test
+    void aDueMountStaysDueAndTellsItsFailure() throws JournalException {
+        rig.record(
+                rig.plan(BILLING),
+                r -> r.sent(0).answered(0, FailureRig.failed(BILLING)).seen(0, 0, OLD).closed());
+        Assessment now = alone();
+
+        assertTrue(
+                assertInstanceOf(MountState.NeedsReload.class, billing(now).state())
+                        .why()
+                        .contains(FailureRig.CAUSE));
+        assertEquals(List.of(Concern.DUE, Concern.LAST_RELOAD_FAILED), new Health(now).concerns());
+    }
+
+    @Test
+    void afterADayItIsOnlyANote() throws JournalException {
+        rig.failsToInitialize(BILLING);
+        rig.pass(Duration.ofHours(23));
+        assertEquals(STANDS, rig.standing());
+
+        rig.pass(Duration.ofHours(1));
+        Assessment now = alone();
+        assertInstanceOf(MountState.InOrder.class, billing(now).state());
+        assertEquals(List.of(), new Health(now).concerns());
+        assertEquals(1, now.failures().old().size());
+    }
+
+    @Test
+    void onlyAGoodReloadOfThatMountEndsIt() throws JournalException {
+        rig.failsToInitialize(BILLING);
+        rig.succeeds(rig.plan("crm/"), NEW);
+        rig.record(
+                rig.plan(BILLING),
+                r -> r.sent(0).answered(0, RecordedCalls.LOST).seen(0, 0, NEW).closed());
+        rig.record(rig.plan(BILLING), r -> r.sent(0).answered(0, RecordedCalls.REFUSED).closed());
+        rig.record(rig.plan(BILLING), r -> r.sent(0));
+        assertEquals(STANDS, rig.standing());
+
+        rig.succeeds(rig.plan(BILLING), NEW);
+        assertEquals(List.of(), rig.standing());
+    }
+
+    @Test
+    void anotherBuildEndsIt() throws JournalException {
+        rig.failsToInitialize(BILLING);
+        rig.runs(BILLING, OLD);
+        assertEquals(List.of(), rig.standing());
+    }
+
+    @Test
+    void anotherMountAtThePathEndsIt() throws JournalException {
+        rig.failsToInitialize(BILLING);
+        rig.put(new Mount(new MountPath(BILLING), "docs", "docs_2", "", NEW.version(), NEW, ""));
+        assertEquals(List.of(), rig.standing());
+    }
+
+    @Test
+    void aMountThatWasDownHasToAnswer() throws JournalException {
+        goesDown();
+        rig.rows(row -> row.withDown("no such file"));
+        assertEquals(STANDS, rig.standing());
+        rig.rows(row -> row.withUnanswered("rate limited"));
+        assertEquals(STANDS, rig.standing());
+        rig.rows(row -> row);
+        assertEquals(List.of(), rig.standing());
+    }
+
+    @Test
+    void aProbeFromBeforeTheFailureEndsNothing() throws JournalException {
+        Session window = rig.session();
+        goesDown();
+        rig.cluster.probing(RecordedCalls.DOWN);
+        assertEquals(1, window.read().failed());
+    }
+
+    @Test
+    void aMountTableFromBeforeTheFailureEndsNothing() throws JournalException {
+        Session window = rig.session();
+        rig.failsToInitialize(BILLING);
+        rig.runs(BILLING, OLD);
+        rig.cluster.saying((_, _) -> new MountReading.Own(NEW, NEW.version(), ""));
+        assertEquals(1, window.read().failed());
+    }
+
+    @Test
+    void aRestartOfThatNodeEndsIt() throws JournalException {
+        rig.failsToInitialize(BILLING);
+        rig.cluster.upFor("bao-0", Duration.ofMinutes(2)).upFor("bao-1", Duration.ofSeconds(5));
+        assertEquals(STANDS, rig.standing());
+        rig.cluster.upFor("bao-0", Duration.ofSeconds(5));
+        assertEquals(List.of(), rig.standing());
+    }
+
+    @Test
+    void itFollowsTheLeadWhereStandbysRunNoPlugins() throws JournalException {
+        rig.failsToInitialize(BILLING);
+        rig.nodes(
+                List.of(
+                        Example.node("bao-0", NodeRole.STANDBY),
+                        Example.node("bao-1", NodeRole.ACTIVE)));
+        assertEquals(STANDS, rig.standing());
+        rig.succeeds(rig.plan(BILLING), NEW);
+        assertEquals(List.of(), rig.standing());
+    }
+
+    @Test
+    void itBelongsToItsNodeWhereStandbysRunPlugins() throws JournalException {
+        on(Example.BAO_2_6);
+        rig.record(
+                at("bao-2"),
+                r -> r.sent(0).answered(0, FailureRig.failed(BILLING)).seen(0, 0, NEW).closed());
+        rig.runs(BILLING, NEW);
+        rig.succeeds(at("bao-0"), NEW);
+        assertEquals(List.of("billing/ on bao-2"), rig.standing());
+
+        Assessment now = rig.session().read();
+        assertEquals(
+                List.of("bao-2"),
+                NextStep.heal(now, billing(now)).orElseThrow().nodes().stream()
+                        .map(PlannedNode::name)
+                        .toList());
+        rig.succeeds(at("bao-2"), NEW);
+        assertEquals(List.of(), rig.standing());
+    }
+
+    private ReloadPlan at(String node) {
+        ReloadChoice usual = rig.choice(Pace.CAREFUL, BILLING);
+        return rig.plan(
+                new ReloadChoice(
+                        usual.target(),
+                        ReloadScope.LOCAL,
+                        Pace.CAREFUL,
+                        List.of(Example.address(node)),
+                        null));
+    }
+
+    @Test
+    void aClusterIsKnownByItsId() throws JournalException {
+        rig.failsToInitialize(BILLING);
+        rig.clusterId = "another behind the same address";
+        assertEquals(List.of(), rig.standing());
+        assertEquals(List.of(), rig.plan("crm/").failedBefore());
+
+        rig.clusterId = "cluster-a";
+        rig.address = new NodeAddress("https://127.0.0.1:8200");
+        assertEquals(STANDS, rig.standing());
+    }
+
+    @Test
+    void aRunWithoutAnIdCountsAtItsAddress() throws JournalException {
+        rig.clusterId = "";
+        rig.failsToInitialize(BILLING);
+        rig.clusterId = "cluster-a";
+        assertEquals(STANDS, rig.standing());
+    }
+
+    @Test
+    void theSamePathInAnotherNamespaceIsNotBlamed() throws JournalException {
+        rig.failsToInitialize(BILLING);
+        Session root = rig.session();
+        Assessment there = root.next(root.connection().in(new Namespace("team-a"))).read();
+        assertEquals(0, there.failed());
+        assertInstanceOf(MountState.InOrder.class, billing(there).state());
+    }
+
+    @Test
+    void aRunThatWasKilledAfterTheErrorCounts() throws JournalException {
+        rig.record(rig.plan(BILLING), r -> r.sent(0).answered(0, FailureRig.failed(BILLING)));
+        rig.runs(BILLING, NEW);
+        assertEquals(STANDS, rig.standing());
+    }
+
+    @Test
+    void aLostAnswerIsNoFailure() throws JournalException {
+        rig.record(
+                rig.plan(BILLING),
+                r -> r.sent(0).answered(0, RecordedCalls.LOST).seen(0, 0, NEW).closed());
+        rig.runs(BILLING, NEW);
+        assertEquals(List.of(), rig.standing());
+    }
+
+    @Test
+    void anErrorThatNamesNoMountCountsForEachMountOfItsRequest() throws JournalException {
+        rig.remove("crm/");
+        rig.record(
+                rig.plan(
+                        new ReloadChoice(
+                                new ReloadTarget.OfPlugin(PluginType.SECRET, "docs"),
+                                ReloadScope.LOCAL,
+                                Pace.CAREFUL)),
+                r ->
+                        r.sent(0)
+                                .answered(0, new Answer.Failed(500, FailureRig.CAUSE, List.of()))
+                                .seen(0, 0, OLD)
+                                .seen(1, 0, NEW)
+                                .closed());
+        rig.runs("payroll/", NEW);
+
+        assertEquals(List.of("billing/ on bao-0", "payroll/ on bao-0"), rig.standing());
+        assertEquals("payroll/", rig.plan(BILLING, "payroll/").mounts().getFirst().path().value());
+    }
+
+    @Test
+    void aHistoryThatCannotBeReadIsNoHealth() {
+        rig.runs(BILLING, NEW);
+        alone();
+        Health health =
+                new Health(
+                        rig.session(
+                                        () -> {
+                                            throw new JournalException(
+                                                    "The file is damaged.",
+                                                    new IOException("malformed"));
+                                        })
+                                .read());
+        assertEquals(List.of(Concern.UNREAD), health.concerns());
+        assertEquals(List.of(), Due.remaining(health));
+    }
+
+    @Test
+    void aFailedRunThatCannotBeReadIsNoHealthForADay() throws JournalException, SQLException {
+        rig.failsToInitialize(BILLING);
+        try (var file = DriverManager.getConnection("jdbc:sqlite:" + folder.resolve("journal.db"));
+                var sql = file.createStatement()) {
+            sql.execute(
+                    "INSERT INTO event SELECT run, max(number) + 1, '{}' FROM event GROUP BY run");
+        }
+        assertEquals(List.of(Concern.UNREAD), new Health(alone()).concerns());
+        rig.pass(Duration.ofDays(1));
+        assertEquals(List.of(), new Health(alone()).concerns());
+    }
+
+    @Test
+    void aLongHistoryCostsFewReadsAndARefreshNone() throws JournalException {
+        for (int i = 0; i < 10; i++) {
+            rig.runs(BILLING, NEW);
+            rig.failsToInitialize(BILLING);
+            rig.succeeds(rig.plan("crm/"), NEW);
+        }
+        List<String> calls = Collections.synchronizedList(new ArrayList<>());
+        Journal counting =
+                (Journal)
+                        Proxy.newProxyInstance(
+                                getClass().getClassLoader(),
+                                new Class<?>[] {Journal.class},
+                                (_, method, arguments) -> {
+                                    calls.add(method.getName());
+                                    return method.invoke(rig.journal, arguments);
+                                });
+        Session window = rig.session(() -> counting);
+        calls.clear();
+        assertEquals(1, window.read().failed());
+        IntStream.range(0, 2).forEach(_ -> window.read());
+        assertEquals(
+                List.of("revision", "sinceFirstFailure", "read", "revision", "revision"), calls);
+
+        rig.succeeds(rig.plan(BILLING), NEW);
+        assertEquals(0, window.read().failed());
+    }
+
+    @Test
+    void checkAgainIsNotFooledByAnAnswer() throws JournalException {
+        ReloadRun failed = rig.failsToInitialize(BILLING);
+        assertEquals(
+                List.of("billing/ responds on bao-0, but its last reload failed"),
+                checkAgain(failed).impaired());
+        assertFalse(checkAgain(failed).allWell());
+
+        rig.succeeds(rig.plan(BILLING), NEW);
+        assertTrue(checkAgain(failed).allWell());
+    }
+
+    @Test
+    void checkAgainKnowsAFailureThatTheHistoryLacks() {
+        FakeRuns runs = FakeRuns.willing();
+        runs.start(rig.plan(BILLING), _ -> {});
+        runs.sent(0).answered(0, FailureRig.failed(BILLING)).seen(0, 0, NEW).closed();
+        rig.runs(BILLING, NEW);
+        assertFalse(checkAgain(runs.run()).allWell());
+    }
+}
