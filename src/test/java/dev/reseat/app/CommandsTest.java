@@ -1,5 +1,6 @@
 package dev.reseat.app;
 
+import dev.reseat.reload.Verdict;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -372,7 +373,8 @@ class CommandsTest {
                         Refusal.Code.values(),
                         Health.Concern.values(),
                         Doubt.Code.values(),
-                        Declaration.State.values())
+                        Declaration.State.values(),
+                        Verdict.Word.values())
                 .flatMap(Stream::of)
                 .forEach(code -> assertTrue(page.contains(code.name() + "`"), code::name));
         Set<String> options = new HashSet<>();
