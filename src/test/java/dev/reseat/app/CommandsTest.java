@@ -1,6 +1,5 @@
 package dev.reseat.app;
 
-import dev.reseat.reload.Verdict;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -13,6 +12,7 @@ import dev.reseat.practice.Flavour;
 import dev.reseat.practice.PracticeCluster;
 import dev.reseat.real.Operator;
 import dev.reseat.release.Declaration;
+import dev.reseat.reload.Verdict;
 import dev.reseat.session.Doubt;
 import dev.reseat.session.Health;
 import dev.reseat.session.Refusal;

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// Lists the nodes that a reload should reach, and which of them can report on themselves.
 public final class ExpectedNodes {
     private static final String NO_ROUTE = "not reachable from here";
+    private static final String REPLICATED = "it reports replicated data, not what it runs itself";
 
     private ExpectedNodes() {}
 
@@ -60,6 +61,14 @@ public final class ExpectedNodes {
                         && isUnnamedStandby(snapshot)
                 ? withUnnamed(columns, connected)
                 : columns;
+    }
+
+    /// Marks a chosen performance standby as unseen, because its mount table can't show that it has changed its build.
+    static PlannedNode forChange(PlannedNode node, ServerTraits traits) {
+        return traits.standbys() == ServerTraits.Standbys.SHOW_REPLICATED_STATE
+                        && node.role() == NodeRole.PERFORMANCE_STANDBY
+                ? new PlannedNode(node.name(), node.asked(), node.role(), REPLICATED)
+                : node;
     }
 
     /// On Vault Enterprise, only performance standbys run plugins. A node that doesn't answer may be one.
@@ -206,8 +215,7 @@ public final class ExpectedNodes {
                     "this server reloads only the node that receives the request";
             case EVERY_NODE, DISPATCHED ->
                     switch (traits.standbys()) {
-                        case SHOW_REPLICATED_STATE ->
-                                "it reports replicated data, not what it runs itself";
+                        case SHOW_REPLICATED_STATE -> REPLICATED;
                         case ANSWER_FOR_THEMSELVES, RUN_NO_PLUGINS -> null;
                     };
         };

@@ -112,6 +112,9 @@ public final class Planner {
                 }
             }
         }
+        if (!choice.nodes().isEmpty() && mounts.stream().anyMatch(PlannedMount::changes)) {
+            nodes.replaceAll(n -> ExpectedNodes.forChange(n, traits));
+        }
         FailureChecks failures = new FailureChecks(assessment, choice, mounts);
         List<MountPath> canaries = failures.canaries();
         if (!canaries.isEmpty() && canBeListed(choice, chosen, traits)) {
