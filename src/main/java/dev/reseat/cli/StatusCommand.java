@@ -154,13 +154,19 @@ final class StatusCommand extends Subcommand {
         String noun =
                 text(plugin, "type").equals(PluginType.DATABASE.word()) ? "connection" : "mount";
         int users = plugin.path("usedBy").asInt();
+        int set = plugin.path("neededBy").asInt() - users;
+        boolean whole = text(plugin, "unknown").isEmpty();
+        String count =
+                users == 0
+                        ? (whole ? "-" : "use unknown")
+                        : (whole ? "" : "at least ") + Plurals.of(users, noun);
         return Map.entry(
                 Tone.PLAIN,
                 List.of(
                         text(plugin, "name"),
                         text(plugin, "type"),
                         new PluginBuild(text(plugin, "version"), "").label(),
-                        (users == 0 ? "-" : Plurals.of(users, noun))
+                        (set == 0 ? count : (count.equals("-") ? "" : count + ", ") + Plurals.of(set, noun) + " set to it")
                                 + (plugin.path("pinned").asBoolean() ? ", pinned" : "")));
     }
 

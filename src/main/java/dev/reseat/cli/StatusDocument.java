@@ -17,6 +17,7 @@ import dev.reseat.vault.NodeRole;
 import dev.reseat.vault.Plugin;
 import dev.reseat.vault.PluginBuild;
 import dev.reseat.vault.PluginType;
+import dev.reseat.vault.PluginUsers;
 import dev.reseat.vault.Raft;
 import dev.reseat.vault.VaultFailure;
 import java.util.HashMap;
@@ -97,29 +98,11 @@ final class StatusDocument {
 
     private static void plugins(ArrayNode to, Assessment now) {
         Optional<Catalog> catalog = now.snapshot().catalog().known();
-        Map<List<Object>, Integer> users = new HashMap<>();
-        for (Assessed a : now.mounts()) {
-            PluginBuild running = a.mount().running();
-            if (running != null && !running.builtin()) {
-                users.merge(
-                        List.of(a.mount().path().type(), a.mount().plugin(), running.version()),
-                        1,
-                        Integer::sum);
-            }
-        }
-        for (DatabaseConnection c :
-                now.snapshot().databases().known().orElse(Databases.NONE).connections()) {
-            Optional<String> pin =
-                    catalog.flatMap(all -> all.pin(PluginType.DATABASE, c.plugin()))
-                            .map(Catalog.Pin::version);
-            users.merge(
-                    List.of(PluginType.DATABASE, c.plugin(), Choices.uses(c, pin)),
-                    1,
-                    Integer::sum);
-        }
+        PluginUsers all = new PluginUsers(now);
         for (Plugin p : catalog.map(Catalog::plugins).orElse(List.of())) {
             String version = p.build().version();
             if (!p.builtin()) {
+                PluginUsers.Users users = all.of(p);
                 to.addObject()
                         .put("name", p.name())
                         .put("type", p.type().word())
@@ -130,7 +113,9 @@ final class StatusDocument {
                                 catalog.flatMap(c -> c.pin(p.type(), p.name()))
                                         .filter(pin -> pin.version().equals(version))
                                         .isPresent())
-                        .put("usedBy", users.getOrDefault(List.of(p.type(), p.name(), version), 0));
+                        .put("usedBy", users.running().size())
+.put("neededBy", users.needing().size())
+.put("unknown", users.unknown());
             }
         }
     }

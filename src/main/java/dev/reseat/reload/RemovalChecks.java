@@ -17,6 +17,8 @@ import dev.reseat.vault.MountPath;
 import dev.reseat.vault.Part;
 import dev.reseat.vault.Plugin;
 import dev.reseat.vault.PluginType;
+import dev.reseat.vault.PluginUsers;
+import dev.reseat.vault.PluginUsers.Users;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -52,63 +54,31 @@ public final class RemovalChecks {
 
     private void uses() {
         Optional<Catalog> catalog = snapshot.catalog().known();
-        boolean last =
-                catalog.filter(c -> c.versions(entry.type(), entry.name()).size() > 1).isEmpty();
-        Set<MountLocation> mounts = new TreeSet<>();
-        assessment.mounts().stream()
-                .filter(a -> usedBy(a.mount(), last))
-                .map(Assessed::location)
-                .forEach(mounts::add);
-        for (ExternalMounts.Row row : snapshot.external().rows()) {
-            if (row.mount().path().type() == entry.type()
-                    && row.plugin().equals(entry.name())
-                    && row.running().version().equals(version)) {
-                mounts.add(row.mount());
-            }
-        }
-        if (!mounts.isEmpty()) {
+        Users users =
+                new PluginUsers(assessment)
+                        .of(new Plugin(entry.type(), entry.name(), entry.build(), false, ""));
+        if (!users.needing().isEmpty()) {
             add(
                     Level.STOP,
                     Code.VERSION_IN_USE,
-                    "%s is in use by %s, which couldn’t start again without it."
-                            .formatted(entry.label(), names(mounts)));
-        }
-        List<String> connections =
-                snapshot.databases().known().orElse(Databases.NONE).using(entry.name()).stream()
-                        .filter(c -> c.version().equals(version) || version.equals(c.running()))
-                        .map(DatabaseConnection::label)
-                        .toList();
-        if (entry.type() == PluginType.DATABASE && !connections.isEmpty()) {
-            add(
-                    Level.STOP,
-                    Code.VERSION_IN_USE,
-                    "%s is in use by %s, which couldn’t open again without it."
-                            .formatted(entry.label(), Plurals.some(connections)));
+                    "%s is in use by %s, which couldn’t %s again without it."
+                            .formatted(
+                                    entry.label(),
+                                    Plurals.some(users.needing()),
+                                    entry.type() == PluginType.DATABASE ? "open" : "start"));
         }
         if (catalog.flatMap(c -> c.pin(entry.type(), entry.name()))
                 .filter(pin -> pin.version().equals(version))
                 .isPresent()) {
             add(Level.STOP, Code.VERSION_PINNED, entry.name() + " is pinned to this version.");
         }
-        List<MountLocation> unnamed =
-                assessment.mayRun(new Plugin(entry.type(), entry.name(), entry.build(), false, ""));
-        if (!unnamed.isEmpty()) {
+        if (!users.perhaps().isEmpty()) {
             add(
                     Level.WARNING,
                     Code.UNNAMED_MOUNTS,
                     "%s may run %s, and couldn’t start again without it. The server doesn’t name the plugin of mounts from before Vault 1.0."
-                            .formatted(names(unnamed), entry.label()));
+                            .formatted(names(users.perhaps()), entry.label()));
         }
-    }
-
-    /// @param last true if the plugin has no other version for `latest` to stand for
-    private boolean usedBy(Mount mount, boolean last) {
-        return mount.path().type() == entry.type()
-                && mount.plugin().equals(entry.name())
-                && !mount.alwaysBuiltin()
-                && (mount.configuredVersion().equals(version)
-                        || (last && mount.followsLatest())
-                        || entry.build().equals(mount.running()));
     }
 
     private void unreadMounts() {

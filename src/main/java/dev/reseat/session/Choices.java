@@ -48,16 +48,10 @@ public final class Choices {
                 to.name(),
                 version,
                 connections.stream()
-                        .filter(c -> c.read() && !uses(c, pin).equals(version))
+                        .filter(c -> c.read() && !c.runs(pin).equals(version))
                         // The plugin of the server needs no version, and no pin can name it.
                         .filter(c -> !to.builtin() || (pin.isEmpty() && !c.version().isEmpty()))
                         .map(c -> new Connections.Config(c.engine(), c.name()))
                         .toList());
-    }
-
-    /// Returns the version that a connection runs, or else the one that it would start.
-    public static String uses(DatabaseConnection connection, Optional<String> pin) {
-        String running = connection.running();
-        return running == null || running.isEmpty() ? pin.orElse(connection.version()) : running;
     }
 }

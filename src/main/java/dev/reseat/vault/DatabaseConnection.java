@@ -51,6 +51,17 @@ public record DatabaseConnection(
         return engine + BELOW + name;
     }
 
+    boolean reportsVersion() {
+        return running != null && !running.isEmpty();
+    }
+
+    /// Returns the version that it runs, or else the one that it would start.
+    ///
+    /// @param pin the version that its plugin is pinned to
+    public String runs(Optional<String> pin) {
+        return running == null || running.isEmpty() ? pin.orElse(version) : running;
+    }
+
     /// Derives the build that it starts when it opens next. A pin wins over its own version.
     public NextStart next(Part<Catalog> part) {
         Catalog catalog = part.known().orElse(null);

@@ -14,17 +14,6 @@ public record Plugin(
             Comparator.comparing(Plugin::builtin)
                     .thenComparing(p -> p.build().version(), Versions.LOWEST_FIRST.reversed());
 
-    /// Returns true if a mount of this plugin runs this row. After a failed reload, only the version can tell.
-    public boolean runsAt(Mount mount) {
-        PluginBuild running = mount.running();
-        return running != null
-                && (builtin
-                        ? running.builtin()
-                        : build.equals(running)
-                                || (running.withoutSum()
-                                        && running.version().equals(build.version())));
-    }
-
     /// Returns true if a mount whose plugin isn't named may run this row.
     public boolean mayRunAt(MountPath mount, String plugin) {
         return plugin.equals(Mount.UNNAMED)

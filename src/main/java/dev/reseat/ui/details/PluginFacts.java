@@ -1,6 +1,7 @@
 package dev.reseat.ui.details;
 
 import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.toSet;
 
 import dev.reseat.reload.NextStep;
 import dev.reseat.reload.Plurals;
@@ -22,11 +23,14 @@ import dev.reseat.vault.MountPath;
 import dev.reseat.vault.NextStart;
 import dev.reseat.vault.Plugin;
 import dev.reseat.vault.PluginType;
+import dev.reseat.vault.PluginUsers;
+import dev.reseat.vault.PluginUsers.Users;
 import dev.reseat.vault.Topic;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /// The details of a plugin: its catalog entries, and the mounts of this namespace that use it.
@@ -52,15 +56,24 @@ record PluginFacts(
         implements Content {
     /// An entry of the catalog.
     ///
-    /// @param running mounts with exactly this build
+    /// @param running those of its mounts that are in this namespace
     /// @param declared true if it comes from the server's configuration
-    /// @param perhaps mounts that may run it, although the server doesn't name their plugin
-    record Version(
-            Plugin row,
-            List<Assessed> running,
-            boolean pinned,
-            boolean declared,
-            List<MountLocation> perhaps) {}
+    record Version(Plugin row, Users users, List<Assessed> running, boolean pinned, boolean declared) {
+        static Version of(Plugin row, Users users, String pin, Optional<Catalog> catalog) {
+            return new Version(
+                    row,
+                    users,
+                    users.mounts().stream().filter(a -> !a.elsewhere()).sorted(Comparator.comparingInt(PluginFacts::rank)).toList(),
+                    !pin.isEmpty() && pin.equals(row.build().version()),
+                    catalog.filter(c -> c.declared(row)).isPresent());
+        }
+
+        /// Names the users that the card doesn't list as its mounts.
+        List<String> unlisted() {
+            Set<String> listed = running.stream().map(a -> a.location().fullPath()).collect(toSet());
+            return users.running().stream().filter(name -> !listed.contains(name)).toList();
+        }
+    }
 
     /// Returns empty if neither the catalog nor any mount contains the plugin.
     static Optional<PluginFacts> of(Assessment assessment, DetailsTarget.OfPlugin plugin) {
@@ -86,6 +99,7 @@ record PluginFacts(
                 catalog.flatMap(c -> c.pin(plugin.type(), plugin.name()))
                         .map(Catalog.Pin::version)
                         .orElse("");
+        PluginUsers users = new PluginUsers(assessment);
         return Optional.of(
                 new PluginFacts(
                         plugin,
@@ -93,17 +107,7 @@ record PluginFacts(
                                 ? new BadgeText(Messages.text("board.unnamed"), Tone.NEUTRAL, "")
                                 : mark(rows, catalog.isPresent()),
                         pin,
-                        rows.stream()
-                                .map(r ->
-                                        new Version(
-                                                r,
-                                                mounts.stream()
-                                                        .filter(a -> r.runsAt(a.mount()))
-                                                        .toList(),
-                                                !pin.isEmpty() && pin.equals(r.build().version()),
-                                                catalog.filter(c -> c.declared(r)).isPresent(),
-                                                assessment.mayRun(r)))
-                                .toList(),
+                        rows.stream().map(r -> Version.of(r, users.of(r), pin, catalog)).toList(),
                         mounts,
                         MissingItem.unreadable(assessment.snapshot().catalog()).orElse(""),
                         plugin.type() == PluginType.DATABASE
@@ -159,10 +163,7 @@ record PluginFacts(
                     Card.section("details-new", "")
                             .with(Action.link("details-new-version", add, register)));
         }
-        List<Assessed> others =
-                mounts.stream()
-                        .filter(a -> versions.stream().noneMatch(v -> v.row().runsAt(a.mount())))
-                        .toList();
+        List<Assessed> others = without(versions.stream().flatMap(v -> v.running().stream())).toList();
         cards.add(
                 Card.section(
                                 "details-others",
@@ -180,6 +181,15 @@ record PluginFacts(
                                         .add("pin", "plugins.pin", pin)
                                         .all()));
         return cards;
+    }
+
+    private Stream<Assessed> without(Stream<Assessed> some) {
+        Set<Object> keys = some.map(Assessed::key).collect(toSet());
+        return mounts.stream().filter(a -> !keys.contains(a.key()));
+    }
+
+    private static Line names(String key, List<String> names) {
+        return Line.muted(names.isEmpty() ? "" : Messages.text(key, Plurals.some(names)));
     }
 
     private Card trouble(Panel panel) {
@@ -222,13 +232,13 @@ record PluginFacts(
                         .filter(s -> !s.isEmpty())
                         .collect(joining(" · "));
         boolean ignored = !row.builtin() && Mount.alwaysBuiltin(row.type(), row.name());
-        boolean unused = version.running().isEmpty() && row.type() != PluginType.DATABASE;
+        Users users = version.users();
+        boolean unused = users.needing().isEmpty() && row.type() != PluginType.DATABASE;
         List<MountPath> others =
                 row.build().version().isEmpty() || row.type() == PluginType.DATABASE || ignored
                         ? List.of()
                         : paths(
-                                mounts.stream()
-                                        .filter(a -> !row.runsAt(a.mount()) && !isSetTo(a, row)));
+without(version.running().stream()).filter(a -> !isSetTo(a, row)));
         List<Action> actions = new ArrayList<>();
         if (!others.isEmpty()) {
             actions.add(panel.move(id + "-move", others, row.build().version()));
@@ -248,19 +258,12 @@ record PluginFacts(
         return Card.framed(id, Tone.NEUTRAL, name)
                 .with(
                         Line.muted(about),
-                        Line.muted(
-                                unused && version.perhaps().isEmpty()
-                                        ? Messages.text("details.plugin.unused")
-                                        : ""),
-                        Line.muted(
-                                version.perhaps().isEmpty()
-                                        ? ""
-                                        : Messages.text(
-                                                "details.plugin.perhaps",
-                                                Plurals.some(
-                                                        version.perhaps().stream()
-                                                                .map(MountLocation::fullPath)
-                                                                .toList()))),
+                        Line.muted(unused && users.unknown().isEmpty() ? Messages.text("details.plugin.unused") : ""),
+                        names("details.plugin.running", row.builtin() ? List.of() : version.unlisted()),
+                        names("details.plugin.setTo", row.builtin() || !users.running().isEmpty() ? List.of() : users.setTo()),
+                        users.perhaps().isEmpty() && !users.unknown().isEmpty()
+                                ? Line.muted(Messages.text("details.plugin.unknown", users.unknown()))
+                                : names("details.plugin.perhaps", users.perhaps().stream().map(MountLocation::fullPath).toList()),
                         Line.muted(
                                 ignored ? Messages.text("details.plugin.ignored", row.name()) : ""),
                         Line.muted(

@@ -9,20 +9,20 @@ import dev.reseat.ui.text.Tone;
 import dev.reseat.vault.MountPath;
 import dev.reseat.vault.Plugin;
 import dev.reseat.vault.PluginType;
+import dev.reseat.vault.PluginUsers.Users;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// A row of the Plugins table: one row of the catalog.
 ///
-/// @param running number of mounts with exactly this build, or of connections that use a database plugin; null if unknown
-/// @param trouble how many of these mounts are down or need a reload
+/// @param trouble how many of its mounts are down or need a reload
 /// @param reloadable the reloadable mounts of this type and name, of any version
 /// @param used true if a mount or connection uses a version of it, or may do so
 /// @param declared true if it comes from the server's configuration
 record PluginRow(
         Plugin plugin,
-        @Nullable Integer running,
+        Users users,
         MountTrouble trouble,
         List<MountPath> reloadable,
         boolean used,
@@ -37,14 +37,21 @@ record PluginRow(
         return Messages.text(plugin.builtin() ? "plugins.builtin" : "plugins.external");
     }
 
+    /// Counts the mounts or connections that run it. Null if there may be more.
+    @Nullable Integer running() {
+        return users.unknown().isEmpty() ? users.running().size() : null;
+    }
+
     /// The number of mounts or connections as text; a dash if unknown.
     String mounts() {
-        if (running == null) {
-            return Messages.text("plugins.noMounts");
-        }
-        return plugin.type() == PluginType.DATABASE
-                ? Messages.text("plugins.connections", running)
-                : trouble.mark(0).map(BadgeText::word).orElse(String.valueOf(running));
+        Integer running = running();
+        String count =
+                running == null
+                        ? Messages.text("plugins.noMounts")
+                        : plugin.type() == PluginType.DATABASE
+                                ? Messages.text("plugins.connections", running)
+                                : String.valueOf(running);
+        return trouble.mark(0).map(BadgeText::word).orElse(count);
     }
 
     /// The color of the number of mounts if some are in trouble.
@@ -97,7 +104,7 @@ record PluginRow(
         return Messages.text(
                 database
                         ? "plugins.database.why"
-                        : running == null ? "plugins.unnamed.why" : "plugins.unused.why");
+                        : users.perhaps().isEmpty() ? "plugins.unused.why" : "plugins.unnamed.why");
     }
 
     @Override

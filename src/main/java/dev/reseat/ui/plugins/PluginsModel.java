@@ -22,10 +22,13 @@ import dev.reseat.vault.MountPath;
 import dev.reseat.vault.Part;
 import dev.reseat.vault.Plugin;
 import dev.reseat.vault.PluginType;
+import dev.reseat.vault.PluginUsers;
+import dev.reseat.vault.PluginUsers.Users;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -69,7 +72,7 @@ public final class PluginsModel {
                         .cells(Cells.words(PluginRow::mounts, PluginRow::mountsTone))
                         .uncut()
                         .ordered(
-                                r -> r.running() == null ? -1 : r.running(),
+                                r -> Objects.requireNonNullElse(r.running(), -1),
                                 Comparator.<Integer>naturalOrder())
                         .written(PluginRow::running),
                 Column.words(
@@ -138,6 +141,7 @@ public final class PluginsModel {
                                 Collectors.groupingBy(m ->
                                         new DetailsTarget.OfPlugin(
                                                 m.mount().path().type(), m.mount().plugin())));
+        PluginUsers users = new PluginUsers(assessment);
         return catalog.plugins().stream()
                 .sorted(Comparator.comparing(Plugin::builtin))
                 .map(p ->
@@ -145,19 +149,11 @@ public final class PluginsModel {
                                 p,
                                 mounts.getOrDefault(
                                         new DetailsTarget.OfPlugin(p.type(), p.name()), List.of()),
-                                assessment))
+                                users.of(p), assessment.snapshot()))
                 .toList();
     }
 
-    private static PluginRow row(Plugin plugin, List<Assessed> mounts, Assessment assessment) {
-        ClusterSnapshot snapshot = assessment.snapshot();
-        List<Assessed> running = mounts.stream().filter(m -> plugin.runsAt(m.mount())).toList();
-        @Nullable Integer count =
-                plugin.type() == PluginType.DATABASE
-                        ? connections(plugin, snapshot)
-                        : running.isEmpty() && !assessment.mayRun(plugin).isEmpty()
-                                ? null
-                                : Integer.valueOf(running.size());
+    private static PluginRow row(Plugin plugin, List<Assessed> mounts, Users users, ClusterSnapshot snapshot) {
         List<MountPath> reloadable =
                 mounts.stream()
                         .map(Assessed::mount)
@@ -172,26 +168,13 @@ public final class PluginsModel {
                         .isPresent();
         boolean declared = snapshot.catalog().known().filter(c -> c.declared(plugin)).isPresent();
         boolean used =
-                plugin.type() == PluginType.DATABASE
-                        ? snapshot.databases()
-                                .known()
-                                .filter(d -> !d.using(plugin.name()).isEmpty())
-                                .isPresent()
-                        : !reloadable.isEmpty() || count == null;
-        return new PluginRow(
-                plugin, count, MountTrouble.of(running), reloadable, used, pinned, declared);
-    }
-
-    /// Counts the connections that use a catalog row; null if some engine doesn't list all of its connections.
-    private static @Nullable Integer connections(Plugin plugin, ClusterSnapshot snapshot) {
-        if (!(snapshot.databases() instanceof Part.Known<Databases>(Databases all, Instant _))
-                || all.cut()
-                || !all.closed().isEmpty()) {
-            return null;
-        }
-        String version = plugin.builtin() ? "" : plugin.build().version();
-        return (int)
-                all.using(plugin.name()).stream().filter(c -> c.version().equals(version)).count();
+                !reloadable.isEmpty()
+                        || !users.perhaps().isEmpty()
+                        || (plugin.type() == PluginType.DATABASE
+                                && (snapshot.databases().known().filter(d -> !d.using(plugin.name()).isEmpty()).isPresent()
+                                        || (!plugin.builtin() && !users.unknown().isEmpty())))
+                        || (!plugin.builtin() && !users.running().isEmpty());
+        return new PluginRow(plugin, users, MountTrouble.of(users.mounts()), reloadable, used, pinned, declared);
     }
 
     private static String emptyText(Part<Catalog> catalog) {

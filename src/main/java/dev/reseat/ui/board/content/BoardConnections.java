@@ -75,13 +75,13 @@ record BoardConnections(
         return Messages.text(whole ? "plugins.connections" : "board.connections.some", count);
     }
 
-    /// Returns the versions of a database plugin that its connections run. Without a report, a connection runs what it is set to.
-    List<PluginBuild> running(PluginName plugin) {
+    /// Returns the versions of a database plugin that its connections run.
+    List<PluginBuild> running(PluginName plugin, Optional<String> pin) {
         return below.values().stream()
                 .flatMap(List::stream)
                 .filter(c -> c.asksFor().filter(plugin::equals).isPresent())
                 .map(BoardConnection::connection)
-                .map(c -> Objects.requireNonNullElse(c.running(), c.version()))
+                .map(c -> c.runs(pin))
                 .filter(version -> !version.isEmpty())
                 .map(version -> new PluginBuild(version, ""))
                 .toList();

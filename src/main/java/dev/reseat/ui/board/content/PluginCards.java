@@ -46,7 +46,7 @@ record PluginCards(CatalogRows catalog, BoardConnections connections) {
     /// Returns the builds that the mounts or connections of a plugin report. Omits blank reports, which failed mounts give.
     private List<PluginBuild> running(PluginName name, List<BoardMount> mounts) {
         return name.database()
-                ? connections.running(name)
+                ? connections.running(name, catalog.versions(name, true).pin())
                 : mounts.stream()
                         .flatMap(m -> Stream.ofNullable(m.assessed().mount().running()))
                         .filter(b -> !b.version().isEmpty() || !b.sha256().isEmpty())

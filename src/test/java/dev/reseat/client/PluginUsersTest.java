@@ -1,0 +1,100 @@
+package dev.reseat.client;
+
+import static dev.reseat.client.AnsweringCluster.connection;
+import static dev.reseat.client.AnsweringCluster.data;
+import static dev.reseat.client.AnsweringCluster.mounts;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.reseat.vault.Assessment;
+import dev.reseat.vault.Plugin;
+import dev.reseat.vault.PluginUsers;
+import dev.reseat.vault.PluginUsers.Users;
+import dev.reseat.vault.Product;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+/// Finds who uses a version, from the answers of a cluster.
+class PluginUsersTest {
+    private static final List<String> MAIN = List.of("db/ › main");
+
+    @AutoClose private final AnsweringCluster cluster = new AnsweringCluster();
+
+    private static Users users(Assessment now, String name) {
+        Plugin row =
+                now.snapshot().catalog().known().orElseThrow().plugins().stream()
+                        .filter(p -> p.fullName().equals(name))
+                        .findFirst()
+                        .orElseThrow();
+        return new PluginUsers(now).of(row);
+    }
+
+    private Assessment onVault() {
+        return cluster.read(Product.VAULT_COMMUNITY, "2.0.1");
+    }
+
+    @Test
+    void mountsOfAllNamespacesCountOnceHoweverManyNodesRunThem() {
+        Assessment now = cluster.read();
+
+        assertEquals(List.of("docs/", "team1/own/"), users(now, "docs v1.0.0").running());
+        assertEquals("", users(now, "docs v1.0.0").unknown());
+        assertEquals(List.of(), users(now, "docs v2.0.0").needing());
+    }
+
+    @Test
+    void aVersionThatOnlyAStandbyRunsIsInUse() {
+        cluster.two.put(" sys/mounts", mounts("v1.0.0", "v2.0.0"));
+
+        assertEquals(List.of("docs/"), users(cluster.read(), "docs v2.0.0").running());
+    }
+
+    @Test
+    void aMountThatIsOnlySetToAVersionNeedsItWithoutRunningIt() {
+        cluster.one.put(" sys/mounts", mounts("v2.0.0", "v1.0.0"));
+
+        Users users = users(cluster.read(), "docs v2.0.0");
+
+        assertEquals(List.of(), users.running());
+        assertEquals(List.of("docs/"), users.needing());
+    }
+
+    @Test
+    void aConnectionRunsThePinnedVersionAndStillNeedsItsOwn() {
+        cluster.one.put(
+                " sys/plugins/pins",
+                data("""
+                "pinned_versions": [{"type": "database", "name": "oracle", "version": "v2.0.0"}]
+                """));
+        for (String reported : List.of("v2.0.0", "")) {
+            cluster.one.put(" db/config/main", connection("v1.0.0", reported));
+
+            Assessment now = onVault();
+
+            assertEquals(MAIN, users(now, "oracle v2.0.0").running());
+            assertEquals(List.of(), users(now, "oracle v1.0.0").running());
+            assertEquals(MAIN, users(now, "oracle v1.0.0").needing());
+        }
+    }
+
+    @Test
+    void withoutThePinsAConnectionThatReportsNothingMayRunAnyVersion() {
+        cluster.one.deny(" sys/plugins/pins");
+        assertEquals("", users(onVault(), "oracle v2.0.0").unknown());
+
+        cluster.one.put(" db/config/main", connection("v1.0.0", ""));
+        assertTrue(users(onVault(), "oracle v2.0.0").unknown().startsWith("pinned versions"));
+    }
+
+    @Test
+    void connectionsThatTheTokenMayNotListAreUnknownAndNotNone() {
+        cluster.one.deny(" db/config");
+
+        Assessment now = cluster.read();
+
+        assertEquals(List.of(), users(now, "oracle v1.0.0").running());
+        assertEquals("the token lacks list on db/config", users(now, "oracle v1.0.0").unknown());
+        assertEquals("", users(now, "docs v1.0.0").unknown());
+    }
+}
