@@ -118,6 +118,8 @@ public record Check(
         SHARED_FILE,
         FAILURE_STAYS_DOWN,
         STOPS_AT_FIRST_FAILURE,
+        /// A disable or move of a mount hasn't finished, so it stays down whatever the reload does.
+        TAINTED,
         CANNOT_SAVE,
         MAY_NOT_SAVE,
         BUILTINS_RESTART,

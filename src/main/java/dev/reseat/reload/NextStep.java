@@ -16,6 +16,7 @@ import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.Part;
 import dev.reseat.vault.Plugin;
 import dev.reseat.vault.PluginBuild;
+import dev.reseat.vault.Probe;
 import dev.reseat.vault.ServerTraits;
 import dev.reseat.vault.ServerTraits.Standbys;
 import java.util.ArrayList;
@@ -116,7 +117,7 @@ public record NextStep(
         boolean unsaved = mount.state() instanceof MountState.CannotSave;
         List<String> names =
                 switch (mount.state()) {
-                    case MountState.Down d when !d.everywhere() -> d.nodes();
+                    case MountState.Down d when !d.everywhere() && !d.tainted() -> d.nodes();
                     case MountState.Differs d when traits.standbyLearnsTune() -> d.nodes();
                     case MountState.LastReloadFailed _ ->
                             clearingNodes(now, now.failuresOf(mount.location()));
@@ -167,7 +168,7 @@ public record NextStep(
                 Stream.concat(
                         ranWell.stream(),
                         gone ? successors(now, mount.mount()).stream() : Stream.empty());
-        return !(mount.down() || gone) || mount.elsewhere()
+        return !(mount.down() || gone) || mount.tainted() || mount.elsewhere()
                 ? Optional.empty()
                 : builds.flatMap(build -> WayBack.to(now, mount.mount(), build).stream())
                         .findFirst()
@@ -336,7 +337,7 @@ public record NextStep(
                 && (node == 0 || run.plan().traits().standbys() == Standbys.ANSWER_FOR_THEMSELVES);
     }
 
-    /// Mounts of the plan and others of its namespace.
+    /// Mounts of the plan and others of its namespace, if a reload may cure them.
     private static List<MountPath> down(ReloadRun run, String node) {
         return down(run, p -> run.plan().followsActive() || p.node().equals(node));
     }
@@ -344,6 +345,7 @@ public record NextStep(
     private static List<MountPath> down(ReloadRun run, Predicate<Damage.Place> where) {
         return Damage.of(run).places().stream()
                 .filter(where)
+                .filter(p -> !Probe.Down.tainted(p.words()))
                 .map(Damage.Place::mount)
                 .filter(m -> m.namespace().equals(run.plan().origin().namespace()))
                 .map(MountLocation::path)

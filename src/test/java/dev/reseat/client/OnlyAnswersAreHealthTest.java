@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.reload.NextStep;
 import dev.reseat.session.Due;
 import dev.reseat.session.Health;
 import dev.reseat.session.Health.Concern;
@@ -18,8 +19,10 @@ import dev.reseat.vault.Assessment.Assessed;
 import dev.reseat.vault.MountPath;
 import dev.reseat.vault.MountState;
 import dev.reseat.vault.NodeReports;
+import dev.reseat.vault.PluginBuild;
 import dev.reseat.vault.reasons.Reasoning;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import mockwebserver3.MockResponse;
 import org.junit.jupiter.api.AutoClose;
@@ -175,6 +178,8 @@ class OnlyAnswersAreHealthTest {
         assertEquals(List.of(Concern.DOWN), concerns(now));
         assertFalse(docs(now).needsReload());
         assertEquals(List.of(), Due.mounts(now));
+        assertEquals(Optional.empty(), NextStep.heal(now, docs(now)));
+        assertEquals(Optional.empty(), NextStep.revive(now, docs(now), List.of(new PluginBuild("v2.0.0", "v2.0.0"))));
         assertTrue(
                 Reasoning.of(now, docs(now), NodeReports.NONE)
                         .answer()

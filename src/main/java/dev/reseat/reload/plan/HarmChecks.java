@@ -50,7 +50,8 @@ record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, Findi
         if (plan.mounts().stream().anyMatch(PlannedMount::external)) {
             sharedFiles();
             failures();
-            revived();
+            tainted();
+        revived();
         }
         builtins();
     }
@@ -141,6 +142,22 @@ record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, Findi
             found.warn(Risk.NODE_RESTARTS, Code.STANDBY_MAY_RESTART, text);
         } else {
             found.note(Code.STANDBY_MAY_RESTART, text);
+        }
+    }
+
+    /// Only a warning, because a disable can need the plugin to run.
+    private void tainted() {
+        List<String> paths =
+                plan.mounts().stream()
+                        .filter(m -> assessment.mount(m.path()).filter(Assessment.Assessed::tainted).isPresent())
+                        .map(m -> m.path().value())
+                        .toList();
+        if (!paths.isEmpty()) {
+            found.warn(
+                    Risk.NO_EFFECT,
+                    Code.TAINTED,
+                    "%s will stay down, because a disable or move hasn’t finished (route entry is tainted). No reload cures that, and this one stops there."
+                            .formatted(Plurals.some(paths)));
         }
     }
 
