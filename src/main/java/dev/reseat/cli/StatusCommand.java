@@ -166,7 +166,11 @@ final class StatusCommand extends Subcommand {
                         text(plugin, "name"),
                         text(plugin, "type"),
                         new PluginBuild(text(plugin, "version"), "").label(),
-                        (set == 0 ? count : (count.equals("-") ? "" : count + ", ") + Plurals.of(set, noun) + " set to it")
+                        (set == 0
+                                        ? count
+                                        : (count.equals("-") ? "" : count + ", ")
+                                                + Plurals.of(set, noun)
+                                                + " set to it")
                                 + (plugin.path("pinned").asBoolean() ? ", pinned" : "")));
     }
 

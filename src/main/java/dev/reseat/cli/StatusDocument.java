@@ -1,14 +1,11 @@
 package dev.reseat.cli;
 
 import dev.reseat.reload.plan.ExpectedNodes;
-import dev.reseat.session.Choices;
 import dev.reseat.session.Health;
 import dev.reseat.vault.Assessment;
 import dev.reseat.vault.Assessment.Assessed;
 import dev.reseat.vault.Catalog;
 import dev.reseat.vault.ClusterSnapshot;
-import dev.reseat.vault.DatabaseConnection;
-import dev.reseat.vault.Databases;
 import dev.reseat.vault.Mount;
 import dev.reseat.vault.MountState;
 import dev.reseat.vault.NextStart;
@@ -16,11 +13,9 @@ import dev.reseat.vault.Node;
 import dev.reseat.vault.NodeRole;
 import dev.reseat.vault.Plugin;
 import dev.reseat.vault.PluginBuild;
-import dev.reseat.vault.PluginType;
 import dev.reseat.vault.PluginUsers;
 import dev.reseat.vault.Raft;
 import dev.reseat.vault.VaultFailure;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -114,8 +109,8 @@ final class StatusDocument {
                                         .filter(pin -> pin.version().equals(version))
                                         .isPresent())
                         .put("usedBy", users.running().size())
-.put("neededBy", users.needing().size())
-.put("unknown", users.unknown());
+                        .put("neededBy", users.needing().size())
+                        .put("unknown", users.unknown());
             }
         }
     }

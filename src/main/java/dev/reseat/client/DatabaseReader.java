@@ -9,7 +9,6 @@ import dev.reseat.vault.MountPath;
 import dev.reseat.vault.Namespace;
 import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.Part;
-import dev.reseat.vault.VaultFailure;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Comparator;
@@ -39,18 +38,20 @@ record DatabaseReader(
     private static final int AT_ONCE = 2;
 
     /// Reads the connections of all database engines among these mounts. If the mounts are unreadable, so is the result.
-    Part<Databases> read(Part<List<Mount>> mounts, InstantSource clock) {
-        return mounts.map(all -> read(all, clock.instant()));
+    ///
+    /// @param timed true to list only names if the connections have been read before, because that starts no plugin
+    Part<Databases> read(Part<List<Mount>> mounts, InstantSource clock, boolean timed) {
+        return mounts.map(all -> read(all, clock.instant(), timed && kept.filled()));
     }
 
-    private Databases read(List<Mount> mounts, Instant now) {
+    private Databases read(List<Mount> mounts, Instant now, boolean onlyNames) {
         List<Mount> engines =
                 mounts.stream().filter(m -> m.plugin().equals(Databases.ENGINE)).toList();
         kept.retain(engines);
         List<Mount> asked = engines.subList(0, Math.min(engines.size(), MOST));
         AtomicInteger left = new AtomicInteger(MOST);
-        List<Engine> read = Parallel.few(AT_ONCE, asked, m -> engine(m, now, left));
-        read.stream().filter(DatabaseReader::lasting).forEach(kept::keep);
+        List<Engine> read = Parallel.few(AT_ONCE, asked, m -> engine(m, now, left, onlyNames));
+        kept.fill();
         return databases(read, asked.size() < engines.size());
     }
 
@@ -72,23 +73,22 @@ record DatabaseReader(
                 readAt);
     }
 
-    /// Returns true for results worth caching. Denials last until rights change, but a broken connection may recover soon.
-    private static boolean lasting(Engine e) {
-        return e.closed().stream().allMatch(c -> c.why() instanceof VaultFailure.Denied);
-    }
-
     /// @param left number of connections that may still be read
-    private Engine engine(Mount mount, Instant now, AtomicInteger left) {
+    private Engine engine(Mount mount, Instant now, AtomicInteger left, boolean onlyNames) {
         Optional<Engine> unlisted = kept.unlisted(mount);
         if (unlisted.isPresent()) {
             return unlisted.get();
         }
         try {
             List<String> names = names(mount.path());
-            return kept.of(mount, names).orElseGet(() -> configured(mount, names, now, left));
+            return onlyNames
+                    ? kept.recalled(mount, names)
+                    : kept.of(mount, names)
+                            .orElseGet(() -> kept.keep(configured(mount, names, now, left)));
         } catch (RequestFailedException u) {
             List<Closed> closed = List.of(new Closed(mount.path(), u.why()));
-            return new Engine(mount, List.of(), List.of(), closed, false, now);
+            Engine failed = new Engine(mount, List.of(), List.of(), closed, false, now);
+            return failed.lasting() ? kept.keep(failed) : failed;
         }
     }
 
@@ -121,7 +121,7 @@ record DatabaseReader(
         try {
             return connection(c.engine(), c.name());
         } catch (RequestFailedException u) {
-            if (!(u.why() instanceof VaultFailure.Denied) || denied.compareAndSet(false, true)) {
+            if (!u.why().byPolicy() || denied.compareAndSet(false, true)) {
                 closed.add(new Closed(c.engine(), u.why()));
             }
             return c;

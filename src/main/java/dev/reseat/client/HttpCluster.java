@@ -145,13 +145,22 @@ final class HttpCluster implements Cluster {
 
     @Override
     public void read(Consumer<ClusterSnapshot> partly) {
+        read(partly, false);
+    }
+
+    @Override
+    public void readOnTimer(Consumer<ClusterSnapshot> partly) {
+        read(partly, true);
+    }
+
+    private void read(Consumer<ClusterSnapshot> partly, boolean timed) {
         nodes.checkOwnCluster();
         SnapshotReader reader = new SnapshotReader(connection, traits, clock, nodes, revived);
         Optional<Token> used = connection.client().token();
-        reader.read(partly, caches);
+        reader.read(partly, caches, timed);
         if (!connection.client().token().equals(used)) {
             // The server may have refused the lists to the old token.
-            reader.read(partly, caches);
+            reader.read(partly, caches, timed);
         }
     }
 

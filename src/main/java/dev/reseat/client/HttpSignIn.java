@@ -221,8 +221,7 @@ public final class HttpSignIn implements SignIn {
                                 offered ? environment : Optional::empty));
         PartReader<TokenFacts> facts = connection.tokenReader()::facts;
         // A token that may not look itself up is valid: the server frames that refusal.
-        if (facts.part(clock) instanceof Part.Unreadable<TokenFacts> u
-                && !(u.why() instanceof VaultFailure.Denied)) {
+        if (facts.part(clock) instanceof Part.Unreadable<TokenFacts> u && !u.why().byPolicy()) {
             throw new RequestFailedException(explained(u.why(), login));
         }
         return new Outcome.SignedIn(

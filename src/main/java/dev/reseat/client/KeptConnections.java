@@ -20,6 +20,7 @@ final class KeptConnections {
 
     private final InstantSource clock;
     private final Map<MountPath, Engine> engines = new HashMap<>();
+    private volatile boolean filled;
 
     KeptConnections(InstantSource clock) {
         this.clock = clock;
@@ -27,7 +28,7 @@ final class KeptConnections {
 
     /// @param mount as it was then
     /// @param names of its connections; empty if they may not be listed
-    /// @param closed why some could not be read; only denials, because other failures may be temporary
+    /// @param closed why some could not be read
     /// @param cut true if some are known by name only, because there were too many to read at once
     record Engine(
             Mount mount,
@@ -35,7 +36,41 @@ final class KeptConnections {
             List<DatabaseConnection> connections,
             List<Closed> closed,
             boolean cut,
-            Instant readAt) {}
+            Instant readAt) {
+        /// Returns true if it needn't be read again soon. Policies last, but a broken connection may recover.
+        boolean lasting() {
+            return closed.stream().allMatch(c -> c.why().byPolicy());
+        }
+    }
+
+    /// Returns true if a reading has gone through all engines since the cache was created.
+    boolean filled() {
+        return filled;
+    }
+
+    void fill() {
+        filled = true;
+    }
+
+    /// Returns what was last read about the connections with these names, however long ago. Of new ones, only the name is known.
+    synchronized Engine recalled(Mount mount, List<String> names) {
+        Optional<Engine> last =
+                Optional.ofNullable(engines.get(mount.path()))
+                        .filter(e ->
+                                e.mount().accessor().equals(mount.accessor())
+                                        && !e.names().isEmpty());
+        Map<String, DatabaseConnection> known = new HashMap<>();
+        last.ifPresent(e -> e.connections().forEach(c -> known.put(c.name(), c)));
+        return new Engine(
+                mount,
+                names,
+                names.stream()
+                        .map(n -> known.getOrDefault(n, DatabaseConnection.named(mount.path(), n)))
+                        .toList(),
+                last.map(Engine::closed).orElse(List.of()),
+                last.filter(Engine::cut).isPresent(),
+                last.map(Engine::readAt).orElseGet(clock::instant));
+    }
 
     /// Returns the cached data of an engine whose connections still have these names.
     synchronized Optional<Engine> of(Mount mount, List<String> names) {
@@ -50,12 +85,13 @@ final class KeptConnections {
     private Optional<Engine> fresh(Mount mount) {
         Instant now = clock.instant();
         return Optional.ofNullable(engines.get(mount.path()))
-                .filter(e -> e.mount().equals(mount))
+                .filter(e -> e.mount().equals(mount) && e.lasting())
                 .filter(e -> !now.isBefore(e.readAt()) && now.isBefore(e.readAt().plus(LONGEST)));
     }
 
-    synchronized void keep(Engine engine) {
+    synchronized Engine keep(Engine engine) {
         engines.put(engine.mount().path(), engine);
+        return engine;
     }
 
     synchronized void forget(MountPath engine) {

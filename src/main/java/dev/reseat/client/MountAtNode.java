@@ -14,7 +14,7 @@ import tools.jackson.databind.JsonNode;
 record MountAtNode(ReadClient client, Namespace namespace) {
     MountReading read(NodeAddress node, MountPath mount) {
         MountReading seen = read(node, "sys/mounts/" + mount.bare());
-        if (seen instanceof MountReading.NotReadable(VaultFailure.Denied _)) {
+        if (seen instanceof MountReading.NotReadable(var why) && why.byPolicy()) {
             // This path also answers a token that may use the mount but not read the mount table.
             MountReading touchable = read(node, "sys/internal/ui/mounts/" + mount.bare());
             return switch (touchable) {
@@ -97,7 +97,7 @@ record MountAtNode(ReadClient client, Namespace namespace) {
     private boolean answers(NodeAddress node, MountPath mount) {
         return switch (read(node, mount)) {
             case MountReading.Own _, MountReading.NotTold _ -> true;
-            case MountReading.NotReadable(var why) -> why instanceof VaultFailure.Denied;
+            case MountReading.NotReadable(var why) -> why.byPolicy();
             case MountReading.Forwarded _, MountReading.NoMount _ -> false;
         };
     }

@@ -98,7 +98,7 @@ final class NodeList {
 
     /// Returns true if the server answers but gives no list. The token then lacks the right, or no node can provide it.
     private static boolean isWithheld(VaultFailure why) {
-        return why instanceof VaultFailure.Denied
+        return why.byPolicy()
                 || why instanceof VaultFailure.NotOffered
                 || why instanceof VaultFailure.NotFound
                 || why instanceof VaultFailure.Standby
@@ -107,7 +107,7 @@ final class NodeList {
 
     /// A server without the list has no more to tell. A passing failure leaves none out if an earlier list is remembered.
     private boolean leavesNodesOut(VaultFailure why) {
-        return why instanceof VaultFailure.Denied
+        return why.byPolicy()
                 || (remembered.isEmpty() && !(why instanceof VaultFailure.NotOffered));
     }
 

@@ -42,7 +42,8 @@ record SnapshotReader(
     /// Maximum number of programs to ask about in one refresh.
     private static final int FILES = 20;
 
-    void read(Consumer<ClusterSnapshot> partly, Caches caches) {
+    /// @param timed true if a timer asks, and no person
+    void read(Consumer<ClusterSnapshot> partly, Caches caches, boolean timed) {
         SnapshotPublisher out =
                 new SnapshotPublisher(
                         ClusterSnapshot.awaited(
@@ -89,7 +90,7 @@ record SnapshotReader(
                             // Database connections belong to mounts, which therefore come first.
                             Part<List<Mount>> secrets = shown(lists.secrets(clock));
                             add(out, secrets, ClusterSnapshot::withSecrets);
-                            Part<Databases> found = databases.read(secrets, clock);
+                            Part<Databases> found = databases.read(secrets, clock, timed);
                             return add(out, found, ClusterSnapshot::withDatabases);
                         }));
         Part<Catalog> held = withoutPins.get();

@@ -1,10 +1,12 @@
 package dev.reseat.reload;
 
 import dev.reseat.vault.Cluster;
+import dev.reseat.vault.Databases;
 import dev.reseat.vault.MountLocation;
 import dev.reseat.vault.Namespace;
 import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.PluginBuild;
+import dev.reseat.vault.PluginType;
 import dev.reseat.vault.ServerTraits;
 import dev.reseat.vault.Tunnel;
 import java.time.Instant;
@@ -158,6 +160,16 @@ public record ReloadPlan(
     /// Returns true if it reloads nothing, but makes another node active.
     public boolean stepsDown() {
         return choice.target() instanceof ReloadTarget.ActiveNode;
+    }
+
+    /// Returns true if the plan or its checks differ with the plugins that database connections use.
+    public boolean dependsOnConnections() {
+        return switch (choice.target()) {
+            case ReloadTarget.ActiveNode _, ReloadTarget.Connections _ -> true;
+            case ReloadTarget.CatalogEntry entry -> entry.type() == PluginType.DATABASE;
+            case ReloadTarget.OfPlugin _, ReloadTarget.OfMounts _, ReloadTarget.Rehearsal _ ->
+                    mounts.stream().anyMatch(m -> m.plugin().equals(Databases.ENGINE));
+        };
     }
 
     /// Returns true if it reloads no mounts, but changes the catalog or database connections.

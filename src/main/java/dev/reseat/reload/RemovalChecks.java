@@ -5,12 +5,8 @@ import dev.reseat.reload.Check.Level;
 import dev.reseat.reload.ReloadTarget.CatalogEntry;
 import dev.reseat.vault.AllNamespaces;
 import dev.reseat.vault.Assessment;
-import dev.reseat.vault.Assessment.Assessed;
 import dev.reseat.vault.Catalog;
 import dev.reseat.vault.ClusterSnapshot;
-import dev.reseat.vault.DatabaseConnection;
-import dev.reseat.vault.Databases;
-import dev.reseat.vault.ExternalMounts;
 import dev.reseat.vault.Mount;
 import dev.reseat.vault.MountLocation;
 import dev.reseat.vault.MountPath;
@@ -23,8 +19,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 
 /// Checks that nothing needs a catalog entry that is removed, because no server refuses that. The planner asks with its snapshot,
 /// and [CatalogGuard] asks again with a new one. A check names what is unread, so that another gap makes another check.

@@ -43,6 +43,12 @@ public interface Cluster extends AutoCloseable {
     /// complete.
     void read(Consumer<ClusterSnapshot> partly);
 
+    /// Reads like [#read], for a timer. Once the configurations of database connections have been read, it only lists their names,
+    /// because Vault starts the plugin of a closed connection to answer. [#forgetKept] lets it read them once more.
+    default void readOnTimer(Consumer<ClusterSnapshot> partly) {
+        read(partly);
+    }
+
     /// Clears data cached between full reads, such as the configuration of database connections. The next read requests all
     /// of it, and starts a tunnel again whose login has failed. Doesn't block.
     void forgetKept();

@@ -42,7 +42,8 @@ public final class PluginUsers {
     private record Version(PluginType type, String plugin, String version) {
         /// Nodes of different server versions report different versions of one builtin.
         static Version of(PluginType type, String plugin, String version) {
-            return new Version(type, plugin, new PluginBuild(version, "").builtin() ? "+builtin" : version);
+            return new Version(
+                    type, plugin, new PluginBuild(version, "").builtin() ? "+builtin" : version);
         }
 
         static Version of(Plugin row) {
@@ -50,7 +51,8 @@ public final class PluginUsers {
         }
     }
 
-    private record Found(List<Assessed> mounts, SortedSet<String> running, SortedSet<String> setTo) {
+    private record Found(
+            List<Assessed> mounts, SortedSet<String> running, SortedSet<String> setTo) {
         Found() {
             this(new ArrayList<>(), new TreeSet<>(), new TreeSet<>());
         }
@@ -86,7 +88,10 @@ public final class PluginUsers {
                 perhaps,
                 Optional.ofNullable(unread.get(row.type()))
                         .or(() -> unreadPin(row))
-                        .orElse(perhaps.isEmpty() ? "" : "the server doesn’t name the plugin of mounts from before Vault 1.0"));
+                        .orElse(
+                                perhaps.isEmpty()
+                                        ? ""
+                                        : "the server doesn’t name the plugin of mounts from before Vault 1.0"));
     }
 
     private Found at(Version version) {
@@ -101,7 +106,8 @@ public final class PluginUsers {
         Version own = Version.of(type, mount.plugin(), mount.configuredVersion());
         Version next = assessed.next() instanceof NextStart.Row(var row, _) ? Version.of(row) : own;
         // Without a report, it runs what it would start.
-        Found runs = at(running == null ? next : Version.of(type, mount.plugin(), running.version()));
+        Found runs =
+                at(running == null ? next : Version.of(type, mount.plugin(), running.version()));
         runs.mounts().add(assessed);
         runs.running().add(name);
         if (mount.alwaysBuiltin()) {
@@ -110,14 +116,16 @@ public final class PluginUsers {
         // Its own version counts again once a pin is removed.
         at(own).setTo().add(name);
         // Without the highest version, "latest" starts the next lower one.
-        if (!mount.followsLatest() || catalog.filter(c -> c.versions(type, mount.plugin()).size() > 1).isEmpty()) {
+        if (!mount.followsLatest()
+                || catalog.filter(c -> c.versions(type, mount.plugin()).size() > 1).isEmpty()) {
             at(next).setTo().add(name);
         }
     }
 
     private void add(DatabaseConnection connection) {
         String plugin = connection.plugin();
-        Optional<String> pin = catalog.flatMap(c -> c.pin(PluginType.DATABASE, plugin)).map(Catalog.Pin::version);
+        Optional<String> pin =
+                catalog.flatMap(c -> c.pin(PluginType.DATABASE, plugin)).map(Catalog.Pin::version);
         at(database(plugin, connection.runs(pin))).running().add(connection.label());
         at(database(plugin, connection.version())).setTo().add(connection.label());
         pin.ifPresent(version -> at(database(plugin, version)).setTo().add(connection.label()));
@@ -156,7 +164,12 @@ public final class PluginUsers {
         return catalog.filter(_ -> row.type() == PluginType.DATABASE && !row.builtin())
                 .flatMap(c -> c.pinUnread(row.type(), row.name()))
                 .filter(_ ->
-                        snapshot.databases().known().orElse(Databases.NONE).using(row.name()).stream()
+                        snapshot
+                                .databases()
+                                .known()
+                                .orElse(Databases.NONE)
+                                .using(row.name())
+                                .stream()
                                 .anyMatch(c -> !c.reportsVersion()))
                 .map(why -> "pinned versions can’t be read: " + why);
     }

@@ -65,6 +65,11 @@ public sealed interface VaultFailure {
     /// @param right the missing right, such as `read on sys/mounts`
     record Denied(FailedRequest tried, String right) implements VaultFailure {}
 
+    /// A control group holds the read until somebody approves it. Reseat keeps nothing that could complete it.
+    ///
+    /// @param right the right that the control group guards, such as `read on sys/mounts`
+    record Held(FailedRequest tried, String right) implements VaultFailure {}
+
     /// The server is sealed or was never initialized. Both answer 503 `Vault is sealed`.
     record Sealed(FailedRequest tried, SealStatus seal) implements VaultFailure {}
 
@@ -145,6 +150,7 @@ public sealed interface VaultFailure {
             case TlsFailed f -> f.clause();
             case TokenRefused _ -> "the server doesn’t accept this token";
             case Denied f -> "the token lacks " + f.right();
+            case Held f -> "a control group has held " + f.right() + " for approval";
             case Sealed f when f.seal() == SealStatus.NOT_INITIALISED ->
                     "the server at " + f.tried().address() + " is not initialized";
             case Sealed f when f.seal() == SealStatus.REMOVED ->
@@ -202,6 +208,8 @@ public sealed interface VaultFailure {
             case TokenRefused _ ->
                     "Sign in with a valid token; this one is missing, wrong, expired or used up.";
             case Denied f -> "Ask for a policy with " + f.right() + ".";
+            case Held _ ->
+                    "Ask for a policy whose control group holds only changes (controlled_capabilities), then sign in again.";
             case Sealed f when f.seal() == SealStatus.NOT_INITIALISED ->
                     "Initialize it first (operator init).";
             case Sealed f when f.seal() == SealStatus.REMOVED ->
@@ -253,6 +261,7 @@ public sealed interface VaultFailure {
                     true;
             case Rejected f -> f.status() >= 500;
             case Denied _,
+                    Held _,
                     NotOffered _,
                     NotFound _,
                     NamespaceIgnored _,
@@ -263,6 +272,11 @@ public sealed interface VaultFailure {
                     NoToken _ ->
                     false;
         };
+    }
+
+    /// Returns true if the token's policies keep it from the answer, so that asking again won't help.
+    default boolean byPolicy() {
+        return this instanceof Denied || this instanceof Held;
     }
 
     /// The address to use instead of the tried one. Empty if none is known.

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.reseat.fakes.HandClock;
 import dev.reseat.vault.Cluster;
 import dev.reseat.vault.ClusterSnapshot;
+import dev.reseat.vault.DatabaseConnection;
 import dev.reseat.vault.Databases;
 import dev.reseat.vault.MountPath;
 import dev.reseat.vault.Namespace;
@@ -43,6 +44,50 @@ class KeptConnectionsTest {
         AtomicReference<ClusterSnapshot> last = new AtomicReference<>();
         cluster.read(last::set);
         return last.get().databases().known().orElseThrow();
+    }
+
+    private Databases onTimer() {
+        AtomicReference<ClusterSnapshot> last = new AtomicReference<>();
+        cluster.readOnTimer(last::set);
+        return last.get().databases().known().orElseThrow();
+    }
+
+    @Test
+    void theTimerReadsNoConnectionHoweverOldOrNewItIs() {
+        Databases first = read();
+        askedAbout();
+        clock.pass(Duration.ofDays(1));
+        played.connections("main", "more");
+        played.server().play("GET", LIST + "/more", 200, MAIN);
+
+        Databases later = onTimer();
+
+        assertEquals(0, askedAbout());
+        assertEquals(
+                List.of(first.connections().getLast(), DatabaseConnection.named(DB, "more")),
+                later.connections());
+        assertEquals(BEGUN, later.oldest(Stream.of(DB)).orElseThrow());
+        assertEquals("oracle-db", read().connections().getLast().plugin());
+    }
+
+    @Test
+    void theTimerDoesNotRetryAConnectionThatFailedAndStillSaysWhy() {
+        played.server().play("GET", LIST + "/main", 500, "{\"errors\":[\"no such file\"]}");
+        read();
+        askedAbout();
+
+        assertEquals("no such file", onTimer().closed().getFirst().why().words());
+        assertEquals(0, askedAbout());
+    }
+
+    @Test
+    void theTimerMakesUpForAReadingThatTheUserAskedForAndDidNotGet() {
+        read();
+        askedAbout();
+        cluster.forgetKept();
+
+        onTimer();
+        assertEquals(2, askedAbout());
     }
 
     /// Number of connections requested since the last call.

@@ -179,7 +179,9 @@ class OnlyAnswersAreHealthTest {
         assertFalse(docs(now).needsReload());
         assertEquals(List.of(), Due.mounts(now));
         assertEquals(Optional.empty(), NextStep.heal(now, docs(now)));
-        assertEquals(Optional.empty(), NextStep.revive(now, docs(now), List.of(new PluginBuild("v2.0.0", "v2.0.0"))));
+        assertEquals(
+                Optional.empty(),
+                NextStep.revive(now, docs(now), List.of(new PluginBuild("v2.0.0", "v2.0.0"))));
         assertTrue(
                 Reasoning.of(now, docs(now), NodeReports.NONE)
                         .answer()

@@ -64,9 +64,10 @@ class PluginUsersTest {
     void aConnectionRunsThePinnedVersionAndStillNeedsItsOwn() {
         cluster.one.put(
                 " sys/plugins/pins",
-                data("""
-                "pinned_versions": [{"type": "database", "name": "oracle", "version": "v2.0.0"}]
-                """));
+                data(
+                        """
+                        "pinned_versions": [{"type": "database", "name": "oracle", "version": "v2.0.0"}]
+                        """));
         for (String reported : List.of("v2.0.0", "")) {
             cluster.one.put(" db/config/main", connection("v1.0.0", reported));
 

@@ -42,6 +42,7 @@ public final class FakeCluster extends PartialCluster {
     private List<ClusterSnapshot> snapshots;
     private int readings;
     private int forgotten;
+    private int timedReadings;
     private int nodeReadings;
     private final List<Namespace> entered = new ArrayList<>();
     private @Nullable AllNamespaces all;
@@ -182,6 +183,17 @@ public final class FakeCluster extends PartialCluster {
     public void read(Consumer<ClusterSnapshot> partly) {
         readings++;
         snapshots.forEach(partly);
+    }
+
+    @Override
+    public void readOnTimer(Consumer<ClusterSnapshot> partly) {
+        timedReadings++;
+        read(partly);
+    }
+
+    /// Counts the readings that would read database connections.
+    public int untimedReadings() {
+        return readings - timedReadings;
     }
 
     @Override

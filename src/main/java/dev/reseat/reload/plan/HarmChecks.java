@@ -51,7 +51,7 @@ record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, Findi
             sharedFiles();
             failures();
             tainted();
-        revived();
+            revived();
         }
         builtins();
     }
@@ -149,7 +149,11 @@ record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, Findi
     private void tainted() {
         List<String> paths =
                 plan.mounts().stream()
-                        .filter(m -> assessment.mount(m.path()).filter(Assessment.Assessed::tainted).isPresent())
+                        .filter(m ->
+                                assessment
+                                        .mount(m.path())
+                                        .filter(Assessment.Assessed::tainted)
+                                        .isPresent())
                         .map(m -> m.path().value())
                         .toList();
         if (!paths.isEmpty()) {

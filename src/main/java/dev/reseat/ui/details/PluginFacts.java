@@ -58,19 +58,24 @@ record PluginFacts(
     ///
     /// @param running those of its mounts that are in this namespace
     /// @param declared true if it comes from the server's configuration
-    record Version(Plugin row, Users users, List<Assessed> running, boolean pinned, boolean declared) {
+    record Version(
+            Plugin row, Users users, List<Assessed> running, boolean pinned, boolean declared) {
         static Version of(Plugin row, Users users, String pin, Optional<Catalog> catalog) {
             return new Version(
                     row,
                     users,
-                    users.mounts().stream().filter(a -> !a.elsewhere()).sorted(Comparator.comparingInt(PluginFacts::rank)).toList(),
+                    users.mounts().stream()
+                            .filter(a -> !a.elsewhere())
+                            .sorted(Comparator.comparingInt(PluginFacts::rank))
+                            .toList(),
                     !pin.isEmpty() && pin.equals(row.build().version()),
                     catalog.filter(c -> c.declared(row)).isPresent());
         }
 
         /// Names the users that the card doesn't list as its mounts.
         List<String> unlisted() {
-            Set<String> listed = running.stream().map(a -> a.location().fullPath()).collect(toSet());
+            Set<String> listed =
+                    running.stream().map(a -> a.location().fullPath()).collect(toSet());
             return users.running().stream().filter(name -> !listed.contains(name)).toList();
         }
     }
@@ -163,7 +168,8 @@ record PluginFacts(
                     Card.section("details-new", "")
                             .with(Action.link("details-new-version", add, register)));
         }
-        List<Assessed> others = without(versions.stream().flatMap(v -> v.running().stream())).toList();
+        List<Assessed> others =
+                without(versions.stream().flatMap(v -> v.running().stream())).toList();
         cards.add(
                 Card.section(
                                 "details-others",
@@ -237,8 +243,7 @@ record PluginFacts(
         List<MountPath> others =
                 row.build().version().isEmpty() || row.type() == PluginType.DATABASE || ignored
                         ? List.of()
-                        : paths(
-without(version.running().stream()).filter(a -> !isSetTo(a, row)));
+                        : paths(without(version.running().stream()).filter(a -> !isSetTo(a, row)));
         List<Action> actions = new ArrayList<>();
         if (!others.isEmpty()) {
             actions.add(panel.move(id + "-move", others, row.build().version()));
@@ -258,12 +263,26 @@ without(version.running().stream()).filter(a -> !isSetTo(a, row)));
         return Card.framed(id, Tone.NEUTRAL, name)
                 .with(
                         Line.muted(about),
-                        Line.muted(unused && users.unknown().isEmpty() ? Messages.text("details.plugin.unused") : ""),
-                        names("details.plugin.running", row.builtin() ? List.of() : version.unlisted()),
-                        names("details.plugin.setTo", row.builtin() || !users.running().isEmpty() ? List.of() : users.setTo()),
+                        Line.muted(
+                                unused && users.unknown().isEmpty()
+                                        ? Messages.text("details.plugin.unused")
+                                        : ""),
+                        names(
+                                "details.plugin.running",
+                                row.builtin() ? List.of() : version.unlisted()),
+                        names(
+                                "details.plugin.setTo",
+                                row.builtin() || !users.running().isEmpty()
+                                        ? List.of()
+                                        : users.setTo()),
                         users.perhaps().isEmpty() && !users.unknown().isEmpty()
-                                ? Line.muted(Messages.text("details.plugin.unknown", users.unknown()))
-                                : names("details.plugin.perhaps", users.perhaps().stream().map(MountLocation::fullPath).toList()),
+                                ? Line.muted(
+                                        Messages.text("details.plugin.unknown", users.unknown()))
+                                : names(
+                                        "details.plugin.perhaps",
+                                        users.perhaps().stream()
+                                                .map(MountLocation::fullPath)
+                                                .toList()),
                         Line.muted(
                                 ignored ? Messages.text("details.plugin.ignored", row.name()) : ""),
                         Line.muted(

@@ -16,7 +16,6 @@ import dev.reseat.vault.Assessment;
 import dev.reseat.vault.Assessment.Assessed;
 import dev.reseat.vault.Catalog;
 import dev.reseat.vault.ClusterSnapshot;
-import dev.reseat.vault.Databases;
 import dev.reseat.vault.Mount;
 import dev.reseat.vault.MountPath;
 import dev.reseat.vault.Part;
@@ -24,7 +23,6 @@ import dev.reseat.vault.Plugin;
 import dev.reseat.vault.PluginType;
 import dev.reseat.vault.PluginUsers;
 import dev.reseat.vault.PluginUsers.Users;
-import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +30,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /// The plugin catalog, as a table. The user can select all mounts of a plugin.
 public final class PluginsModel {
@@ -149,11 +146,13 @@ public final class PluginsModel {
                                 p,
                                 mounts.getOrDefault(
                                         new DetailsTarget.OfPlugin(p.type(), p.name()), List.of()),
-                                users.of(p), assessment.snapshot()))
+                                users.of(p),
+                                assessment.snapshot()))
                 .toList();
     }
 
-    private static PluginRow row(Plugin plugin, List<Assessed> mounts, Users users, ClusterSnapshot snapshot) {
+    private static PluginRow row(
+            Plugin plugin, List<Assessed> mounts, Users users, ClusterSnapshot snapshot) {
         List<MountPath> reloadable =
                 mounts.stream()
                         .map(Assessed::mount)
@@ -171,10 +170,14 @@ public final class PluginsModel {
                 !reloadable.isEmpty()
                         || !users.perhaps().isEmpty()
                         || (plugin.type() == PluginType.DATABASE
-                                && (snapshot.databases().known().filter(d -> !d.using(plugin.name()).isEmpty()).isPresent()
+                                && (snapshot.databases()
+                                                .known()
+                                                .filter(d -> !d.using(plugin.name()).isEmpty())
+                                                .isPresent()
                                         || (!plugin.builtin() && !users.unknown().isEmpty())))
                         || (!plugin.builtin() && !users.running().isEmpty());
-        return new PluginRow(plugin, users, MountTrouble.of(users.mounts()), reloadable, used, pinned, declared);
+        return new PluginRow(
+                plugin, users, MountTrouble.of(users.mounts()), reloadable, used, pinned, declared);
     }
 
     private static String emptyText(Part<Catalog> catalog) {

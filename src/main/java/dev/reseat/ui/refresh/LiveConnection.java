@@ -41,6 +41,9 @@ public final class LiveConnection {
     private NodeAddress entry = new NodeAddress("");
     private boolean again;
 
+    /// True if the last full read was the timer's, which leaves out database connections.
+    private boolean timed;
+
     /// @param moved called when the cluster is read through another node than before, because that one is gone
     public LiveConnection(
             CurrentSnapshot snapshots,
@@ -54,7 +57,7 @@ public final class LiveConnection {
         this.live =
                 new LiveModel(
                         clock,
-                        this::read,
+                        depth -> read(depth, true),
                         () -> current.filter(c -> c.cluster().holdsReload()).isPresent());
     }
 
@@ -93,7 +96,7 @@ public final class LiveConnection {
         snapshots.publish(awaited(now.cluster(), clock.instant()));
         connection.set(current);
         now.cluster().onNodes(nodes -> threads.fx().execute(() -> showDuringReload(now, nodes)));
-        read(RefreshScope.EVERYTHING);
+        read(RefreshScope.EVERYTHING, false);
     }
 
     /// Shows what a reload finds out about the nodes, because nothing else is read until it ends.
@@ -107,6 +110,17 @@ public final class LiveConnection {
     /// reload may be running, reads only the nodes and the token.
     public void refresh() {
         current.ifPresent(c -> c.cluster().forgetKept());
+        readSoon();
+    }
+
+    /// Reads what the timer has left out, because a plan depends on database connections.
+    public void readConnections() {
+        if (timed) {
+            readSoon();
+        }
+    }
+
+    private void readSoon() {
         again = reading.get();
         if (!again) {
             readAll();
@@ -114,19 +128,22 @@ public final class LiveConnection {
     }
 
     private void readAll() {
-        read(live.held() ? RefreshScope.NODES : RefreshScope.EVERYTHING);
+        read(live.held() ? RefreshScope.NODES : RefreshScope.EVERYTHING, false);
     }
 
-    private void read(RefreshScope depth) {
+    private void read(RefreshScope depth, boolean byTimer) {
         current.ifPresent(of -> {
             again = false;
             reading.set(true);
+            if (depth == RefreshScope.EVERYTHING) {
+                timed = byTimer;
+            }
             live.began();
-            threads.background().execute(() -> read(of, depth));
+            threads.background().execute(() -> read(of, depth, byTimer));
         });
     }
 
-    private void read(Connection of, RefreshScope depth) {
+    private void read(Connection of, RefreshScope depth, boolean byTimer) {
         Instant begun = clock.instant();
         ClusterSnapshot[] last = {awaited(of.cluster(), begun)};
         Consumer<ClusterSnapshot> partly =
@@ -136,7 +153,13 @@ public final class LiveConnection {
                 };
         try {
             switch (depth) {
-                case EVERYTHING -> of.cluster().read(partly);
+                case EVERYTHING -> {
+                    if (byTimer) {
+                        of.cluster().readOnTimer(partly);
+                    } else {
+                        of.cluster().read(partly);
+                    }
+                }
                 case NODES -> partly.accept(nodes(of.cluster()));
             }
         } catch (RuntimeException e) {

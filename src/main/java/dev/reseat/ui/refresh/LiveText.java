@@ -110,6 +110,7 @@ public record LiveText(BadgeText pill, String little, String line) {
             case VaultFailure.Untrusted _,
                     VaultFailure.TlsFailed _,
                     VaultFailure.Denied _,
+                    VaultFailure.Held _,
                     VaultFailure.NotOffered _,
                     VaultFailure.NotFound _,
                     VaultFailure.Rejected _,

@@ -49,6 +49,7 @@ public record UnreadableNamespace(Namespace namespace, Kind kind, List<Notice> s
         static Kind of(VaultFailure why) {
             return switch (why) {
                 case VaultFailure.Denied _,
+                        VaultFailure.Held _,
                         VaultFailure.TokenRefused _,
                         VaultFailure.NotAccepted _,
                         VaultFailure.TokenWithheld _,

@@ -93,6 +93,15 @@ public final class ReloadFeature {
             planAwaited = false;
             workspace.ifPresent(Workspace::showReload);
         }
+        // only when the user opens, changes or confirms a plan, because each refresh plans again
+        Optional<ReloadPlan> open = openPlan(now).filter(ReloadPlan::dependsOnConnections);
+        if (open.isPresent()
+                && (before.getClass() != now.getClass()
+                        || !openPlan(before)
+                                .map(ReloadPlan::choice)
+                                .equals(open.map(ReloadPlan::choice)))) {
+            shell.readConnections();
+        }
         // a fast run may end at once, and an ended one may be shown again
         boolean begun = before instanceof ReloadState.Starting && now.run().isPresent();
         boolean ended = before.underWay() && now instanceof ReloadState.Ended;
@@ -110,6 +119,14 @@ public final class ReloadFeature {
         if (ended || checked) {
             shell.readAgain();
         }
+    }
+
+    private static Optional<ReloadPlan> openPlan(ReloadState state) {
+        return switch (state) {
+            case ReloadState.Planning p -> Optional.of(p.plan());
+            case ReloadState.Confirming c -> Optional.of(c.plan());
+            default -> Optional.empty();
+        };
     }
 
     private void showPast(WindowModel shell) {

@@ -149,6 +149,10 @@ public final class WindowModel {
         navigation.all().reloaded();
     }
 
+    void readConnections() {
+        session.readConnections();
+    }
+
     NamespaceNavigation navigation() {
         return navigation;
     }

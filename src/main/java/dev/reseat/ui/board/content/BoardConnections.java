@@ -12,7 +12,6 @@ import dev.reseat.vault.PluginBuild;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 

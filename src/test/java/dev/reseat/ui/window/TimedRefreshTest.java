@@ -1,0 +1,64 @@
+package dev.reseat.ui.window;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.reseat.fakes.FakeCluster;
+import dev.reseat.fakes.FakeRuns;
+import dev.reseat.fakes.FakeServices;
+import dev.reseat.fakes.FakeSignIn;
+import dev.reseat.fakes.HandClock;
+import dev.reseat.fakes.SampleCluster;
+import dev.reseat.ui.reload.ReloadModel;
+import dev.reseat.vault.MountPath;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/// Reading a database connection can start its plugin, so the window does that only for something that the user has done.
+class TimedRefreshTest {
+    private final HandClock clock = new HandClock(SampleCluster.READ);
+    private final FakeCluster cluster = new FakeCluster(SampleCluster.reachable());
+    private final WindowModel shell =
+            Pictures.model(FakeServices.of(Pictures.HERE, clock), FakeSignIn.to(cluster));
+    private final ReloadModel reload = new ReloadFeature(shell, FakeRuns.willing()).reload();
+
+    @BeforeEach
+    void signInAndWait() {
+        shell.connect().signIn();
+        waitAMinute();
+    }
+
+    private void waitAMinute() {
+        clock.pass(Duration.ofMinutes(1));
+        shell.tick();
+    }
+
+    @Test
+    void signInAndRefreshReadConnectionsButTheTimerDoesNot() {
+        assertEquals(List.of(2, 1), List.of(cluster.readings(), cluster.untimedReadings()));
+
+        shell.refresh();
+        assertEquals(2, cluster.untimedReadings());
+    }
+
+    @Test
+    void aPlanForAnEngineReadsThemWhenItIsOpenedAndConfirmedButNotWhileItWaits() {
+        shell.choice().set(List.of(MountPath.secret("db-ledger")));
+        assertEquals(2, cluster.untimedReadings());
+
+        waitAMinute();
+        assertEquals(2, cluster.untimedReadings());
+
+        reload.review();
+        assertEquals(3, cluster.untimedReadings());
+    }
+
+    @Test
+    void aPlanForOtherMountsDoesNotReadThem() {
+        shell.choice().set(List.of(MountPath.auth("corp")));
+        reload.review();
+
+        assertEquals(1, cluster.untimedReadings());
+    }
+}
