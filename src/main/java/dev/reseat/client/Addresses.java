@@ -220,7 +220,7 @@ final class Addresses {
                 : address.host().equals(typed.host());
     }
 
-    private static int port(NodeAddress address) {
+    static int port(NodeAddress address) {
         HttpUrl url = HttpUrl.parse(address.value());
         return url == null ? 0 : url.port();
     }

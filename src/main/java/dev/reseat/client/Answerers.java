@@ -106,7 +106,8 @@ final class Answerers {
         try {
             ReadResponse reply = through.leader(address);
             JsonNode leader = reply.json();
-            if (!reply.ok() || !leader.has("is_self")) {
+            // Standbys of OpenBao 2.6 leave out what is false.
+            if (!reply.ok() || !(leader.has("is_self") || leader.has("ha_enabled"))) {
                 return Optional.empty();
             }
             boolean active =

@@ -176,6 +176,11 @@ final class HttpCluster implements Cluster {
     }
 
     @Override
+    public List<Node> nodesAt(NodeAddress entered) {
+        return nodes.at(entered);
+    }
+
+    @Override
     public void onNodes(Consumer<Part<List<Node>>> listener) {
         nodes.onRead(listener);
     }

@@ -74,6 +74,15 @@ final class Nodes {
         return there.size() == 1 && there.getFirst().way() == Node.Way.OWN;
     }
 
+    /// Returns the nodes of which one answers at an entered address, as they were last read.
+    List<Node> at(NodeAddress entered) {
+        return routes.nodesAt(entered, known());
+    }
+
+    private synchronized List<Node> known() {
+        return newest.known().orElse(List.of());
+    }
+
     synchronized void onRead(Consumer<Part<List<Node>>> other) {
         listener = other;
     }

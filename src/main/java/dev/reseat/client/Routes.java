@@ -1,6 +1,7 @@
 package dev.reseat.client;
 
 import dev.reseat.client.Answerers.Told;
+import dev.reseat.vault.Cluster;
 import dev.reseat.vault.FailedRequest;
 import dev.reseat.vault.Node;
 import dev.reseat.vault.Node.Way;
@@ -240,6 +241,43 @@ final class Routes {
                 .or(() ->
                         only(nodes, n -> isOnHost(n, entered))
                                 .filter(n -> told.filter(t -> t.excludes(n)).isEmpty()));
+    }
+
+    /// Returns the nodes of which one answers at an entered address. See [Cluster#nodesAt].
+    List<Node> nodesAt(NodeAddress entered, List<Node> nodes) {
+        if (inPods) {
+            return List.of();
+        }
+        Optional<Told> told = answerers.steadily(entered);
+        if (answerers.balances(entered)) {
+            return List.of();
+        }
+        List<Node> asked = nodes.stream().filter(n -> n.asked().equals(entered)).toList();
+        if (!asked.isEmpty()) {
+            return asked.size() == 1 && asked.getFirst().way() == Way.OWN ? asked : List.of();
+        }
+        List<Node> possible =
+                nodes.stream()
+                        .filter(n ->
+                                told.filter(t -> t.active() != n.active() || t.excludes(n))
+                                        .isEmpty())
+                        .toList();
+        return only(possible, n -> isSameSocket(n.asked(), entered))
+                .or(() -> only(possible, n -> isOnHost(n, entered)))
+                .map(List::of)
+                .orElse(possible.isEmpty() ? nodes : possible);
+    }
+
+    /// Returns true for two names of one host with the same port.
+    private static boolean isSameSocket(NodeAddress own, NodeAddress entered) {
+        try {
+            return Addresses.port(own) == Addresses.port(entered)
+                    && !own.host().isEmpty()
+                    && List.of(InetAddress.getAllByName(entered.host()))
+                            .contains(InetAddress.getByName(own.host()));
+        } catch (UnknownHostException _) {
+            return false;
+        }
     }
 
     private static Optional<Node> only(List<Node> nodes, Predicate<Node> wanted) {

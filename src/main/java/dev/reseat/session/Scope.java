@@ -5,6 +5,7 @@ import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ScopeWords;
 import dev.reseat.vault.ClusterSnapshot;
 import dev.reseat.vault.Node;
+import dev.reseat.vault.NodeRole;
 import dev.reseat.vault.Product;
 import dev.reseat.vault.ServerTraits;
 import java.util.List;
@@ -33,6 +34,29 @@ public enum Scope {
         return snapshot.nodes().known().orElse(List.of()).stream()
                 .filter(n -> n.troubled().isEmpty() && !n.seal().closed())
                 .toList();
+    }
+
+    /// Finds the standby that a user means who asks for *this node* at its address, as the servers' API defines it. Blocks.
+    ///
+    /// @return none for the active node, also behind a load balancer or a list of pods; several if the server doesn't tell which
+    public static List<Node> standbyAt(Connection on, ClusterSnapshot snapshot) {
+        if (!snapshot.traits().othersRunPlugins()) {
+            return List.of();
+        }
+        List<Node> there = on.cluster().nodesAt(on.address());
+        boolean named = there.size() == 1 && there.getFirst().troubled().isEmpty();
+        // Without a route to the active node, the request goes to this address anyway.
+        boolean sentThere = !named && snapshot.active().filter(Node::unrouted).isPresent();
+        return sentThere || there.stream().allMatch(n -> passesOn(n, snapshot.traits()))
+                ? List.of()
+                : there;
+    }
+
+    /// Returns true if a reload at a node reaches the active one. On Vault Enterprise, only performance standbys keep it.
+    private static boolean passesOn(Node node, ServerTraits traits) {
+        return node.active()
+                || (traits.standbys() == ServerTraits.Standbys.SHOW_REPLICATED_STATE
+                        && node.role() == NodeRole.STANDBY);
     }
 
     public boolean offeredBy(ServerTraits traits) {

@@ -57,6 +57,11 @@ public interface Cluster extends AutoCloseable {
     /// it, also if it is gone. If the node of the connection's address is gone, goes on through another one.
     Part<List<Node>> readNodes();
 
+    /// Asks which of the nodes that were read last answers at an entered address.
+    ///
+    /// @return none if the address leads to any node, as a load balancer or a list of pods does; several if it doesn't tell which
+    List<Node> nodesAt(NodeAddress entered);
+
     /// Tells a listener what any request finds out about the nodes, on that request's thread. Replaces the earlier listener.
     void onNodes(Consumer<Part<List<Node>>> listener);
 

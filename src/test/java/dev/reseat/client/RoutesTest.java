@@ -109,9 +109,31 @@ class RoutesTest {
                                                                 LEADER))
                                         .build());
 
-        assertEquals(
-                List.of(Node.Way.BALANCED, Node.Way.NONE, Node.Way.NONE),
-                ways(played.cluster(List.of())));
+        HttpCluster cluster = played.cluster(List.of());
+
+        assertEquals(List.of(Node.Way.BALANCED, Node.Way.NONE, Node.Way.NONE), ways(cluster));
+        assertEquals(List.of(), cluster.nodesAt(played.server().address()));
+    }
+
+    private List<String> namesAtTheAddress() {
+        HttpCluster cluster = played.cluster(List.of());
+        cluster.readNodes();
+        return cluster.nodesAt(played.server().address()).stream().map(Node::name).toList();
+    }
+
+    @Test
+    void theNodeAtAnAddressIsTheOneThatNamesItselfThereOrElseAnyStandby() {
+        is(played.server(), "bao-2", "a");
+        assertEquals(List.of("bao-2"), namesAtTheAddress());
+
+        // as OpenBao 2.6 answers
+        played.answer(
+                "sys/leader",
+                "{\"ha_enabled\":true,\"leader_cluster_address\":\"https://" + LEADER + "\"}");
+        assertEquals(List.of("bao-2"), namesAtTheAddress());
+
+        played.deny("sys/host-info");
+        assertEquals(List.of("bao-1", "bao-2"), namesAtTheAddress());
     }
 
     @Test

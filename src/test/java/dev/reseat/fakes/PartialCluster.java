@@ -69,6 +69,11 @@ abstract class PartialCluster implements Cluster {
     }
 
     @Override
+    public List<Node> nodesAt(NodeAddress entered) {
+        throw unexpected();
+    }
+
+    @Override
     public Optional<Hold> hold() {
         holds.incrementAndGet();
         return Optional.of(holds::decrementAndGet);
