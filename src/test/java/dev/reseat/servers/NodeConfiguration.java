@@ -54,13 +54,14 @@ final class NodeConfiguration {
     }
 
     /// Configures a node of a raft cluster. `ports` has two for each node: listener, then cluster. `announced` is the address
-    /// that clients should use. The autopilot gives a new node its vote; by default it checks only every ten seconds.
+    /// that clients should use, and `raftPort` is the one for other nodes. The autopilot gives a new node its vote; by default it checks only every ten seconds.
     static String raft(
             Product product,
             Path directory,
             int index,
             List<Integer> ports,
             URI announced,
+            int raftPort,
             String extra) {
         String others =
                 IntStream.range(0, ports.size() / 2)
@@ -84,7 +85,7 @@ final class NodeConfiguration {
           tls_disable = true
         }
         api_addr = "%6$s"
-        cluster_addr = "https://127.0.0.1:%5$d"
+        cluster_addr = "https://127.0.0.1:%7$d"
         enable_response_header_raft_node_id = true
         """
                         .formatted(
@@ -93,7 +94,8 @@ final class NodeConfiguration {
                                 others,
                                 ports.get(2 * index),
                                 ports.get(2 * index + 1),
-                                announced)
+                                announced,
+                                raftPort)
                 + common(product, directory.resolve("plugins"))
                 + extra
                 + "\n";

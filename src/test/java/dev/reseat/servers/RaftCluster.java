@@ -44,7 +44,7 @@ public final class RaftCluster implements AutoCloseable {
         return start(name, binary, extra, Layout.DIRECT);
     }
 
-    /// Starts a cluster whose nodes announce the addresses of relays, which can damage answers.
+    /// Starts a cluster whose nodes announce the addresses of relays, which can damage answers and delay raft.
     public static RaftCluster relayed(String name, ServerBinary binary) {
         return start(name, binary, "", Layout.RELAYED);
     }
@@ -118,6 +118,8 @@ public final class RaftCluster implements AutoCloseable {
                         ? NodeConfiguration.tlsListener(
                                 NodeCertificate.pair(), entry, LoopbackPorts.one())
                         : "";
+        int clusterPort = ports.get(2 * index + 1);
+        int raftPort = layout.relayed() ? LoopbackPorts.one() : clusterPort;
         String configuration =
                 NodeConfiguration.raft(
                         binary.product(),
@@ -125,6 +127,7 @@ public final class RaftCluster implements AutoCloseable {
                         index,
                         ports,
                         announced,
+                        raftPort,
                         listener + extra);
         boolean here = layout == Layout.DIRECT || layout == Layout.RELAYED;
         if (!here) {
@@ -137,7 +140,10 @@ public final class RaftCluster implements AutoCloseable {
                 folder.node(name, configuration),
                 port,
                 List.of("-config=server.hcl"),
-                layout.relayed() ? new TcpRelay(entry, port) : null,
+                layout.relayed()
+                        ? new ServerNode.Relays(
+                                new TcpRelay(entry, port), new TcpRelay(raftPort, clusterPort))
+                        : null,
                 here ? null : new ServerNode.Host(hostName, announced, entry));
     }
 

@@ -24,7 +24,7 @@ public final class ServerNode {
     private final int port;
     private final Path directory;
     private final List<String> arguments;
-    private final @Nullable TcpRelay relay;
+    private final @Nullable Relays relays;
     private final @Nullable Host host;
     private @Nullable ServerProcess process;
 
@@ -33,21 +33,25 @@ public final class ServerNode {
     /// @param port the loopback port at which a tunnel ends
     record Host(String name, URI announced, int port) {}
 
+    /// @param api the relay that clients use
+    /// @param raft the relay that other nodes use
+    record Relays(TcpRelay api, TcpRelay raft) {}
+
     ServerNode(ServerBinary binary, Path directory, int port, List<String> arguments) {
         this(binary, directory, port, arguments, null, null);
     }
 
-    /// @param relay the relay that clients should use; null for the node itself
+    /// @param relays null if everybody dials the node itself
     /// @param host null for this machine
     ServerNode(
             ServerBinary binary,
             Path directory,
             int port,
             List<String> arguments,
-            @Nullable TcpRelay relay,
+            @Nullable Relays relays,
             @Nullable Host host) {
         this.host = host;
-        this.relay = relay;
+        this.relays = relays;
         this.binary = binary;
         this.name = String.valueOf(directory.getFileName());
         this.port = port;
@@ -70,7 +74,7 @@ public final class ServerNode {
         if (host != null) {
             return host.announced();
         }
-        return relay == null ? address() : URI.create("http://127.0.0.1:" + relay.port());
+        return relays == null ? address() : relays.api().address();
     }
 
     /// Name of its pod or machine, in clusters that can't be dialed: `vault-0`.
@@ -84,7 +88,16 @@ public final class ServerNode {
 
     /// Its relay, in clusters that were started with relays.
     public TcpRelay relay() {
-        return Objects.requireNonNull(relay, "this cluster has no relays");
+        return relays().api();
+    }
+
+    /// The relay by which raft reaches it, in clusters that were started with relays.
+    public TcpRelay raftRelay() {
+        return relays().raft();
+    }
+
+    private Relays relays() {
+        return Objects.requireNonNull(relays, "this cluster has no relays");
     }
 
     /// Folder with the programs of external plugins.
@@ -201,8 +214,9 @@ public final class ServerNode {
                     }
                     return api().health() != 0;
                 });
-        if (relay != null) {
-            relay.open();
+        if (relays != null) {
+            relays.api().open();
+            relays.raft().open();
         }
     }
 
@@ -212,11 +226,19 @@ public final class ServerNode {
             process.stop();
             process = null;
         }
+        closeRaftRelay();
     }
 
     private void closeRelay() {
-        if (relay != null) {
-            relay.close();
+        if (relays != null) {
+            relays.api().close();
+        }
+    }
+
+    /// A node that shuts down needs raft until its end.
+    private void closeRaftRelay() {
+        if (relays != null) {
+            relays.raft().close();
         }
     }
 
@@ -226,6 +248,7 @@ public final class ServerNode {
             process.kill();
             process = null;
         }
+        closeRaftRelay();
     }
 
     /// Returns true if its log says that another program has taken one of its ports.

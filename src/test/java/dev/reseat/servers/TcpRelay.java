@@ -14,10 +14,11 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/// Forwards all traffic between clients and a node, and can damage the answer to a reload.
+/// Forwards all traffic between clients and a node, and can delay it or damage the answer to a reload.
 public final class TcpRelay {
     /// Damage to an answer.
     public enum Harm {
@@ -45,6 +46,7 @@ public final class TcpRelay {
     private final Set<Line> reloads = ConcurrentHashMap.newKeySet();
     private volatile @Nullable Harm harm;
     private volatile @Nullable ServerSocket door;
+    private volatile CompletableFuture<Boolean> flowing = CompletableFuture.completedFuture(true);
 
     TcpRelay(int port, int target) {
         this.port = port;
@@ -62,13 +64,20 @@ public final class TcpRelay {
         return URI.create("http://127.0.0.1:" + port);
     }
 
-    int port() {
-        return port;
-    }
-
     /// Damages the answer to the next reload; null for none.
     public void harmNext(@Nullable Harm next) {
         harm = next;
+    }
+
+    /// Holds back all data until [#release()]. Connections stay open.
+    public void hold() {
+        if (flowing.isDone()) {
+            flowing = new CompletableFuture<>();
+        }
+    }
+
+    public void release() {
+        flowing.complete(true);
     }
 
     /// Closes the connections of running reloads on both sides.
@@ -107,6 +116,7 @@ public final class TcpRelay {
             door = null;
         }
         lines.forEach(Line::end);
+        release();
     }
 
     private void accept(ServerSocket at) {
@@ -144,6 +154,7 @@ public final class TcpRelay {
                     }
                     spoil(chunk, n);
                 }
+                flowing.join();
                 to.write(chunk, 0, n);
                 to.flush();
             }
