@@ -1,5 +1,6 @@
 package dev.reseat.client;
 
+import dev.reseat.vault.Cluster;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -72,6 +73,7 @@ record HttpClients(
                         .build();
         OkHttpClient probe =
                 single.newBuilder()
+                        .callTimeout(Cluster.PROBE_LIMIT)
                         .connectionPool(new ConnectionPool(IDLE_LINES, BURST, TimeUnit.SECONDS))
                         .retryOnConnectionFailure(false)
                         .addNetworkInterceptor(new SendOnceInterceptor())
@@ -137,6 +139,11 @@ record HttpClients(
                     }
                 };
         OkHttpClient patient = reload.newBuilder().eventListener(ending).build();
+        return new HttpClients(network, single, list, patient, reload);
+    }
+
+    HttpClients probingWithin(Duration limit) {
+        OkHttpClient patient = probe.newBuilder().readTimeout(limit).callTimeout(limit).build();
         return new HttpClients(network, single, list, patient, reload);
     }
 

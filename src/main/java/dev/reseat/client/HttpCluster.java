@@ -23,6 +23,7 @@ import dev.reseat.vault.PlannedRequest;
 import dev.reseat.vault.PluginProgram;
 import dev.reseat.vault.PluginType;
 import dev.reseat.vault.Probe;
+import dev.reseat.vault.RaftPosition;
 import dev.reseat.vault.RawJson;
 import dev.reseat.vault.ReloadStatus;
 import dev.reseat.vault.RunningReload;
@@ -264,10 +265,28 @@ final class HttpCluster implements Cluster {
 
     @Override
     public Probe probe(NodeAddress node, MountPath mount) {
+        return probe(node, mount, revived);
+    }
+
+    @Override
+    public Probe probe(NodeAddress node, MountPath mount, Duration limit) {
+        return probe(node, mount, revived.within(limit));
+    }
+
+    @Override
+    public Part<RaftPosition> readRaftPosition(NodeAddress node) {
         return nodes.health()
                 .at(
                         node,
-                        () -> revived.probe(node, new MountLocation(namespace(), mount)),
+                        () -> part(() -> connection.client().raftPosition(node)),
+                        Part.Unreadable::new);
+    }
+
+    private Probe probe(NodeAddress node, MountPath mount, RevivedMounts prober) {
+        return nodes.health()
+                .at(
+                        node,
+                        () -> prober.probe(node, new MountLocation(namespace(), mount)),
                         why -> Probe.CannotTell.of(why));
     }
 

@@ -5,6 +5,7 @@ import dev.reseat.vault.FailedRequest;
 import dev.reseat.vault.Namespace;
 import dev.reseat.vault.Node;
 import dev.reseat.vault.NodeAddress;
+import dev.reseat.vault.RaftPosition;
 import dev.reseat.vault.Token;
 import dev.reseat.vault.VaultFailure;
 import java.io.IOException;
@@ -324,6 +325,10 @@ final class ReadClient {
         return new ReadClient(clients.unpooled(), addresses, token, redactor);
     }
 
+    ReadClient probingWithin(Duration limit) {
+        return new ReadClient(clients.probingWithin(limit), addresses, token, redactor);
+    }
+
     /// Reads a node's health in any state, without token and namespace: OpenBao refuses it in a namespace. Requests status 299
     /// for every state, because 429 can mean a standby, a used-up quota or a missing index.
     JsonNode health(NodeAddress at) throws RequestFailedException {
@@ -355,6 +360,18 @@ final class ReadClient {
         } catch (RequestFailedException _) {
             return Optional.empty();
         }
+    }
+
+    /// Takes a lasting refusal, such as a proxy's, for a node without an index.
+    RaftPosition raftPosition(NodeAddress node) throws RequestFailedException {
+        ReadResponse reply = leader(node);
+        if (reply.status() == 429 || reply.status() >= 500) {
+            throw new RequestFailedException(Failures.of(reply));
+        }
+        JsonNode leader = reply.json();
+        return new RaftPosition(
+                leader.path("raft_applied_index").asLong(0),
+                leader.path("is_self").asBoolean(false));
     }
 
     /// Asks the server for its leader, which every client may see.

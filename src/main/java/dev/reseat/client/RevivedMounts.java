@@ -5,6 +5,7 @@ import dev.reseat.vault.MountReading;
 import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.Probe;
 import dev.reseat.vault.ServerTraits;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
@@ -22,6 +23,11 @@ record RevivedMounts(ReadClient client, Supplier<ServerTraits> traits, Map<Place
 
     RevivedMounts(ReadClient client, Supplier<ServerTraits> traits) {
         this(client, traits, new ConcurrentHashMap<>());
+    }
+
+    /// Returns the same memory, whose probes have another time limit.
+    RevivedMounts within(Duration limit) {
+        return new RevivedMounts(client.probingWithin(limit), traits, seen);
     }
 
     /// Adds what an earlier session found out.

@@ -46,6 +46,7 @@ final class JsonTypeNames {
                     new NamedType(ReloadEvent.ConnectionsChecked.class, "connections-checked"),
                     new NamedType(ReloadEvent.Logged.class, "logged"),
                     new NamedType(ReloadEvent.LogMissed.class, "log-missed"),
+                    new NamedType(ReloadEvent.RaftChecked.class, "raft-checked"),
                     new NamedType(ReloadEvent.Stopped.class, STOPPED),
                     new NamedType(ReloadEvent.Closed.class, CLOSED),
                     new NamedType(Answer.Done.class, "done"),

@@ -128,18 +128,24 @@ public record Cell(
                 state, before, probeBefore, seen, probe, results, unread, evidence, at, log);
     }
 
-    Cell withLine(ReloadEvent.Logged line) {
+    Cell withLog(CellLog lines) {
+        return new Cell(
+                state, before, probeBefore, seen, probe, tests, unread, evidence, at, lines);
+    }
+
+    /// Drops the signs of life of a node that hasn't received the reload, because the old process gave them.
+    Cell beforeReceipt() {
         return new Cell(
                 state,
                 before,
                 probeBefore,
                 seen,
-                probe,
+                responds() ? null : probe,
                 tests,
                 unread,
                 evidence,
                 at,
-                log.after(line));
+                log);
     }
 
     Cell withTrouble(NotRead reading) {

@@ -5,8 +5,9 @@ import dev.reseat.vault.Probe;
 /// The evidence that a node's own log gives for a cell.
 ///
 /// @param cause the first error that may concern the mount; empty if there is none
-public record CellLog(Restart restart, String cause) {
-    static final CellLog NONE = new CellLog(Restart.NONE, "");
+/// @param coreRestarted true if the node has restarted all its plugins after that error
+public record CellLog(Restart restart, String cause, boolean coreRestarted) {
+    static final CellLog NONE = new CellLog(Restart.NONE, "", false);
 
     public enum Restart {
         NONE,
@@ -18,21 +19,30 @@ public record CellLog(Restart restart, String cause) {
 
     CellLog after(ReloadEvent.Logged line) {
         return switch (line.says()) {
-            case RESTART -> restart == Restart.NONE ? new CellLog(Restart.LOGGED, cause) : this;
-            case CORE_RESTART -> new CellLog(restart, line.text());
-            case ERROR -> cause.isEmpty() ? new CellLog(restart, line.text()) : this;
+            case RESTART -> restart == Restart.NONE ? with(Restart.LOGGED) : this;
+            case CORE_RESTART -> new CellLog(restart, line.text(), true);
+            case ERROR -> cause.isEmpty() ? new CellLog(restart, line.text(), coreRestarted) : this;
             case WARNING, OTHER -> this;
         };
     }
 
     CellLog after(Probe probe) {
         return restart == Restart.LOGGED && probe instanceof Probe.Serves
-                ? new CellLog(Restart.PROBED, cause)
+                ? with(Restart.PROBED)
                 : this;
     }
 
     CellLog unprobed() {
-        return restart == Restart.PROBED ? new CellLog(Restart.LOGGED, cause) : this;
+        return restart == Restart.PROBED ? with(Restart.LOGGED) : this;
+    }
+
+    /// Drops a restart that can't be the one of this reload.
+    CellLog withoutRestart() {
+        return with(Restart.NONE);
+    }
+
+    private CellLog with(Restart now) {
+        return new CellLog(now, cause, coreRestarted);
     }
 
     boolean namesRestart() {

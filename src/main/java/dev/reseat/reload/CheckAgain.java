@@ -98,6 +98,7 @@ public final class CheckAgain {
         List<PlannedNode> nodes = nodes();
         List<Node> listed = cluster.readNodes().known().orElse(List.of());
         Restarts restarts = new Restarts(cluster, listed, clock::now);
+        LagCheck lag = new LagCheck(cluster, recorder, clock, listed);
         List<Runnable> tasks = new ArrayList<>();
         for (int i = 0; i < nodes.size(); i++) {
             int column = i;
@@ -105,7 +106,7 @@ public final class CheckAgain {
             if (node.unseen() == null) {
                 routed(node, listed)
                         .ifPresentOrElse(
-                                now -> tasks.add(() -> node(column, now, restarts, threads)),
+                                now -> tasks.add(() -> node(column, now, restarts, lag, threads)),
                                 () ->
                                         untold.add(
                                                 node.name()
@@ -227,7 +228,11 @@ public final class CheckAgain {
     }
 
     /// Checks what was reloaded at a node, and what was only set: the node may have started that by itself since.
-    private void node(int column, PlannedNode node, Restarts restarts, Executor threads) {
+    private void node(
+            int column, PlannedNode node, Restarts restarts, LagCheck lag, Executor threads) {
+        if (!lag.caughtUp(column, node.asked())) {
+            untold.add(node.name() + ": it hasn’t shown that it has received the reload");
+        }
         ReloadRun run = recorder.run();
         BitSet set = run.mountsSet(StepState::touched);
         set.or(run.mountsTouchedAt(column));

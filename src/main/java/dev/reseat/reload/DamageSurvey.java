@@ -276,7 +276,13 @@ final class DamageSurvey {
     private Probe probe(PlannedNode node, Cluster there, MountLocation mount, Found found) {
         DownMount.Key key = new DownMount.Key(mount, node.name());
         Supplier<Probe> ask =
-                () -> new RateLimit(clock).probe(() -> there.probe(node.asked(), mount.path()));
+                () ->
+                        new RateLimit(clock)
+                                .probe(() ->
+                                        there.probe(
+                                                node.asked(),
+                                                mount.path(),
+                                                recorder.run().probeLimit()));
         Probe probe = ask.get();
         boolean missed =
                 probe instanceof Probe.CannotTell

@@ -69,6 +69,12 @@ public final class EventWords {
             case ReloadEvent.Logged e -> logged(e, plan);
             case ReloadEvent.LogMissed e ->
                     NodeLogs.missed(plan.nodes().get(e.node()).name(), e.why());
+            case ReloadEvent.RaftChecked e ->
+                    plan.nodes().get(e.node()).name()
+                            + (e.reached() ? " has received" : " hasn’t shown that it has received")
+                            + " step "
+                            + (e.step() + 1)
+                            + (e.index() == 0 ? "" : " · raft index " + e.index());
             case ReloadEvent.Stopped e -> e.why();
             case ReloadEvent.Closed e ->
                     "Verdict: " + e.verdict().shown() + ". " + e.verdict().sentence();
@@ -277,6 +283,7 @@ public final class EventWords {
                         case OTHER -> Weight.PLAIN;
                     };
             case ReloadEvent.LogMissed _ -> Weight.UNKNOWN;
+            case ReloadEvent.RaftChecked e -> e.reached() ? Weight.PLAIN : Weight.UNKNOWN;
             case ReloadEvent.Stopped _ -> Weight.NOTABLE;
             case ReloadEvent.Closed e ->
                     switch (e.verdict().word()) {

@@ -12,13 +12,16 @@ final class Judge {
             "this node reports no sha256 for the plugin, so it couldn’t start it";
     private static final String CANNOT_SAVE =
             "it responds again, but can’t save anything until another node becomes active";
+    private static final String LAGS = "this node hasn’t shown that it has received the reload";
 
     private final ReloadPlan plan;
+    private final StepFacts facts;
     private final boolean activeChanged;
     private final int rules;
 
     Judge(ReloadRun run) {
         this.plan = run.plan();
+        this.facts = run.facts();
         this.activeChanged = run.activeChanged();
         this.rules = run.rules();
     }
@@ -43,18 +46,37 @@ final class Judge {
         if (cell.probe() instanceof Probe.Down d
                 && !(d.silent() && mayStillReload(planned, cell, how, asked))) {
             String words =
-                    (asked && d.noBackend() ? cause(planned, how) : Optional.<String>empty())
+                    (asked && d.noBackend() ? cause(planned, step, how) : Optional.<String>empty())
                             .orElse(
                                     d.noBackend() && !cell.log().cause().isEmpty()
                                             ? ""
                                             : d.words());
             return new CellState.Down(quoting(words, node, cell));
         }
+        if (coreRestarted(cell) && how instanceof StepState.Ended) {
+            return new CellState.Failed(
+                    plan.nodes().get(node).name()
+                            + " restarted all plugins after this error: "
+                            + cell.log().cause());
+        }
+        if (lags(node, cell, step)) {
+            return new CellState.Reloading();
+        }
         CellState state = byAnswer(planned, node, cell, step, how);
         if (state instanceof CellState.Failed(String words)) {
             return new CellState.Failed(quoting(words, node, cell));
         }
         return state.bad() ? state : cell.tests().failure(planned).orElse(state);
+    }
+
+    /// Returns true if the node has logged that it restarts its core, where only a failure causes that. A mount whose initialization
+    /// failed shows the new build and responds afterwards. The line names no path, so it counts for each mount of the step.
+    boolean coreRestarted(Cell cell) {
+        return rules >= 11 && cell.log().coreRestarted() && !plan.traits().tuneRestartsStandbys();
+    }
+
+    private boolean lags(int node, Cell cell, Step step) {
+        return facts.lags(step.number(), node) && !cell.changed();
     }
 
     /// Adds the cause from the node's own log.
@@ -76,9 +98,10 @@ final class Judge {
     }
 
     /// OpenBao from 2.7.2 tells the cause only in its answer to the reload. Later the mount just has no backend.
-    private static Optional<String> cause(PlannedMount planned, StepState how) {
+    private Optional<String> cause(PlannedMount planned, Step step, StepState how) {
         return how instanceof StepState.Ended(_, Answer.Failed f)
-                ? causeFor(planned, f)
+                ? facts.failures(step.number())
+                        .cause(planned)
                         .or(() ->
                                 f.items().isEmpty()
                                         ? Optional.of(f.words().strip())
@@ -192,7 +215,8 @@ final class Judge {
     /// Only a probe can make a cell count as reloaded. At the asked node, a mount that the error names never counts.
     private CellState afterFailed(
             PlannedMount planned, Cell cell, Step step, boolean asked, Answer.Failed failed) {
-        Optional<String> cause = asked ? causeFor(planned, failed) : Optional.empty();
+        NamedFailures named = facts.failures(step.number());
+        Optional<String> cause = asked ? named.cause(planned) : Optional.empty();
         boolean serves = cell.probe() instanceof Probe.Serves;
         if (cause.isPresent()) {
             return new CellState.Failed(
@@ -206,9 +230,10 @@ final class Judge {
             return noSha(cell, seen);
         }
         // The server names each mount of a list that failed, so the others were reloaded.
-        boolean spared = asked && !failed.items().isEmpty();
+        boolean spared = asked && named.complete();
+        boolean suspect = heals() || (asked && !failed.items().isEmpty());
         if (serves && shows(planned, cell, seen)) {
-            return spared || !heals() ? new CellState.Proved(seen) : looksAlike(seen);
+            return spared || !suspect ? new CellState.Proved(seen) : looksAlike(seen);
         }
         if (serves && spared && byReading(planned, cell) instanceof CellState.DoneWithoutProof) {
             return new CellState.DoneWithoutProof(
@@ -221,7 +246,10 @@ final class Judge {
                                 + to.label()
                                 + ", but that isn’t reliable after a failed reload");
             }
-            if (asked && step.byName() && step.mounts().size() > 1) {
+            if (asked
+                    && step.byName()
+                    && step.mounts().size() > 1
+                    && (failed.items().isEmpty() || rules < 11)) {
                 return new CellState.Failed(
                         "still runs "
                                 + seen.label()
@@ -266,13 +294,6 @@ final class Judge {
                 : new CellState.Failed("no sha256 reported: the last reload failed here");
     }
 
-    private static Optional<String> causeFor(PlannedMount planned, Answer.Failed failed) {
-        return failed.items().stream()
-                .filter(i -> i.mount().equals(planned.path().value()))
-                .map(Answer.Item::cause)
-                .findFirst();
-    }
-
     private static String servesWhat(PlannedMount planned, Cell cell) {
         if (planned.expectation() instanceof Expectation.Changes c && c.to().equals(cell.seen())) {
             return "the new version responds, but wasn’t initialized";
@@ -297,9 +318,10 @@ final class Judge {
     /// Decides a cell that was still undecided at its time limit.
     ///
     /// @param how the state of its step; without a known end, no reading counts as a failure
-    /// @param asked true at the node that answered; other nodes may only be slow
-    CellState givenUp(int mount, Cell cell, StepState how, boolean asked, String why) {
-        PlannedMount planned = plan.mounts().get(mount);
+    CellState givenUp(ReloadEvent.CellRef place, Cell cell, Step step, StepState how, String why) {
+        PlannedMount planned = plan.mounts().get(place.mount());
+        // Other nodes than the one that answered may only be slow.
+        boolean asked = place.node() == plan.askedNode(step);
         PluginBuild seen = cell.seen();
         boolean told =
                 activeChanged
@@ -307,6 +329,9 @@ final class Judge {
                                 && !(e.answer() instanceof Answer.Lost));
         if (seen == null || !cell.trouble().isEmpty() || !told) {
             return new CellState.NotSeen(cell.trouble().isEmpty() ? why : cell.trouble());
+        }
+        if (lags(place.node(), cell, step)) {
+            return new CellState.NotSeen(LAGS);
         }
         if (failed(seen)) {
             return noSha(cell, seen);

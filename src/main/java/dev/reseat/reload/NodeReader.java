@@ -9,9 +9,12 @@ import dev.reseat.vault.TestRead;
 import dev.reseat.vault.TestResult;
 import dev.reseat.vault.VaultFailure;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 
 /// Reads and probes the mounts of a step at one node. Journals only new results. Several threads can use it, each
@@ -31,6 +34,9 @@ final class NodeReader {
     private volatile MountReading.@Nullable NotReadable silent;
     private volatile boolean speechless;
 
+    /// Response times of the probes that were answered in this round, in milliseconds.
+    private final Queue<Long> answers = new ConcurrentLinkedQueue<>();
+
     NodeReader(Cluster cluster, Recorder recorder, RunClock clock, Step step, int node) {
         this.cluster = cluster;
         this.recorder = recorder;
@@ -44,6 +50,13 @@ final class NodeReader {
     void nextRound() {
         silent = null;
         speechless = false;
+        answers.clear();
+    }
+
+    /// Returns true if a mount answered a probe of this round much later than another, as when a reload holds it back.
+    boolean waited() {
+        return !answers.isEmpty()
+                && Collections.max(answers) - Collections.min(answers) > RaftWait.START.toMillis();
     }
 
     /// Returns true if the node gave no answer at all in this round.
@@ -175,8 +188,14 @@ final class NodeReader {
                 patience.spend(
                         new RateLimit(clock)
                                 .probe(() ->
-                                        cluster.probe(planned.asked(), planned(mount).path())));
+                                        cluster.probe(
+                                                planned.asked(),
+                                                planned(mount).path(),
+                                                recorder.run().probeLimit())));
         long took = clock.elapsed().minus(start).toMillis();
+        if (probe instanceof Probe.Serves) {
+            answers.add(took);
+        }
         recorder.record(
                 (n, at) -> new ReloadEvent.Probed(n, at, new CellRef(mount, node), probe, took));
         return !(probe instanceof Probe.CannotTell);

@@ -251,6 +251,14 @@ public sealed interface ReloadEvent {
     /// @param why a clause for the user
     record LogMissed(long number, Instant at, int node, String why) implements ReloadEvent {}
 
+    /// A standby hasn't shown in time that raft has brought it a step, or it has caught up since. One that follows at once has no such
+    /// event.
+    ///
+    /// @param node index into [ReloadPlan#nodes()]
+    /// @param index the active node's applied index after its answer; 0 if it told none
+    record RaftChecked(long number, Instant at, int step, int node, long index, boolean reached)
+            implements ReloadEvent {}
+
     /// No further step will be sent.
     ///
     /// @param why a sentence for the user

@@ -2,9 +2,11 @@ package dev.reseat.reload;
 
 import dev.reseat.reload.ReloadEvent.CellRef;
 import dev.reseat.vault.Answer;
+import dev.reseat.vault.Cluster;
 import dev.reseat.vault.MountPath;
 import dev.reseat.vault.PluginBuild;
 import dev.reseat.vault.ReloadStatus;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -18,12 +20,15 @@ import java.util.stream.Stream;
 /// State of a run, computed from a plan and its events. Pure: the same events give the same run in the window, in a report
 /// and after a crash.
 public final class ReloadRun {
+    private static final Duration LONGEST_PROBE = Duration.ofSeconds(45);
+
     private final ReloadPlan plan;
     private final int rules;
     private final int[][] stepOf;
     private final List<StepState> steps;
     private final Cells cells;
     private final LatestEvents latest;
+    private final StepFacts facts;
     private final List<PlannedNode> nodes;
 
     private ReloadRun(
@@ -32,7 +37,9 @@ public final class ReloadRun {
             int[][] stepOf,
             List<StepState> steps,
             Cells cells,
-            LatestEvents latest) {
+            LatestEvents latest,
+            StepFacts facts) {
+        this.facts = facts;
         this.plan = plan;
         this.rules = rules;
         this.stepOf = stepOf;
@@ -52,7 +59,14 @@ public final class ReloadRun {
             s.nodes().forEach(n -> s.mounts().forEach(m -> stepOf[n][m] = s.number()));
         }
         List<StepState> pending = Collections.nCopies(plan.steps().size(), new StepState.Pending());
-        return new ReloadRun(plan, rules, stepOf, pending, Cells.of(plan), LatestEvents.none(plan));
+        return new ReloadRun(
+                plan,
+                rules,
+                stepOf,
+                pending,
+                Cells.of(plan),
+                LatestEvents.none(plan),
+                StepFacts.NONE);
     }
 
     /// Folds recorded events. An ended run is judged by the rules of its verdict, so that it reads as it did.
@@ -71,14 +85,17 @@ public final class ReloadRun {
     }
 
     public ReloadRun after(ReloadEvent event) {
-        return new RunFold(this).after(event);
+        StepFacts now = facts.after(event, plan, rules);
+        return new RunFold(new ReloadRun(plan, rules, stepOf, steps, cells, latest, now))
+                .after(event);
     }
 
     ReloadRun with(Cells newCells, List<StepState> newSteps, ReloadEvent event) {
         boolean sent =
                 event instanceof ReloadEvent.Surveyed
                         && steps.stream().anyMatch(s -> !(s instanceof StepState.Pending));
-        return new ReloadRun(plan, rules, stepOf, newSteps, newCells, latest.after(event, sent));
+        return new ReloadRun(
+                plan, rules, stepOf, newSteps, newCells, latest.after(event, sent), facts);
     }
 
     ReloadRun unchangedBy(ReloadEvent event) {
@@ -92,6 +109,15 @@ public final class ReloadRun {
     /// The version of the rules that judge its cells. See [Verdicts#RULES].
     int rules() {
         return rules;
+    }
+
+    StepFacts facts() {
+        return facts;
+    }
+
+    /// Time limit of a probe. A mount whose shared process was ended starts with its next request, and hanging up cancels that.
+    Duration probeLimit() {
+        return Collections.min(List.of(Cluster.PROBE_LIMIT.plus(facts.slowest()), LONGEST_PROBE));
     }
 
     public Cells cells() {
@@ -264,7 +290,7 @@ public final class ReloadRun {
                             && !cell.runsAnotherThan(
                                     plan.mounts().get(place.mount()).expectation());
             case CellState.NotSeen _ ->
-                    cell.respondsUnread()
+                    (cell.respondsUnread() && !lags(place))
                             || (cell.alwaysForwarded()
                                     && place.node()
                                             != plan.askedNode(plan.steps().get(stepOf(place))));
@@ -278,7 +304,13 @@ public final class ReloadRun {
         Cell cell = cells.at(place);
         return cell.state() instanceof CellState.NotSeen
                 && cell.trouble().isEmpty()
+                && !lags(place)
                 && cell.runsAnotherThan(plan.mounts().get(place.mount()).expectation());
+    }
+
+    /// Returns true if a standby hasn't shown that it has received the reload of a mount, by raft's index or by a new build.
+    boolean lags(CellRef place) {
+        return facts.lags(stepOf(place), place.node()) && !cells.at(place).changed();
     }
 
     /// Returns true if a mount answers again, but its server can't write for it until another node is active.

@@ -153,12 +153,12 @@ public final class RunExecution {
         if (stopAsked) {
             return stopByPerson(step);
         }
-        if (followsVersion(step)) {
-            clock.pause(Watcher.HEARD);
-        }
         Optional<Stop> gate =
-                new Preconditions(cluster, new RateLimit(clock), plan())
-                        .closed(step)
+                new VersionSpread(cluster, plan(), clock)
+                        .closed(step, () -> !stopAsked)
+                        .or(() ->
+                                new Preconditions(cluster, new RateLimit(clock), plan())
+                                        .closed(step))
                         .or(() -> new RunningReloads(cluster, clock).closed(step, () -> !stopAsked))
                         .or(() -> moves().closed(step))
                         .or(() -> changed(step));
@@ -180,15 +180,6 @@ public final class RunExecution {
     private Optional<Stop> changed(Step step) {
         return new DriftCheck(cluster, recorder, clock, threads, patience)
                 .closed(step, look -> atEachNode(step, plan().askedNode(step), look));
-    }
-
-    /// Returns true for the first reload after a version was set. Standbys hear of that up to a second later, and would
-    /// start the old version before.
-    private boolean followsVersion(Step step) {
-        return step instanceof Step.Reload
-                && step.number() > 0
-                && plan().steps().get(step.number() - 1) instanceof Step.SetVersion
-                && plan().traits().othersRunPlugins();
     }
 
     private boolean stopByPerson(Step step) {

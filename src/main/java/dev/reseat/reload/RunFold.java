@@ -55,6 +55,7 @@ final class RunFold {
                         e);
             }
             case ReloadEvent.Logged e -> logged(e);
+            case ReloadEvent.RaftChecked e -> raftChecked(e);
             case ReloadEvent.Surveyed _,
                     ReloadEvent.LogMissed _,
                     ReloadEvent.Reported _,
@@ -74,7 +75,8 @@ final class RunFold {
         };
     }
 
-    /// Adds a line to the cells that it concerns. It changes no state by itself, only the words of a bad one.
+    /// Adds a line to the cells that it concerns. Only the restart of a core changes a state by itself; other lines add
+    /// words to a bad one.
     private ReloadRun logged(ReloadEvent.Logged line) {
         Step step = plan.steps().get(line.step());
         StepState how = run.steps().get(line.step());
@@ -94,13 +96,32 @@ final class RunFold {
                                     if (n != line.node()) {
                                         return cell;
                                     }
-                                    Cell told = cell.withLine(line);
+                                    Cell told = cell.withLog(cell.log().after(line));
                                     CellState state = judge.of(m, n, told, step, how);
+                                    if (!cell.state().bad() && judge.coreRestarted(told)) {
+                                        return told.to(state, line);
+                                    }
                                     return cell.state().bad() && state.bad()
                                             ? told.as(state)
                                             : told;
                                 });
         return run.with(cells, run.steps(), line);
+    }
+
+    /// Drops what a standby showed before it had the reload. A restart that it logged by then was somebody else's.
+    private ReloadRun raftChecked(ReloadEvent.RaftChecked event) {
+        Cells cells =
+                run.cells()
+                        .withAll(
+                                plan.steps().get(event.step()).mounts(),
+                                (_, n, cell) ->
+                                        n != event.node() || cell.changed()
+                                                ? cell
+                                                : event.reached()
+                                                        ? cell.beforeReceipt()
+                                                        : cell.withLog(
+                                                                cell.log().withoutRestart()));
+        return run.with(cells, run.steps(), event);
     }
 
     /// Drops what the former active node showed, because the new one has started every mount by itself.
@@ -165,8 +186,8 @@ final class RunFold {
 
     private CellState givenUp(CellRef place, Cell cell, String why) {
         int number = run.stepOf(place);
-        boolean asked = place.node() == plan.askedNode(plan.steps().get(number));
-        return new Judge(run).givenUp(place.mount(), cell, run.steps().get(number), asked, why);
+        return new Judge(run)
+                .givenUp(place, cell, plan.steps().get(number), run.steps().get(number), why);
     }
 
     private boolean begun(CellRef place) {

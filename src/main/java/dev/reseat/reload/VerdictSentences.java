@@ -106,6 +106,7 @@ final class VerdictSentences {
             if (seen == null
                     || run.plan().traits().failed(seen)
                     || c.changed()
+                    || c.log().coreRestarted()
                     || !(c.probe() instanceof Probe.Serves)) {
                 return Optional.empty();
             }
@@ -401,6 +402,7 @@ final class VerdictSentences {
         TestSentences.of(run).forEach(other);
         downMounts(word).ifPresent(text -> lines.add(new Remark(Topic.DOWN, text)));
         lines.add(run.logs().remark());
+        lagging().ifPresent(other);
         failedBeside().ifPresent(other);
         unmounted().ifPresent(other);
         Optional.ofNullable(run.outside().now())
@@ -423,6 +425,21 @@ final class VerdictSentences {
             run.lasting().forEach(check -> lines.add(new Remark(Topic.LASTING, check.text())));
         }
         return lines;
+    }
+
+    /// Names the standbys that answer for themselves, and have yet to do the reload.
+    private Optional<String> lagging() {
+        List<String> nodes =
+                touched.stream()
+                        .filter(p -> run.lags(p) && run.cells().at(p).trouble().isEmpty())
+                        .map(p -> run.nodes().get(p.node()).name())
+                        .distinct()
+                        .toList();
+        return nodes.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        "The reload may still be on its way to %s, and can fail there later."
+                                .formatted(Plurals.some(nodes)));
     }
 
     /// Where standbys run no plugins, other sentences name a new active node.

@@ -9,6 +9,7 @@ import dev.reseat.vault.Probe;
 import dev.reseat.vault.VaultFailure;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -29,14 +30,20 @@ final class Watcher {
     /// Time limit for other nodes after a failed or lost answer.
     static final Duration LATE_AFTER_TROUBLE = Duration.ofSeconds(5);
 
-    /// Time after the answer by which other nodes have received the reload. The longest measured was 138 ms (OpenBao
-    /// 2.7.2). A later probe waits for the reload, so its answer counts.
+    /// Time that other nodes get to follow a change, where nothing shows when they have.
     static final Duration HEARD = Duration.ofSeconds(2);
 
     /// Time for which a log line is awaited that should come with an answer. It takes another connection, and a few milliseconds.
     private static final Duration LINE = Duration.ofSeconds(1);
 
+    /// Time for which a standby's log stays open after its last probe. A failed reload lets the probe pass, and is logged next.
+    private static final Duration LAST_LINE = Duration.ofMillis(250);
+
+    /// A standby that is still behind after this time is recorded as lagging.
+    private static final Duration LAG = Duration.ofSeconds(1);
+
     private static final Duration MOMENT = Duration.ofMillis(5);
+    private static final Duration GLANCE = Duration.ofMillis(20);
 
     static final String UNWATCHED = "no longer watched";
 
@@ -50,6 +57,7 @@ final class Watcher {
     private static final Duration AGAIN = Duration.ofMillis(500);
     private static final Duration LONGEST = Duration.ofSeconds(1);
 
+    private final Cluster cluster;
     private final Recorder recorder;
     private final RunClock clock;
     private final Step step;
@@ -60,6 +68,9 @@ final class Watcher {
     private final Set<Integer> probedSinceTheEnd = ConcurrentHashMap.newKeySet();
     private final Set<Integer> probedAgain = ConcurrentHashMap.newKeySet();
 
+    /// Null before the answer, and at the node that gave it.
+    private volatile @Nullable RaftWait raft;
+
     Watcher(
             Cluster cluster,
             Recorder recorder,
@@ -67,6 +78,7 @@ final class Watcher {
             Executor threads,
             Step step,
             int node) {
+        this.cluster = cluster;
         this.recorder = recorder;
         this.clock = clock;
         this.step = step;
@@ -244,58 +256,159 @@ final class Watcher {
     void follow(BooleanSupplier watching, Supplier<Duration> answered, BooleanSupplier logging) {
         List<Integer> open = new ArrayList<>(step.mounts());
         Duration pause = SHORTEST;
-        while (!open.isEmpty()) {
-            StepState how = recorder.run().steps().get(step.number());
-            if (how instanceof StepState.Ended e && e.answer() instanceof Answer.Refused) {
-                return;
-            }
-            if (!watching.getAsBoolean()) {
-                open.forEach(this::watchNoMore);
-                return;
-            }
+        while (watching.getAsBoolean()
+                && !open.isEmpty()
+                && !(state() instanceof StepState.Ended)) {
             reader.nextRound();
-            if (how instanceof StepState.Ended ended) {
-                if (asked() && ended.answer() instanceof Answer.Done) {
-                    // A probe only proves a restart that was logged before it.
-                    awaitLines(
-                            answered.get(),
-                            logging,
-                            m -> planned(m).changes() || cell(m).log().namesRestart());
-                }
-                Set<Integer> decided = ConcurrentHashMap.newKeySet();
-                sweep.each(
-                        open,
-                        mount -> {
-                            if (decide(mount, ended, answered)) {
-                                reader.test(mount);
-                                decided.add(mount);
-                            }
-                        });
-                open.removeIf(decided::contains);
-            } else {
-                open.stream().filter(mount -> planned(mount).changes()).forEach(reader::read);
-            }
-            if (how instanceof StepState.Ended && reader.mayBeFormer()) {
+            open.stream().filter(mount -> planned(mount).changes()).forEach(reader::read);
+            awaitAnswer(pause);
+            pause = longer(pause);
+        }
+        if (state() instanceof StepState.Ended ended) {
+            if (ended.answer() instanceof Answer.Refused) {
                 return;
             }
-            if (!open.isEmpty()) {
-                clock.pause(pause);
-                pause = pause.multipliedBy(3).dividedBy(2);
-                pause = pause.compareTo(LONGEST) > 0 ? LONGEST : pause;
+            if (!asked() && !open.isEmpty() && !(ended.answer() instanceof Answer.Lost)) {
+                raft = raftWait(answered.get());
+            }
+            pause = SHORTEST;
+            while (watching.getAsBoolean() && !open.isEmpty()) {
+                open.removeAll(round(open, ended, answered.get(), logging));
+                if (reader.mayBeFormer()) {
+                    return;
+                }
+                if (!open.isEmpty()) {
+                    pause = rest(pause);
+                }
             }
         }
-        if (!asked()) {
-            // Only its log tells why a mount failed at another node.
-            awaitLines(
-                    clock.elapsed(),
-                    logging,
-                    m -> !cell(m).state().bad() || !cell(m).log().cause().isEmpty());
+        open.forEach(this::watchNoMore);
+        if (!asked() && open.isEmpty()) {
+            probeWhileBusy(watching);
+            awaitLastLines(logging);
         }
     }
 
-    private void awaitLines(Duration since, BooleanSupplier logging, Predicate<Integer> arrived) {
+    private StepState state() {
+        return recorder.run().steps().get(step.number());
+    }
+
+    /// Pauses for some time, but only until the answer is there.
+    private void awaitAnswer(Duration most) {
+        Duration end = clock.elapsed().plus(most);
+        while (!(state() instanceof StepState.Ended) && clock.elapsed().compareTo(end) < 0) {
+            clock.pause(GLANCE);
+        }
+    }
+
+    /// Pauses between two rounds, and returns the next pause.
+    private Duration rest(Duration pause) {
+        RaftWait wait = raft;
+        if (wait == null || wait.begun()) {
+            clock.pause(pause);
+            return longer(pause);
+        }
+        wait.pause(pause);
+        return wait.begun() ? SHORTEST : longer(pause);
+    }
+
+    private static Duration longer(Duration pause) {
+        return Collections.min(List.of(pause.multipliedBy(3).dividedBy(2), LONGEST));
+    }
+
+    /// A standby reloads a list one mount after the other, and may begin only now. So it gets the time that the active node took for all
+    /// mounts but the last.
+    private RaftWait raftWait(Duration answered) {
+        int mounts = step.mounts().size();
+        Duration others = recorder.run().facts().took().dividedBy(mounts).multipliedBy(mounts - 1L);
+        return new RaftWait(
+                cluster,
+                clock,
+                step.asked(),
+                recorder.run().nodes().get(node).asked(),
+                answered,
+                RaftWait.START.plus(others));
+    }
+
+    /// Looks at each open mount once, and returns those that are decided.
+    private Set<Integer> round(
+            List<Integer> open, StepState.Ended ended, Duration answered, BooleanSupplier logging) {
+        reader.nextRound();
+        if (asked() && ended.answer() instanceof Answer.Done) {
+            // A probe only proves a restart that was logged before it.
+            awaitLines(
+                    answered,
+                    LINE,
+                    logging,
+                    m -> planned(m).changes() || cell(m).log().namesRestart());
+        }
+        checkRaft(answered);
+        Set<Integer> decided = ConcurrentHashMap.newKeySet();
+        sweep.each(
+                open,
+                mount -> {
+                    if (decide(mount, ended, answered)) {
+                        reader.test(mount);
+                        decided.add(mount);
+                    }
+                });
+        return decided;
+    }
+
+    /// Records that this standby lags, again if it has logged a restart meanwhile, and that it has caught up.
+    private void checkRaft(Duration answered) {
+        RaftWait wait = raft;
+        if (wait == null) {
+            return;
+        }
+        boolean logged =
+                step.mounts().stream()
+                        .anyMatch(m -> !cell(m).changed() && cell(m).log().namesRestart());
+        wait.look();
+        boolean reached = wait.applied().isPresent();
+        if (reached ? lags() : passed(answered, LAG) && (!lags() || logged)) {
+            recorder.record((n, at) ->
+                    new ReloadEvent.RaftChecked(n, at, step.number(), node, wait.goal(), reached));
+        }
+    }
+
+    private boolean passed(Duration since, Duration time) {
+        return clock.elapsed().minus(since).compareTo(time) > 0;
+    }
+
+    /// A probe that had to wait shows that this standby is slower than the active node. The old processes of a list may then have
+    /// answered the others.
+    private void probeWhileBusy(BooleanSupplier watching) {
+        List<Integer> unchanged = step.mounts().stream().filter(m -> !cell(m).changed()).toList();
+        for (int left = step.mounts().size() - 1;
+                left > 0 && watching.getAsBoolean() && reader.waited();
+                left--) {
+            reader.nextRound();
+            sweep.each(
+                    unchanged,
+                    mount -> {
+                        if (cell(mount).responds()) {
+                            reader.probe(mount, patience);
+                        }
+                    });
+        }
+    }
+
+    /// Only its log tells that a reload failed at another node although the mount responds, and why one is down.
+    private void awaitLastLines(BooleanSupplier logging) {
+        Duration decided = clock.elapsed();
+        awaitLines(decided, LAST_LINE, logging, m -> cell(m).log().coreRestarted());
+        awaitLines(
+                decided,
+                LINE,
+                logging,
+                m -> !cell(m).state().bad() || !cell(m).log().cause().isEmpty());
+    }
+
+    private void awaitLines(
+            Duration since, Duration most, BooleanSupplier logging, Predicate<Integer> arrived) {
         while (logging.getAsBoolean()
-                && clock.elapsed().minus(since).compareTo(LINE) < 0
+                && clock.elapsed().minus(since).compareTo(most) < 0
                 && !step.mounts().stream().allMatch(arrived)) {
             clock.pause(MOMENT);
         }
@@ -310,17 +423,16 @@ final class Watcher {
     }
 
     /// Reads one mount, and probes it if that can decide it. Returns true once nothing more is awaited for it here.
-    private boolean decide(int mount, StepState.Ended ended, Supplier<Duration> answered) {
+    private boolean decide(int mount, StepState.Ended ended, Duration answered) {
         MountReading seen = reader.read(mount);
         if (seen instanceof MountReading.Own own && planned(mount).isNot(own)) {
             giveUp(mount, ANOTHER);
             return true;
         }
-        Duration since = clock.elapsed().minus(answered.get());
         Answer answer = recorder.run().activeChanged() ? STARTED : ended.answer();
         Duration grace = grace(answer);
-        boolean late = since.compareTo(grace) > 0;
-        boolean conclusive = conclusive(mount, seen, answer) && heard(mount, since);
+        boolean late = late(answered, grace);
+        boolean conclusive = conclusive(mount, seen, answer) && heard(mount, answered);
         if (!late && !(conclusive && probedSinceTheEnd.add(mount))) {
             return false;
         }
@@ -365,13 +477,28 @@ final class Watcher {
         return recorder.run().cells().at(mount, node).state().settled();
     }
 
-    /// Returns false while another node may not have received the reload and shows no change that would prove otherwise. A
-    /// logged restart proves that only in a step of one mount: in a list, an earlier mount can have ended a shared process.
-    private boolean heard(int mount, Duration sinceTheAnswer) {
+    /// Returns false while another node may not have begun the reload. A line of its log doesn't tell, because somebody else's reload
+    /// causes the same.
+    private boolean heard(int mount, Duration answered) {
+        RaftWait wait = raft;
         return asked()
                 || cell(mount).changed()
-                || (step.mounts().size() == 1 && cell(mount).log().namesRestart())
-                || sinceTheAnswer.compareTo(HEARD) >= 0;
+                || (wait == null ? passed(answered, HEARD) : wait.begun());
+    }
+
+    /// A standby's time limit runs from the moment at which it had the reload.
+    private boolean late(Duration answered, Duration grace) {
+        RaftWait wait = raft;
+        if (wait == null) {
+            return passed(answered, grace);
+        }
+        return wait.applied()
+                .map(applied -> wait.begun() && passed(applied, grace))
+                .orElseGet(() -> lags() && passed(answered, wait.behind() ? LATE : grace));
+    }
+
+    private boolean lags() {
+        return recorder.run().facts().lags(step.number(), node);
     }
 
     private static Duration grace(Answer answer) {

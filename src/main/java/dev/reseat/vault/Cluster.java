@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
 /// A signed-in connection to a cluster. All calls block, so call them on background threads. No call throws for server or
 /// network errors.
 public interface Cluster extends AutoCloseable {
+    /// Usual time limit of a probe.
+    Duration PROBE_LIMIT = Duration.ofSeconds(10);
+
     /// Behavior of this server version, corrected by what this connection has observed.
     ServerTraits traits();
 
@@ -122,6 +125,12 @@ public interface Cluster extends AutoCloseable {
     /// Sends a help request to one mount at one node. Never retried here: a failed probe can leave a process
     /// behind on the server.
     Probe probe(NodeAddress node, MountPath mount);
+
+    /// Probes a mount that may need longer than [#PROBE_LIMIT] to start.
+    Probe probe(NodeAddress node, MountPath mount, Duration limit);
+
+    /// Reads a node's own `sys/leader`, which needs no token. Unreadable only if asking again may help.
+    Part<RaftPosition> readRaftPosition(NodeAddress node);
 
     /// Tells it of a mount that couldn't save in an earlier session ([Probe.CannotSave]), because no server does. Probes report that
     /// as long as the same node is active.

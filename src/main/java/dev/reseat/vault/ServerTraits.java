@@ -117,6 +117,11 @@ public record ServerTraits(
         return TraitsTable.takesLatest(product, version);
     }
 
+    /// Returns true if standbys restart their core after a tune that works, so that such a restart is no sign of a failure.
+    public boolean tuneRestartsStandbys() {
+        return TraitsTable.tuneRestartsStandbys(product, version);
+    }
+
     /// Returns true if a registration can name a container image.
     public boolean registersImages() {
         return TraitsTable.registersImages(product, version);

@@ -56,6 +56,14 @@ public final class TraitsTable {
         return product == Product.OPENBAO && (version.hidden() || version.atLeast(2, 7, 0));
     }
 
+    /// Observed with OpenBao 2.7.1.
+    static boolean tuneRestartsStandbys(Product product, ServerVersion version) {
+        return product == Product.OPENBAO
+                && !version.hidden()
+                && version.atLeast(2, 7, 0)
+                && !version.atLeast(2, 7, 2);
+    }
+
     /// OpenBao takes images only in its configuration.
     static boolean registersImages(Product product, ServerVersion version) {
         return product != Product.OPENBAO && (version.hidden() || version.atLeast(1, 15, 0));

@@ -16,6 +16,8 @@ import dev.reseat.vault.Part;
 import dev.reseat.vault.PlannedRequest;
 import dev.reseat.vault.PluginProgram;
 import dev.reseat.vault.PluginType;
+import dev.reseat.vault.Probe;
+import dev.reseat.vault.RaftPosition;
 import dev.reseat.vault.RawJson;
 import dev.reseat.vault.RunningReload;
 import dev.reseat.vault.TestRead;
@@ -97,6 +99,17 @@ abstract class PartialCluster implements Cluster {
     @Override
     public Part<NamespaceTree> namespaces() {
         throw unexpected();
+    }
+
+    @Override
+    public Probe probe(NodeAddress node, MountPath mount, Duration limit) {
+        return probe(node, mount);
+    }
+
+    /// Tells no index by default.
+    @Override
+    public Part<RaftPosition> readRaftPosition(NodeAddress node) {
+        return Example.known(RaftPosition.NONE);
     }
 
     /// Works on no reload by default.

@@ -19,6 +19,7 @@ import dev.reseat.vault.PlannedRequest;
 import dev.reseat.vault.PluginProgram;
 import dev.reseat.vault.PluginType;
 import dev.reseat.vault.Probe;
+import dev.reseat.vault.RaftPosition;
 import dev.reseat.vault.ReloadStatus;
 import dev.reseat.vault.RunningReload;
 import dev.reseat.vault.ServerTraits;
@@ -36,6 +37,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -79,6 +81,8 @@ public final class ScriptedCluster extends PartialCluster {
     private AllNamespaces namespaces = AllNamespaces.AWAITED;
     private Probes probes = (_, _, _) -> RecordedCalls.SERVES;
     private Supplier<Part<List<Node>>> nodes = () -> Example.known(Example.threeNodes());
+    private Function<String, Part<RaftPosition>> raft = _ -> Example.known(RaftPosition.NONE);
+    private Duration start = Duration.ZERO;
     private ExternalMounts external = ExternalMounts.NONE;
     private Supplier<Part<Map<MountPath, String>>> pins = () -> Example.known(Map.of());
     private Supplier<Part<List<RunningReload>>> running = () -> Example.known(List.of());
@@ -103,6 +107,30 @@ public final class ScriptedCluster extends PartialCluster {
     public ScriptedCluster probes(Probes script) {
         probes = script;
         return this;
+    }
+
+    /// Sets the answers of `sys/leader`, by the node's name.
+    public ScriptedCluster raft(Function<String, Part<RaftPosition>> script) {
+        raft = script;
+        return this;
+    }
+
+    @Override
+    public Part<RaftPosition> readRaftPosition(NodeAddress node) {
+        return raft.apply(name(node));
+    }
+
+    /// Lets each probe after the first reload wait for a start that takes this long.
+    public ScriptedCluster startsTake(Duration time) {
+        start = time;
+        return this;
+    }
+
+    @Override
+    public Probe probe(NodeAddress node, MountPath mount, Duration limit) {
+        return sends().isEmpty() || start.compareTo(limit) <= 0
+                ? probe(node, mount)
+                : new Probe.Down(0, "no answer within " + limit.toSeconds() + " s");
     }
 
     public ScriptedCluster programs(Programs script) {

@@ -217,7 +217,8 @@ final class Samples {
                         28, AT, 0, 1, 0, ReloadEvent.Says.ERROR, "config: unknown key region"),
                 new ReloadEvent.LogMissed(29, AT, 1, "the token lacks read on sys/monitor"),
                 new ReloadEvent.Requesting(
-                        30, AT, plan().nodes().getFirst().asked(), "POST /v1/ledger/reset/main"));
+                        30, AT, plan().nodes().getFirst().asked(), "POST /v1/ledger/reset/main"),
+                new ReloadEvent.RaftChecked(31, AT, 0, 1, 38, false));
     }
 
     private static final ReloadTarget.Connections.Config LEDGER =

@@ -1,6 +1,7 @@
 package dev.reseat.reload;
 
 import static dev.reseat.fakes.Example.BAO_2_6;
+import static dev.reseat.fakes.Example.BAO_2_7;
 import static dev.reseat.fakes.Plans.NEW;
 import static dev.reseat.fakes.Plans.OLD;
 import static dev.reseat.fakes.RecordedCalls.CANNOT_TELL;
@@ -12,7 +13,6 @@ import static dev.reseat.fakes.RecordedCalls.failed;
 import static dev.reseat.reload.CellStories.CHANGES;
 import static dev.reseat.reload.CellStories.EMPTY;
 import static dev.reseat.reload.CellStories.NO_SHA;
-import static dev.reseat.reload.CellStories.SAME;
 import static dev.reseat.reload.CellStories.answered;
 import static dev.reseat.reload.CellStories.assertState;
 import static dev.reseat.reload.CellStories.begun;
@@ -42,8 +42,15 @@ class CellAfterTroubleTest {
                 row("not named, values alone", answered(failed("x/")).read(NEW), "Reloading"),
                 row(
                         "not named, new, serves",
-                        answered(failed("x/")).read(NEW).probed(SERVES),
+                        told(Plans.changing(BAO_2_7, ReloadScope.GLOBAL, Pace.TOGETHER, 2))
+                                .read(OLD)
+                                .step(0, failed("docs-1/"))
+                                .serving(NEW),
                         "Proved"),
+                row(
+                        "a name fits no mount, new, serves",
+                        answered(failed("x/")).serving(NEW),
+                        "NotSeen"),
                 row(
                         "not named, new, nobody knows if it serves",
                         answered(failed("x/")).read(NEW).probed(CANNOT_TELL),
@@ -66,7 +73,10 @@ class CellAfterTroubleTest {
                         "Reloading"),
                 row(
                         "same binary, another mount of the list is named",
-                        told(SAME).read(OLD).step(0, failed("x/")).read(OLD).probed(SERVES),
+                        told(Plans.sameBinary(BAO_2_7, ReloadScope.GLOBAL, Pace.TOGETHER, 2))
+                                .read(OLD)
+                                .step(0, failed("docs-1/"))
+                                .serving(OLD),
                         "DoneWithoutProof"),
                 // after a lost answer
                 row("lost, not read", answered(LOST), "Reloading"),

@@ -2,6 +2,7 @@ package dev.reseat.reload;
 
 import static dev.reseat.fakes.Example.BAO_2_7;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -17,7 +18,10 @@ import dev.reseat.vault.MountReading;
 import dev.reseat.vault.Namespace;
 import dev.reseat.vault.PluginType;
 import dev.reseat.vault.Probe;
+import dev.reseat.vault.RaftPosition;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -114,14 +118,116 @@ class LogProofTest {
     }
 
     @Test
-    void aLineAndAProbeVerifyAndSpareTheWaitForStandbys() throws Exception {
+    void aLineAndAProbeVerify() throws Exception {
         ReloadRun run = run(plan(ReloadScope.GLOBAL, 1), LogProofTest::restartEverywhere);
 
         assertEquals(Word.VERIFIED, SimulatedRun.word(run));
         assertEquals(
                 "docs-0/ restarted and responds on 3 nodes.",
                 run.verdict().orElseThrow().sentence());
-        assertTrue(stage.clock.elapsed().compareTo(Watcher.HEARD) < 0);
+    }
+
+    @Test
+    void somebodyElsesReloadOfAStandbyThatLagsVerifiesNothing() throws Exception {
+        ReloadRun run =
+                run(
+                        plan(ReloadScope.GLOBAL, 1),
+                        c -> {
+                            restartEverywhere(c);
+                            c.raft(node -> {
+                                boolean behind =
+                                        node.equals("bao-1")
+                                                && stage.clock.elapsed().toSeconds() < 4;
+                                return Example.known(
+                                        new RaftPosition(behind ? 37 : 38, node.equals("bao-0")));
+                            });
+                        });
+
+        assertEquals(Verdict.Detail.PARTLY_VERIFIED, run.verdict().orElseThrow().detail());
+        assertInstanceOf(CellState.DoneWithoutProof.class, run.cells().at(0, 1).state());
+    }
+
+    private static LogLine coreRestart() {
+        return of("core", Kind.CORE_RESTART, Level.ERROR, "no migration");
+    }
+
+    @Test
+    void aStandbyThatRestartsItsCoreHasFailedAndStopsTheRun() throws Exception {
+        ReloadRun run =
+                run(
+                        named(Plans.sameBinary(BAO_2_7, ReloadScope.GLOBAL, Pace.CAREFUL, 2)),
+                        c -> {
+                            restartEverywhere(c);
+                            c.log("bao-1", coreRestart());
+                        });
+
+        assertEquals(
+                new CellState.Failed("bao-1 restarted all plugins after this error: no migration"),
+                run.cells().at(0, 1).state());
+        assertEquals(
+                "The reload failed for docs-0/ on bao-1.", run.verdict().orElseThrow().sentence());
+        assertEquals(1, run.mountsNotTouched());
+        assertTrue(AttentionNeeded.after(run));
+    }
+
+    @Test
+    void thatLineCountsIfItFollowsTheLastProbe() throws Exception {
+        ReloadPlan plan = named(SimulatedRun.global(1));
+        ScriptedCluster cluster = stage.cluster(plan);
+        cluster.allowLogs(true);
+        // The other standby is later, and lends its thread to the line.
+        cluster.probes((node, _, since) -> {
+            if (since != null && node.equals("bao-2")) {
+                stage.clock.pause(Duration.ofMillis(100));
+                cluster.log("bao-1", coreRestart());
+            }
+            return new Probe.Serves();
+        });
+
+        ReloadRun run = stage.run(cluster, plan);
+
+        assertEquals(Word.PARTIAL, SimulatedRun.word(run));
+        assertInstanceOf(CellState.Failed.class, run.cells().at(0, 1).state());
+    }
+
+    @Test
+    void inAListThatLineSparesNoMountOfTheNode() throws Exception {
+        ReloadRun run = run(plan(ReloadScope.GLOBAL, 2), c -> c.log("bao-1", coreRestart()));
+
+        assertEquals(2, run.cells().countsOf(1).failed());
+        assertEquals(2, run.cells().counts().failed());
+    }
+
+    @Test
+    void thatLineIsNoFailureWhereAGoodTuneCausesIt() throws Exception {
+        ReloadPlan plan =
+                named(Plans.sameBinary(Example.BAO_2_7_1, ReloadScope.LOCAL, Pace.CAREFUL, 1));
+
+        ReloadRun run = run(plan, c -> c.log("bao-0", coreRestart()));
+
+        assertEquals(1, run.logs().quotes().size());
+        assertEquals(Optional.empty(), StopConditions.badSign(run, 0));
+    }
+
+    @Test
+    void aRunOfAnEarlierReleaseKeepsItsResultsDespiteThatLine() throws Exception {
+        ReloadPlan plan = plan(ReloadScope.GLOBAL, 1);
+        run(
+                plan,
+                c -> {
+                    restartEverywhere(c);
+                    c.log("bao-1", coreRestart());
+                });
+        List<ReloadEvent> old =
+                stage.journal.events().stream()
+                        .map(e ->
+                                e instanceof ReloadEvent.Closed c
+                                        ? new ReloadEvent.Closed(
+                                                c.number(), c.at(), c.verdict(), 10)
+                                        : e)
+                        .toList();
+
+        assertEquals(3, ReloadRun.of(plan, old).cells().counts().proved());
     }
 
     @Test
