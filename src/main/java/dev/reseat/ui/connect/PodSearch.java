@@ -197,6 +197,12 @@ final class PodSearch {
             say(Messages.text("connect.kubernetes.noPod", namespace), Tone.ATTENTION);
             return;
         }
+        if (route.pod().get().isBlank() && found.size() > 1) {
+            // A guess would send the token to a cluster that the user may not mean.
+            String names = found.stream().map(Installation::name).collect(Collectors.joining(", "));
+            say(Messages.text("connect.kubernetes.several", names), Tone.ATTENTION);
+            return;
+        }
         if (route.pod().get().isBlank()) {
             route.pod()
                     .set(

@@ -122,6 +122,20 @@ class RoutesTest {
     }
 
     @Test
+    void amongSeveralClustersNoneIsGuessed() {
+        kubectl.withSets("platform-transit", "platform-vault");
+        ConnectModel model = screen.model();
+
+        model.reachThrough(SavedRoute.KUBERNETES);
+
+        assertEquals(
+                "This namespace has several clusters: platform-transit, platform-vault. Select a pod of the one that you mean.",
+                line(model));
+        signIn(model);
+        assertEquals(List.of(), screen.server().tokens());
+    }
+
+    @Test
     void withoutTheRightToListNamespaceAndPodAreTyped() {
         kubectl.failing(TunnelFailure.Kind.FORBIDDEN, "You may not list.", "");
         ConnectModel model = screen.model();
