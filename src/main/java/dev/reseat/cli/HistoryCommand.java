@@ -6,6 +6,7 @@ import dev.reseat.reload.JournalException;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.Verdict;
 import dev.reseat.session.ExitCode;
+import dev.reseat.vault.Tunnel;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -14,12 +15,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 @Command(
         name = "history",
@@ -67,7 +71,7 @@ final class HistoryCommand extends Subcommand {
                 "%s at %s%s, %s"
                         .formatted(
                                 origin.connection(),
-                                origin.address(),
+                                Journal.Where.of(stored.plan()).place(),
                                 RunText.namespace(origin.namespace()),
                                 time(origin.madeAt())));
         if (!origin.note().isEmpty()) {
@@ -104,7 +108,8 @@ final class HistoryCommand extends Subcommand {
                     .put("what", row.what())
                     .put("verdict", word.map(Enum::name).orElse(null))
                     .put("detail", row.detail().name())
-                    .put("sentence", row.sentence());
+                    .put("sentence", row.sentence())
+                    .set("kubernetes", kubernetes(row.where().kubernetes()));
             String verdict =
                     word.map(w -> w.shown(row.detail()))
                             .orElse(row.verdict().isEmpty() ? "no verdict yet" : row.verdict());
@@ -114,7 +119,7 @@ final class HistoryCommand extends Subcommand {
                             List.of(
                                     RunText.id(row.run()),
                                     time(row.begunAt()),
-                                    row.where().connection()
+                                    row.where().listed(UnaryOperator.identity())
                                             + RunText.namespace(row.where().namespace()),
                                     verdict,
                                     row.what())));
@@ -125,6 +130,17 @@ final class HistoryCommand extends Subcommand {
             out.table(table);
         }
         return out.end("reseat-history/1", ExitCode.DONE);
+    }
+
+    /// Has the fields that a plan has for it.
+    private static JsonNode kubernetes(Tunnel.@Nullable Kubernetes pods) {
+        JsonNodeFactory json = JsonNodeFactory.instance;
+        return pods == null
+                ? json.nullNode()
+                : json.objectNode()
+                        .put("context", pods.context())
+                        .put("namespace", pods.namespace())
+                        .put("pod", pods.pod());
     }
 
     private static String time(Instant at) {

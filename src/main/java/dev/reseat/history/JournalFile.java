@@ -7,7 +7,9 @@ import dev.reseat.reload.RunId;
 import dev.reseat.reload.Touched;
 import dev.reseat.reload.Verdict;
 import dev.reseat.vault.Namespace;
+import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.PluginBuild;
+import dev.reseat.vault.Tunnel;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -22,6 +24,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteErrorCode;
 
 /// Runs all SQL of the journal. Used only on the journal's own thread.
@@ -35,13 +38,17 @@ final class JournalFile implements AutoCloseable {
                 ORDER BY number DESC LIMIT 1) END
             """;
 
-    /// The note of a run, and the distinct versions before and after, from its plan.
+    /// The note of a run, the distinct versions before and after, and its place in Kubernetes, from its plan.
     private static final String PLANNED =
             """
             , json_extract(plan, '$.origin.note')
             , (SELECT group_concat(DISTINCT json_extract(m.value, '$.before.version')
                   || '>' || json_extract(m.value, '$.expectation.to.version'))
                 FROM json_each(plan, '$.mounts') AS m WHERE m.type = 'object')
+            , json_extract(plan, '$.origin.kubernetes.context')
+            , json_extract(plan, '$.origin.kubernetes.namespace')
+            , json_extract(plan, '$.origin.kubernetes.pod')
+            , json_extract(plan, '$.nodes[0].asked')
             """;
 
     static final String RECENT =
@@ -57,6 +64,7 @@ final class JournalFile implements AutoCloseable {
                     + """
                     FROM touched AS t JOIN run ON ordinal = t.run JOIN summary AS s ON s.run = t.run
                     WHERE kind = ? AND t.address = ? AND t.namespace = ? AND name = ?
+                      AND coalesce(json_extract(plan, '$.origin.kubernetes.context'), '') = ?
                     ORDER BY t.run DESC LIMIT ?\
                     """;
 
@@ -213,6 +221,7 @@ final class JournalFile implements AutoCloseable {
                 key.address(),
                 key.namespace(),
                 key.name(),
+                key.context(),
                 Math.max(0, limit));
     }
 
@@ -264,13 +273,28 @@ final class JournalFile implements AutoCloseable {
                 id(row),
                 time(row.getString(2)),
                 new Journal.Where(
-                        row.getString(3), row.getString(4), new Namespace(row.getString(5))),
+                        row.getString(3),
+                        row.getString(4),
+                        new Namespace(row.getString(5)),
+                        kubernetes(row)),
                 row.getString(6),
                 row.getString(7),
                 row.getString(8),
                 detail(row),
                 Objects.requireNonNullElse(row.getString(10), ""),
                 versions(Objects.requireNonNullElse(row.getString(11), "")));
+    }
+
+    private static Tunnel.@Nullable Kubernetes kubernetes(ResultSet row) throws SQLException {
+        String context = row.getString(12);
+        return context == null
+                ? null
+                : new Tunnel.Kubernetes(
+                                context,
+                                Objects.requireNonNullElse(row.getString(13), ""),
+                                Objects.requireNonNullElse(row.getString(14), ""))
+                        .reachedAt(
+                                new NodeAddress(Objects.requireNonNullElse(row.getString(15), "")));
     }
 
     /// Formats pairs such as `v1>v2,>v2` as `v1 → v2, unversioned → v2`.

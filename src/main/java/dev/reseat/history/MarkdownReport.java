@@ -118,7 +118,7 @@ final class MarkdownReport {
         fact("Ticket or note", words(origin.note()));
         fact("Done by", words(origin.by()));
         out.item("When: " + when());
-        Tunnel.Kubernetes pods = origin.kubernetes();
+        Tunnel.Kubernetes pods = Journal.Where.of(plan).kubernetes();
         if (pods == null) {
             out.item(
                     "Connection: " + words(origin.connection()) + ", " + address(origin.address()));

@@ -2,11 +2,15 @@ package dev.reseat.reload;
 
 import dev.reseat.vault.MountPath;
 import dev.reseat.vault.Namespace;
+import dev.reseat.vault.Tunnel;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Stores runs. Each event is on disk before it is shown, so a run survives a crash.
 public interface Journal extends AutoCloseable {
@@ -71,10 +75,53 @@ public interface Journal extends AutoCloseable {
     ///
     /// @param connection the user's name for the connection
     /// @param address the address connected to, without secrets
-    record Where(String connection, String address, Namespace namespace) {
+    /// @param kubernetes null unless the cluster was reached through Kubernetes
+    record Where(
+            String connection,
+            String address,
+            Namespace namespace,
+            Tunnel.@Nullable Kubernetes kubernetes) {
+        public Where(String connection, String address, Namespace namespace) {
+            this(connection, address, namespace, null);
+        }
+
         public static Where of(ReloadPlan plan) {
             ReloadPlan.Origin o = plan.origin();
-            return new Where(o.connection(), o.address(), o.namespace());
+            Tunnel.Kubernetes pods = o.kubernetes();
+            if (pods != null && !plan.nodes().isEmpty()) {
+                pods = pods.reachedAt(plan.nodes().getFirst().asked());
+            }
+            return new Where(o.connection(), o.address(), o.namespace(), pods);
+        }
+
+        /// Names the cluster: by its address, or in Kubernetes, where that is invented, by context and namespace.
+        public String place() {
+            return kubernetes == null ? address : kubernetes.label();
+        }
+
+        /// Returns the Kubernetes context; empty outside Kubernetes.
+        public String context() {
+            return kubernetes == null ? "" : kubernetes.context();
+        }
+
+        /// Returns true for the same address in the same context, in any namespace.
+        public boolean sharesCluster(Where other) {
+            return address.equals(other.address) && context().equals(other.context());
+        }
+
+        /// Names the connection in a list. Adds `context/namespace/set` in Kubernetes, in place of a name that tells no more.
+        ///
+        /// @param shortened shortens a context
+        public String listed(UnaryOperator<String> shortened) {
+            if (kubernetes == null) {
+                return connection;
+            }
+            String rest = "/" + kubernetes.namespace() + "/" + kubernetes.cluster();
+            String pods = shortened.apply(context()) + rest;
+            boolean tellsNoMore =
+                    Stream.of(pods, context() + rest)
+                            .anyMatch(whole -> whole.startsWith(connection + "/"));
+            return tellsNoMore ? pods : connection + " · " + pods;
         }
     }
 

@@ -6,6 +6,7 @@ import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.PluginType;
 import java.util.LinkedHashSet;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /// An item that runs can have touched, on the cluster at a connection's address. Another address of the same cluster counts
 /// as another cluster. Journals contain these words: never change them.
@@ -13,7 +14,16 @@ import java.util.Set;
 /// @param kind `mount`, `plugin` or `node`
 /// @param address the connection's when the run was planned, without secrets
 /// @param namespace empty for the root, and for items without one
-public record Touched(String kind, String address, String namespace, String name) {
+/// @param context in Kubernetes, where two contexts can have one address; else empty. Journals take it from the plan
+public record Touched(String kind, String address, String namespace, String name, String context) {
+    public Touched(String kind, String address, String namespace, String name) {
+        this(kind, address, namespace, name, "");
+    }
+
+    public Touched in(String otherContext) {
+        return new Touched(kind, address, namespace, name, otherContext);
+    }
+
     public static Touched mount(String address, Namespace namespace, MountPath path) {
         return new Touched("mount", address, namespace.path(), path.value());
     }
@@ -44,6 +54,9 @@ public record Touched(String kind, String address, String namespace, String name
                     ReloadTarget.CatalogEntry _ -> {}
         }
         plan.nodes().forEach(n -> all.add(node(address, n.asked())));
-        return all;
+        String context = Journal.Where.of(plan).context();
+        return all.stream()
+                .map(item -> item.in(context))
+                .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 }

@@ -51,6 +51,14 @@ public sealed interface Tunnel {
             return name.equals(pod) || (setOf(name).isPresent() && setOf(name).equals(setOf(pod)));
         }
 
+        /// Returns the cluster that a run has reached at a node. Earlier releases could enter another StatefulSet than the named one.
+        public Kubernetes reachedAt(NodeAddress node) {
+            return podAt(node)
+                    .filter(other -> setOf(other).isPresent() && !includes(other))
+                    .map(other -> new Kubernetes(context, namespace, other))
+                    .orElse(this);
+        }
+
         /// Returns the host that stands for a pod in a node's address. No name server knows it.
         public String hostOf(String name) {
             return name + "." + namespace + ".pod";

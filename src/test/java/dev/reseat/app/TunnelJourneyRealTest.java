@@ -115,6 +115,10 @@ class TunnelJourneyRealTest {
         shell.run(
                 "reseat reload --kube-pod vault-3 --mount payments --to v1.0.0 --yes --confirm staging/vault");
 
+        String history = shell.run("reseat history; reseat history --json");
+        assertTrue(
+                history.contains("staging/vault/vault ") && history.contains("\"pod\""), history);
+
         for (ServerNode node : pods.raft().nodes()) {
             assertEquals(
                     "v1.0.0", new ServerSetUp(pods.raft().api(node)).info("payments").version());

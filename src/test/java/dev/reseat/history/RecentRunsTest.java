@@ -70,6 +70,40 @@ class RecentRunsTest {
     }
 
     @Test
+    void twoContextsWithOneAddressHaveHistoriesOfTheirOwn() throws Exception {
+        ReloadPlan prod = KubernetesSample.in("prod", Samples.plan());
+        ReloadPlan test = KubernetesSample.in("test", Samples.plan(Samples.LATER));
+        try (SqliteJournal journal = place.open()) {
+            journal.begin(prod).close();
+            journal.begin(test).close();
+
+            assertEquals(
+                    List.of("prod · test/secrets/bao", "prod/secrets/bao"),
+                    journal.recent(9).stream()
+                            .map(row -> row.where().listed(context -> context))
+                            .toList());
+            assertEquals(
+                    List.of(Journal.Where.of(prod)),
+                    journal.touching(Touched.by(prod).iterator().next(), 1).stream()
+                            .map(Journal.Summary::where)
+                            .toList());
+        }
+    }
+
+    @Test
+    void aRunThatEnteredAnotherStatefulSetIsListedWithThatOne() throws Exception {
+        String named = StoredJson.of(KubernetesSample.in("prod", Samples.plan()));
+        ReloadPlan strayed = StoredJson.plan(named.replaceAll("bao(-\\d\\.secrets)", "transit$1"));
+        try (SqliteJournal journal = place.open()) {
+            journal.begin(strayed).close();
+
+            Journal.Where where = journal.recent(1).getFirst().where();
+            assertEquals("Kubernetes prod / secrets / transit", where.place());
+            assertEquals(Journal.Where.of(strayed), where);
+        }
+    }
+
+    @Test
     void aRowKnowsTheDetailOfItsVerdict() throws Exception {
         ReloadPlan plan = Plans.changing(Example.BAO_2_7, ReloadScope.LOCAL, Pace.CAREFUL, 4);
         Verdict verdict =

@@ -19,6 +19,7 @@ import dev.reseat.ui.text.VerdictBadge;
 import dev.reseat.vault.MountPath;
 import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.PluginBuild;
+import dev.reseat.vault.Tunnel;
 import java.util.List;
 import java.util.Optional;
 
@@ -91,13 +92,16 @@ final class MountHistory extends BackgroundQuery<MountHistory.Told> {
     static Optional<Touched> query(
             DetailsTarget opened, Connection on, Optional<NodeAddress> node) {
         String address = on.address().value();
-        return switch (opened) {
-            case DetailsTarget.OfMount m ->
-                    Optional.of(Touched.mount(address, on.cluster().namespace(), m.path()));
-            case DetailsTarget.OfPlugin p ->
-                    Optional.of(Touched.plugin(address, p.type(), p.name()));
-            case DetailsTarget.OfNode _ -> node.map(n -> Touched.node(address, n));
-        };
+        Optional<Touched> item =
+                switch (opened) {
+                    case DetailsTarget.OfMount m ->
+                            Optional.of(Touched.mount(address, on.cluster().namespace(), m.path()));
+                    case DetailsTarget.OfPlugin p ->
+                            Optional.of(Touched.plugin(address, p.type(), p.name()));
+                    case DetailsTarget.OfNode _ -> node.map(n -> Touched.node(address, n));
+                };
+        return item.map(
+                each -> each.in(on.kubernetes().map(Tunnel.Kubernetes::context).orElse("")));
     }
 
     private Told read(Touched what) {

@@ -55,7 +55,7 @@ public final class RunFacts {
     public static String elsewhere(Journal.Where run) {
         return practiced(run)
                 ? Messages.text("run.elsewhere.practice")
-                : Messages.text("run.elsewhere", run.address());
+                : Messages.text("run.elsewhere", run.place());
     }
 
     /// Formats up to three names of nodes, otherwise their number.
@@ -207,7 +207,7 @@ public final class RunFacts {
         return Messages.text(
                 "past.at",
                 plan.origin().connection(),
-                plan.origin().address(),
+                Journal.Where.of(plan).place(),
                 plan.origin().namespace().label(),
                 plan.traits().label());
     }

@@ -9,6 +9,9 @@ import dev.reseat.fakes.FakePast;
 import dev.reseat.fakes.FakeSignIn;
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.profile.SavedConnection;
+import dev.reseat.reload.Journal;
+import dev.reseat.vault.Namespace;
+import dev.reseat.vault.Tunnel;
 import dev.reseat.vault.signin.EnvironmentDefaults;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -41,6 +44,14 @@ class ContextPicturesTest {
                         "bao-0"));
     }
 
+    private static Journal.Where at(String name, String context, String namespace) {
+        return new Journal.Where(
+                name,
+                ADDRESS,
+                new Namespace(namespace),
+                new Tunnel.Kubernetes(context, "secrets", "bao-0"));
+    }
+
     private static SampleWindow before() {
         SampleWindow window =
                 SampleWindow.before(
@@ -52,7 +63,26 @@ class ContextPicturesTest {
     }
 
     private static SampleWindow connected() {
-        FakePast past = new FakePast();
+        FakePast past =
+                new FakePast()
+                        .run(
+                                0,
+                                at("bao.secrets.svc 2", PROD, ""),
+                                "auth/corp/",
+                                "verified",
+                                "It runs v0.9.2.")
+                        .run(
+                                1,
+                                at("payments-test", TEST, "team-a"),
+                                "auth/corp/",
+                                "verified",
+                                "It runs v0.9.2.")
+                        .run(
+                                2,
+                                at(TEST + "/secrets", TEST, ""),
+                                "kv/",
+                                "refused",
+                                "The token may not reload.");
         return SampleWindow.through(
                 past, saved("bao.secrets.svc 2", PROD), saved("bao.secrets.svc", TEST));
     }
@@ -61,8 +91,19 @@ class ContextPicturesTest {
     Stream<DynamicTest> pictures() {
         Consumer<SampleWindow> kubernetes = w -> w.press("#connect-way-kubernetes");
         Consumer<SampleWindow> review = w -> w.review(SampleWindow.THREE);
+        Consumer<SampleWindow> history = w -> w.go(Screen.EVIDENCE);
         String whole = "Kubernetes " + PROD + " / secrets / bao";
         return Stream.of(
+                picture(
+                        "context-history",
+                        ContextPicturesTest::connected,
+                        history,
+                        "payments-prod/secrets/bao"),
+                small(
+                        "context-history",
+                        ContextPicturesTest::connected,
+                        history,
+                        "payments-test/secrets/bao"),
                 picture(
                         "context-fields",
                         ContextPicturesTest::before,

@@ -149,26 +149,28 @@ public final class PastModel implements OpenedRun {
         leaveFor(new ShownRun.AtNow());
     }
 
-    /// Returns true if a run was at the connected address and namespace. The list of runs doesn't know more.
+    /// Returns true if a run was at the connected address, context and namespace. The list of runs doesn't know more.
     boolean here(Journal.Where where) {
         return connection
                 .get()
                 .filter(c ->
-                        where.address().equals(c.address().value())
+                        where.sharesCluster(origin(c))
                                 && where.namespace().equals(c.cluster().namespace()))
                 .isPresent();
+    }
+
+    private static Journal.Where origin(Connection c) {
+        return new Journal.Where(
+                c.name(),
+                c.address().value(),
+                c.cluster().namespace(),
+                c.kubernetes().orElse(null));
     }
 
     /// Returns what the list shows. Leaves out practice beside other runs, unless the window is connected to a practice cluster.
     Told listed(Told all) {
         boolean practicing =
-                connection
-                        .get()
-                        .map(c ->
-                                new Journal.Where(
-                                        c.name(), c.address().value(), c.cluster().namespace()))
-                        .filter(RunFacts::practiced)
-                        .isPresent();
+                connection.get().map(PastModel::origin).filter(RunFacts::practiced).isPresent();
         List<Journal.Summary> others =
                 all.runs().stream().filter(r -> !RunFacts.practiced(r.where())).toList();
         return practicing || others.isEmpty() ? all : new Told(all.read(), others, all.trouble());

@@ -5,12 +5,15 @@ import dev.reseat.ui.text.BadgeText;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.Tone;
 import dev.reseat.ui.text.VerdictBadge;
+import dev.reseat.vault.ContextName;
 import dev.reseat.vault.Namespace;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
+import java.util.Collection;
+import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -47,8 +50,13 @@ public record PastWords(Clock clock) {
     }
 
     /// Formats `prod-eu`. Adds the namespace unless it is the root.
-    private static String place(Journal.Where where) {
-        return place(where.connection(), where.namespace());
+    ///
+    /// @param contexts those that a Kubernetes context has to be told from
+    static String place(Journal.Where where, Collection<String> contexts) {
+        String listed = where.listed(context -> ContextName.telling(context, contexts));
+        return where.kubernetes() == null || where.namespace().root()
+                ? place(listed, where.namespace())
+                : Messages.text("past.place.pods", listed, where.namespace().label());
     }
 
     static String place(String cluster, Namespace namespace) {
@@ -62,7 +70,7 @@ public record PastWords(Clock clock) {
                 mark(run).word(),
                 run.note(),
                 when(run.begunAt()),
-                place(run.where()),
+                place(run.where(), List.of()),
                 run.versions());
     }
 
@@ -78,6 +86,6 @@ public record PastWords(Clock clock) {
                 when(run.begunAt()),
                 mark.word(),
                 mark.why(),
-                joined(", ", place(run.where()), run.where().address()));
+                joined(", ", place(run.where(), List.of()), run.where().place()));
     }
 }

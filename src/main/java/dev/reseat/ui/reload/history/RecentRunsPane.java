@@ -15,7 +15,9 @@ import dev.reseat.ui.text.Tone;
 import dev.reseat.vault.NodeAddress;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -49,6 +51,7 @@ final class RecentRunsPane extends VBox {
     private final TableColumn<Summary, Summary> ticket =
             Cells.column(Messages.text("past.ticket"), 150, Cells.words(Summary::note));
     private final EmptyState empty = new EmptyState(Icon.HISTORY);
+    private Set<String> contexts = Set.of();
 
     RecentRunsPane(ReloadModel model, PastModel past) {
         this.past = past;
@@ -99,6 +102,9 @@ final class RecentRunsPane extends VBox {
 
     /// Adds the address for other clusters, because connection names can repeat. It stands in the middle, where a narrow cell is cut.
     private String where(Summary run) {
+        if (run.where().kubernetes() != null) {
+            return PastWords.place(run.where(), contexts);
+        }
         String name = run.where().connection();
         String host = new NodeAddress(run.where().address()).host();
         boolean plain = past.here(run.where()) || name.startsWith(host);
@@ -109,6 +115,8 @@ final class RecentRunsPane extends VBox {
 
     private void show(PastModel.Told all) {
         PastModel.Told told = past.listed(all);
+        contexts =
+                told.runs().stream().map(run -> run.where().context()).collect(Collectors.toSet());
         int n = told.runs().size();
         counts.setText(
                 n == 0
