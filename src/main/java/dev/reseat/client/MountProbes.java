@@ -172,7 +172,8 @@ final class MountProbes {
                     case Probe.CannotSave _ -> row.withCannotSave();
                     case Probe.CannotTell _ when !before.down().isEmpty() || before.cannotSave() ->
                             before;
-                    case Probe.CannotTell c -> row.withUnanswered(c.why());
+                    // A server's text may end with a period, and a clause has none.
+case Probe.CannotTell c -> row.withUnanswered(c.why().replaceFirst("\\.$", ""));
                 };
         return new Result(
                 row.running(),

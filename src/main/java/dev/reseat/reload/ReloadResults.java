@@ -6,6 +6,7 @@ import dev.reseat.vault.FailedReload;
 import dev.reseat.vault.FailedReload.Sign;
 import dev.reseat.vault.MountLocation;
 import dev.reseat.vault.PluginBuild;
+import dev.reseat.vault.Probe;
 import dev.reseat.vault.ServerTraits;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -53,12 +54,16 @@ public record ReloadResults(List<FailedReload> failed, List<Success> succeeded) 
                                 at(run, p),
                                 everywhere(run, p.place().mount()),
                                 ReloadPlan.starts(run.plan().choice(), p.mount())));
-            } else if (!run.cannotSave(p.place())) {
-                // A mount that can't save has a state of its own, and no reload helps it.
+            } else if (!run.cannotSave(p.place()) && !tainted(p)) {
+                // A mount that can't save or is tainted has a state of its own, and no reload helps it.
                 failure(run, p, explained.contains(run.stepOf(p.place()))).ifPresent(failed::add);
             }
         }
         return new ReloadResults(List.copyOf(failed), List.copyOf(succeeded));
+    }
+
+    private static boolean tainted(Placed p) {
+        return p.cell().state() instanceof CellState.Down(String words) && Probe.Down.tainted(words);
     }
 
     private static boolean succeeded(ReloadRun run, Placed p) {

@@ -3,11 +3,13 @@ package dev.reseat.session;
 import dev.reseat.reload.CheckAgain;
 import dev.reseat.reload.ConnectionResult;
 import dev.reseat.reload.ConnectionResults;
+import dev.reseat.reload.Damage;
 import dev.reseat.reload.NextMove;
 import dev.reseat.reload.NextStep;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.Verdict;
+import dev.reseat.vault.Probe;
 import java.util.List;
 import java.util.Optional;
 
@@ -38,7 +40,7 @@ public sealed interface Recommendation {
                 && steps.stream().allMatch(s -> s.kind() == NextStep.Kind.CONTINUE)) {
             return new Nothing();
         }
-        boolean back = failedEverywhere(run);
+        boolean back = failedEverywhere(run) && !onlyTainted(run);
         return first(steps, back)
                 .or(() -> first(steps, false))
                 .<Recommendation>map(Plan::new)
@@ -97,6 +99,14 @@ public sealed interface Recommendation {
         return run.inspected()
                 .map(end -> !accepted.containsAll(end.unconfirmed()))
                 .orElse(run.cells().counts().unseen() > 0);
+    }
+
+    /// Returns true if only tainted mounts are down. They say nothing about the version, and going back doesn't cure them.
+    private static boolean onlyTainted(ReloadRun run) {
+        Damage damage = Damage.of(run);
+        return !damage.none()
+                && run.cells().counts().failed() == 0
+                && damage.places().stream().allMatch(p -> Probe.Down.tainted(p.words()));
     }
 
     /// Returns true if the new version works nowhere. At chosen nodes it may work elsewhere, and a step-down tries none.

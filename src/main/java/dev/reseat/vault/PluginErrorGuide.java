@@ -39,7 +39,7 @@ public final class PluginErrorGuide {
             List.of(
                     // seen on Vault 2.0.1 and OpenBao 2.7.2
                     new Known(
-                            "route entry is tainted",
+                            "route entry (or namespace )?is tainted",
                             "Somebody began to disable or move this mount, and that hasn’t finished. No reload cures it.",
                             "The server’s log says what stopped it. Fix that, then repeat that disable or move. A disable deletes the mount’s data."),
                     // fork(2), signal(7)

@@ -76,7 +76,7 @@ class OnlyAnswersAreHealthTest {
                     429 | {"errors":["rate limit quota exceeded"]} | rate limit
                     403 | {"errors":["permission denied"]}         | doesn’t accept the token
                     403 | {"errors":["outside office hours"]}      | status 403: outside office hours
-                    404 | {"errors":["something new"]}             | status 404: something new
+                    404 | {"errors":["something new."]}            | status 404: something new
                     400 | {"errors":["something new"]}             | status 400: something new
                     502 | <html>Bad Gateway</html>                 | status 502 from something other
                     200 | <html>Sign in</html>                     | isn’t a help text
@@ -91,7 +91,7 @@ class OnlyAnswersAreHealthTest {
         MountState.Unanswered state =
                 assertInstanceOf(MountState.Unanswered.class, docs(now).state());
         assertEquals(List.of("two"), state.nodes());
-        assertTrue(state.why().contains(reason), state::why);
+        assertTrue(state.why().contains(reason) && !state.why().endsWith("."), state::why);
         assertEquals(List.of(Concern.UNREAD), concerns(now));
         assertEquals(List.of(0, 0, 1), List.of(now.downEverywhere(), now.due(), now.unknown()));
         assertSays("Couldn’t check docs/ on two: " + state.why(), now);
@@ -167,11 +167,10 @@ class OnlyAnswersAreHealthTest {
         assertSays("connections of db/: the token lacks list on db/config", now);
     }
 
-    @Test
-    void aTaintedMountIsDownAndNoReloadIsOfferedForIt() {
-        cluster.two.put(
-                " docs/",
-                error(404, "no handler for route \\\"docs/\\\". route entry is tainted."));
+    @ParameterizedTest
+    @ValueSource(strings = {"route entry is tainted.", "route entry or namespace is tainted."})
+    void aTaintedMountIsDownAndNoReloadIsOfferedForIt(String words) {
+        cluster.two.put(" docs/", error(404, "no handler for route. " + words));
 
         Assessment now = cluster.read();
 

@@ -10,13 +10,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /// The policies that the manual recommends.
-final class Policies {
+public final class Policies {
     private static final Path PAGE = Path.of("src/docs/permissions.md");
 
     private Policies() {}
 
     /// The policies below these headings, as one.
-    static String of(String... headings) {
+    public static String of(String... headings) {
         return Arrays.stream(headings).map(Policies::below).collect(Collectors.joining());
     }
 

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 
 /// Creates tokens with few rights.
-final class Tokens {
+public final class Tokens {
     private Tokens() {}
 
     /// Creates a token with the policy `default` and another one.
@@ -14,7 +14,7 @@ final class Tokens {
     /// @param root a client with the root token
     /// @param policy its name
     /// @param rules in the servers' policy language; empty creates no policy
-    static String with(ServerApi root, String policy, String rules) {
+    public static String with(ServerApi root, String policy, String rules) {
         return with(root, policy, rules, Map.of());
     }
 
