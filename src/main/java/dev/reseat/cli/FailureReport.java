@@ -38,7 +38,11 @@ record FailureReport(Invocation call, ClusterOptions where, Connection on, Asses
                                 new Group(mount.namespace(), NextStep.clearingNodes(now, failures));
                         ShellCommand command = clearing(group, List.of(mount));
                         failures.forEach(f -> describe(listed.addObject(), f, recent, command));
-                        if (recent) {
+                        if (recent
+                                && !(mount.namespace().equals(here)
+                                        && now.mount(mount.path())
+                                                .filter(Assessment.Assessed::tainted)
+                                                .isPresent())) {
                             groups.computeIfAbsent(group, _ -> new ArrayList<>()).add(mount);
                         }
                         if (!recent || !mount.namespace().equals(here)) {

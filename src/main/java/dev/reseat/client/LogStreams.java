@@ -153,6 +153,10 @@ final class LogStreams {
                     answered.complete(Optional.of(Failures.of(client.whole(question, response))));
                     return;
                 }
+                // A log has no length.
+                if (response.body().contentLength() > 0) {
+                    client.requireUnheld(question, response);
+                }
                 answered.complete(Optional.empty());
                 try {
                     lines(response.body().source());
@@ -160,6 +164,8 @@ final class LogStreams {
                     // Before the response closes, which would first try to read the rest.
                     call.cancel();
                 }
+            } catch (RequestFailedException e) {
+                answered.complete(Optional.of(e.why()));
             } catch (IOException e) {
                 Duration longest = Duration.ofMillis(http.callTimeoutMillis());
                 answered.complete(

@@ -173,7 +173,7 @@ final class MountProbes {
                     case Probe.CannotTell _ when !before.down().isEmpty() || before.cannotSave() ->
                             before;
                     // A server's text may end with a period, and a clause has none.
-case Probe.CannotTell c -> row.withUnanswered(c.why().replaceFirst("\\.$", ""));
+                    case Probe.CannotTell c -> row.withUnanswered(c.why().replaceFirst("\\.$", ""));
                 };
         return new Result(
                 row.running(),

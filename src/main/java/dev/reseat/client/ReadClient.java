@@ -46,6 +46,7 @@ final class ReadClient {
     private final Addresses addresses;
     private volatile @Nullable Token token;
     private volatile TokenRedactor redactor;
+    private volatile HeldReads held = new HeldReads();
 
     /// Parses a long answer while it arrives.
     interface Reading<T> {
@@ -71,6 +72,7 @@ final class ReadClient {
     void use(Token next) {
         redactor = redactor.and(next.reveal());
         token = next;
+        held = new HeldReads();
     }
 
     Optional<Token> token() {
@@ -93,7 +95,7 @@ final class ReadClient {
     /// Sends one request. The answer may be an error of the server. A request that must not be forwarded isn't redirected
     /// either.
     ///
-    /// @throws RequestFailedException if there was no answer, or the token must not be sent there
+    /// @throws RequestFailedException if there was no answer, a control group holds it, or the token must not be sent there
     ReadResponse ask(ReadRequest question) throws RequestFailedException {
         ReadResponse reply = askHere(question);
         Optional<NodeAddress> elsewhere =
@@ -119,7 +121,20 @@ final class ReadClient {
     }
 
     private ReadResponse askHere(ReadRequest question) throws RequestFailedException {
-        return whole(question, clients.single(), signed(question).build());
+        return unheld(whole(question, clients.single(), signed(question).build()));
+    }
+
+    /// Fails if a control group holds the read. Waits for the beginning of the body, and leaves it unread.
+    void requireUnheld(ReadRequest question, Response response)
+            throws IOException, RequestFailedException {
+        held.check(question, response.peekBody(HeldReads.LONGEST).byteString());
+    }
+
+    private ReadResponse unheld(ReadResponse reply) throws RequestFailedException {
+        if (reply.ok()) {
+            held.check(reply.question(), reply.body());
+        }
+        return reply;
     }
 
     ReadResponse askOnce(ReadRequest question) throws RequestFailedException {
@@ -137,8 +152,11 @@ final class ReadClient {
             }
         }
         SendState.Whole answer = sent.answer().orElseThrow();
-        return new ReadResponse(
-                question, answer.status(), answer.headers(), answer.body(), null, redactor);
+        ReadResponse reply =
+                new ReadResponse(
+                        question, answer.status(), answer.headers(), answer.body(), null, redactor);
+        // A login is no read, and its answer can be wrapped for other reasons.
+        return question.body() == null ? unheld(reply) : reply;
     }
 
     <T> T list(ReadRequest question, Function<JsonParser, T> reading)
@@ -172,6 +190,7 @@ final class ReadClient {
                     if (!response.isSuccessful()) {
                         throw new RequestFailedException(Failures.of(whole(question, response)));
                     }
+                    requireUnheld(question, response);
                     InputStream in = response.body().byteStream();
                     return reading.read(new CountedStream(in, HttpClients.LARGEST));
                 });
@@ -247,6 +266,7 @@ final class ReadClient {
     }
 
     Request.Builder signed(ReadRequest question) throws RequestFailedException {
+        held.requireFree(question);
         Request.Builder request = question.request();
         if (addresses.relays(question.at())) {
             // Only the active node runs plugins there, so a forwarded answer is its own.
@@ -322,7 +342,9 @@ final class ReadClient {
 
     /// Returns a client that opens a new connection for each single read.
     ReadClient unpooled() {
-        return new ReadClient(clients.unpooled(), addresses, token, redactor);
+        ReadClient other = new ReadClient(clients.unpooled(), addresses, token, redactor);
+        other.held = held;
+        return other;
     }
 
     ReadClient probingWithin(Duration limit) {

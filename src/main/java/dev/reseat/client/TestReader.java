@@ -45,9 +45,6 @@ record TestReader(ReadClient client, Namespace namespace) {
         if (!json.path("lease_id").asString("").isEmpty() || json.path("auth").isObject()) {
             return new TestResult.Unclear("each read of this path creates new credentials");
         }
-        if (json.path("wrap_info").isObject()) {
-            return new TestResult.Unclear("a control group holds this read for approval");
-        }
         JsonNode data = json.path("data");
         if (data.path("keys").isArray()) {
             return new TestResult.Works(List.of(), data.path("keys").size());

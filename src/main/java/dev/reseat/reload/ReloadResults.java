@@ -55,7 +55,8 @@ public record ReloadResults(List<FailedReload> failed, List<Success> succeeded) 
                                 everywhere(run, p.place().mount()),
                                 ReloadPlan.starts(run.plan().choice(), p.mount())));
             } else if (!run.cannotSave(p.place()) && !tainted(p)) {
-                // A mount that can't save or is tainted has a state of its own, and no reload helps it.
+                // A mount that can't save or is tainted has a state of its own, and no reload helps
+                // it.
                 failure(run, p, explained.contains(run.stepOf(p.place()))).ifPresent(failed::add);
             }
         }
@@ -63,7 +64,8 @@ public record ReloadResults(List<FailedReload> failed, List<Success> succeeded) 
     }
 
     private static boolean tainted(Placed p) {
-        return p.cell().state() instanceof CellState.Down(String words) && Probe.Down.tainted(words);
+        return p.cell().state() instanceof CellState.Down(String words)
+                && Probe.Down.tainted(words);
     }
 
     private static boolean succeeded(ReloadRun run, Placed p) {

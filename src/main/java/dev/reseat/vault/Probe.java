@@ -30,7 +30,8 @@ public sealed interface Probe {
 
         /// Returns true for the server's text about a mount whose disable or move has begun and not ended. No reload cures that.
         public static boolean tainted(String words) {
-            return words.contains("route entry is tainted") || words.contains("route entry or namespace is tainted");
+            return words.contains("route entry is tainted")
+                    || words.contains("route entry or namespace is tainted");
         }
     }
 

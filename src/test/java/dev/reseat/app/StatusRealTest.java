@@ -65,7 +65,13 @@ class StatusRealTest {
         server.setUp().mount("docs", engine);
         server.setUp().mountBuiltin("db", "database");
         server.api()
-                .post("db/config/main", Map.of("plugin_name", database.name(), "plugin_version", database.version()))
+                .post(
+                        "db/config/main",
+                        Map.of(
+                                "plugin_name",
+                                database.name(),
+                                "plugin_version",
+                                database.version()))
                 .ok();
     }
 
@@ -97,6 +103,7 @@ class StatusRealTest {
                   control_group = {
                     ttl = "1h"
                     factor "second person" {
+                      controlled_capabilities = ["read", "list"]
                       identity {
                         group_names = ["approvers"]
                         approvals = 1
@@ -130,10 +137,18 @@ class StatusRealTest {
             operator.read();
             // A new name ends the cache time, and a reload closes the connections.
             server.api()
-                    .post("db/config/more", Map.of("plugin_name", database.name(), "plugin_version", database.version()))
+                    .post(
+                            "db/config/more",
+                            Map.of(
+                                    "plugin_name",
+                                    database.name(),
+                                    "plugin_version",
+                                    database.version()))
                     .ok();
             server.api().post("sys/plugins/reload/backend", Map.of("mounts", "db/")).ok();
-            Await.until("only the engine's plugin runs", () -> server.node().pluginProcesses().size() == 1);
+            Await.until(
+                    "only the engine's plugin runs",
+                    () -> server.node().pluginProcesses().size() == 1);
 
             cluster.readOnTimer(_ -> {});
             assertEquals(1, server.node().pluginProcesses().size());
@@ -175,21 +190,32 @@ class StatusRealTest {
         assertEquals(List.of("DOWN"), status.texts("/concerns"));
 
         Result reload = user.json("reload --mount docs/ --yes").ends(3).says("No reload cures it");
-        assertTrue(reload.json().at("/plan/checks").findValuesAsString("code").contains("TAINTED"), reload::err);
+        assertTrue(
+                reload.json().at("/plan/checks").findValuesAsString("code").contains("TAINTED"),
+                reload::err);
         assertFalse(reload.toString().contains("no such mount"), reload::err);
         assertFalse(reload.json().path("next").toString().contains("reseat reload"), reload::err);
-        assertEquals(0, user.json("status").json().path("failedReloads").size(), "no reload would clear it");
+        assertEquals(
+                0,
+                user.json("status").json().path("failedReloads").size(),
+                "no reload would clear it");
 
         server.install(LabPlugins.engine("v1.1.0"));
         Result move = user.json("reload --mount docs/ --to v1.1.0 --yes").ends(3);
         assertFalse(
-                move.json().path("next").valueStream().anyMatch(step ->
-                        step.path("kind").asString().equals("GO_BACK") && step.path("recommended").asBoolean()),
+                move.json()
+                        .path("next")
+                        .valueStream()
+                        .anyMatch(step ->
+                                step.path("kind").asString().equals("GO_BACK")
+                                        && step.path("recommended").asBoolean()),
                 move::err);
     }
 
     private static void sealAndUnseal(DevServer server) throws IOException {
-        Matcher key = Pattern.compile("Unseal Key: (\\S+)").matcher(Files.readString(server.node().log()));
+        Matcher key =
+                Pattern.compile("Unseal Key: (\\S+)")
+                        .matcher(Files.readString(server.node().log()));
         assertTrue(key.find());
         server.api().put("sys/seal", Map.of()).ok();
         server.api().put("sys/unseal", Map.of("key", key.group(1))).ok();

@@ -7,6 +7,7 @@ import static dev.reseat.vault.LogLine.Kind.OTHER;
 import static dev.reseat.vault.LogLine.Kind.RELOADED;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -15,6 +16,7 @@ import dev.reseat.vault.LogStream;
 import dev.reseat.vault.Namespace;
 import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.Token;
+import dev.reseat.vault.VaultFailure;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
@@ -93,6 +95,18 @@ class LogStreamsTest implements LogStream.Listener {
         return new LogParser(new TokenRedactor(new Token(TOKEN)))
                 .parse(line.getBytes(UTF_8))
                 .orElseThrow();
+    }
+
+    @Test
+    void aLogThatAControlGroupHoldsIsNotOpen() throws IOException {
+        String held = "{\"data\":null,\"wrap_info\":{\"token\":\"s.wrapping\"}}";
+        try (RawServer server =
+                saying("HTTP/1.1 200 OK\r\nContent-Length: " + held.length() + "\r\n\r\n" + held)) {
+            assertInstanceOf(
+                    VaultFailure.Held.class,
+                    assertThrows(RequestFailedException.class, () -> open(streams(server), server))
+                            .why());
+        }
     }
 
     @Test

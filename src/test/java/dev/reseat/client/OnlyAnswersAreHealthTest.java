@@ -168,6 +168,43 @@ class OnlyAnswersAreHealthTest {
     }
 
     @ParameterizedTest
+    @ValueSource(
+            strings = {
+                " sys/mounts",
+                " sys/plugins/catalog",
+                " sys/ha-status",
+                "team1 sys/auth",
+                " db/config",
+                " db/config/main",
+                " docs/"
+            })
+    void aReadThatAControlGroupHoldsIsCalledHeldAndNotSentAgain(String question) {
+        cluster.nodes.forEach(node ->
+                node.put(
+                        question,
+                        answer(200, "{\"data\":null,\"wrap_info\":{\"token\":\"s.wrapping\"}}")));
+        try (HttpCluster signedIn = cluster.one.cluster()) {
+            PlayedCluster.last(signedIn);
+            long sent = sent(question);
+            signedIn.forgetKept();
+
+            Assessment now = Assessment.of(PlayedCluster.last(signedIn));
+
+            assertEquals(sent, sent(question));
+            assertSays("a control group has held", now);
+            assertEquals(List.of(Concern.UNREAD), concerns(now));
+            assertFalse(now.snapshot().toString().contains("s.wrapping"));
+        }
+    }
+
+    private long sent(String question) {
+        return cluster.nodes.stream()
+                .flatMap(node -> node.asked().stream())
+                .filter(question::equals)
+                .count();
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"route entry is tainted.", "route entry or namespace is tainted."})
     void aTaintedMountIsDownAndNoReloadIsOfferedForIt(String words) {
         cluster.two.put(" docs/", error(404, "no handler for route. " + words));
