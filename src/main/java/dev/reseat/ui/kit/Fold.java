@@ -3,14 +3,15 @@ package dev.reseat.ui.kit;
 import dev.reseat.ui.text.Messages;
 import java.util.function.Supplier;
 import javafx.scene.Node;
-import javafx.scene.control.Hyperlink;
+import javafx.scene.control.Button;
+import javafx.scene.control.ButtonBase;
 import javafx.scene.control.Label;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.VBox;
 
 /// A link that shows and hides what belongs to it. Stays as the user left it when its words change.
 public final class Fold extends VBox {
-    private final Hyperlink link;
+    private final ButtonBase link;
     private final Label summary = PanelWidgets.words("", "muted");
     private final Lazy<Node> content;
     private Runnable fill = () -> {};
@@ -21,10 +22,7 @@ public final class Fold extends VBox {
 
     /// @param content is created when the user unfolds it for the first time
     public Fold(String id, Supplier<Node> content) {
-        this.content = new Lazy<>(content);
-        this.link = PanelWidgets.link(id, "", () -> open(!isOpen()));
-        getStyleClass().add("fold");
-        Visibility.whileSaying(summary);
+        this(PanelWidgets.link(id, "", () -> {}), content);
         link.setWrapText(true);
         link.setMinWidth(0);
         // otherwise they would be cut instead of wrapped
@@ -33,7 +31,32 @@ public final class Fold extends VBox {
         FlowPane head = new FlowPane(8, 2, link, summary);
         head.setMinWidth(0);
         getChildren().setAll(head);
+    }
+
+    private Fold(ButtonBase link, Supplier<Node> content) {
+        this.content = new Lazy<>(content);
+        this.link = link;
+        getStyleClass().add("fold");
+        Visibility.whileSaying(summary);
+        link.setOnAction(_ -> open(!isOpen()));
         link.setAccessibleHelp(Messages.text("fold.closed"));
+    }
+
+    /// Creates the one fold of a panel: a row with a chevron, *Details*, and the [#summary] at the right.
+    public static Fold details(String id, Supplier<Node> content) {
+        Button button = PanelWidgets.button(id, Messages.text("fold.details"), () -> {});
+        button.getStyleClass().setAll("fold-button", "strong");
+        button.setGraphic(Icon.FORWARD.node(14));
+        Fold fold = new Fold(button, content);
+        fold.getStyleClass().add("details-fold");
+        fold.summary.setOnMouseClicked(_ -> button.fire());
+        fold.getChildren().setAll(new PairPane(button, fold.summary));
+        return fold;
+    }
+
+    /// Says what is inside, in a few words.
+    public void summary(String beside) {
+        title(link.getText(), beside);
     }
 
     /// Names the link.
@@ -64,6 +87,9 @@ public final class Fold extends VBox {
             getChildren().add(content.get());
         } else if (!shown && isOpen()) {
             getChildren().removeLast();
+        }
+        if (link.getGraphic() != null) {
+            link.getGraphic().setRotate(shown ? 90 : 0);
         }
         link.setAccessibleHelp(Messages.text(shown ? "fold.open" : "fold.closed"));
     }

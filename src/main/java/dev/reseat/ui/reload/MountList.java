@@ -8,6 +8,7 @@ import dev.reseat.reload.ReloadTarget.Connections.Config;
 import dev.reseat.ui.kit.PairPane;
 import dev.reseat.ui.kit.PanelWidgets;
 import dev.reseat.ui.text.Messages;
+import dev.reseat.ui.text.Tone;
 import dev.reseat.vault.MountPath;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -29,17 +30,44 @@ import javafx.scene.text.Text;
 import javafx.scene.text.TextFlow;
 import org.jspecify.annotations.Nullable;
 
-/// The planned change of each mount and database connection. Paths and versions are never cut: a row takes a second line instead. Creates only the rows
+/// A framed list of mounts and database connections, each with its planned change or its state. Paths and versions are never cut: a row takes a second line instead. Creates only the rows
 /// that are in sight, so that 14,000 mounts cost no more than ten.
 final class MountList extends ListView<MountList.Item> {
     private static final int MOST_ROWS = 10;
 
+    /// @param before gray words before `after`, which has the color of the tone
     /// @param movable the connection, if the user can take it in or leave it out
-    record Item(String path, PlanWords.Change change, @Nullable Config movable, boolean included) {}
+    record Item(
+            String path,
+            String before,
+            String after,
+            Tone tone,
+            @Nullable Config movable,
+            boolean included) {
+        /// Pairs a path with a few words in the color of the tone.
+        Item(String path, String words, Tone tone) {
+            this(path, "", words, tone, null, true);
+        }
+
+        private Item(
+                String path, PlanWords.Change change, @Nullable Config movable, boolean included) {
+            this(
+                    path,
+                    change.before(),
+                    change.after(),
+                    change.newer() ? Tone.SUCCESS : Tone.NEUTRAL,
+                    movable,
+                    included);
+        }
+    }
+
+    MountList(String id) {
+        this(id, (_, _) -> {});
+    }
 
     /// @param include receives a connection that the user takes in or leaves out
-    MountList(BiConsumer<Config, Boolean> include) {
-        setId("reload-mounts");
+    MountList(String id, BiConsumer<Config, Boolean> include) {
+        setId(id);
         getStyleClass().add("mount-list");
         setAccessibleText(Messages.text("reload.mounts"));
         setCellFactory(_ -> new Row(include));
@@ -55,9 +83,12 @@ final class MountList extends ListView<MountList.Item> {
     }
 
     void show(ReloadPlan plan) {
-        List<Item> items = items(plan);
+        show(items(plan));
+    }
+
+    void show(List<Item> items) {
         if (items.size() != getItems().size()) {
-            setItems(FXCollections.observableList(items));
+            setItems(FXCollections.observableArrayList(items));
             return;
         }
         // keeps the focus and the scroll position
@@ -150,19 +181,17 @@ final class MountList extends ListView<MountList.Item> {
             setAccessibleText(null);
             pseudoClassStateChanged(LAST, getIndex() == getListView().getItems().size() - 1);
             if (item != null) {
-                PlanWords.Change change = item.change();
                 path.setText(item.path());
                 path.setGraphic(item.movable() == null ? null : box);
                 box.setSelected(item.included());
                 box.setAccessibleText(item.path());
-                before.setText(change.before());
-                after.setText(change.after());
-                List<String> look =
-                        List.of("flow-text", "code", change.newer() ? "success" : "muted");
+                before.setText(item.before());
+                after.setText(item.after());
+                List<String> look = List.of("flow-text", "code", "muted", item.tone().styleClass());
                 if (!after.getStyleClass().equals(look)) {
                     after.getStyleClass().setAll(look);
                 }
-                setAccessibleText(item.path() + ": " + change.before() + change.after());
+                setAccessibleText(item.path() + ": " + item.before() + item.after());
             }
         }
 

@@ -70,7 +70,7 @@ final class PlanView extends VBox {
     PlanView(ReloadModel model, PanelHost host) {
         this.model = model;
         this.host = host;
-        this.mounts = new MountList(model::include);
+        this.mounts = new MountList("reload-mounts", model::include);
         this.tokenRefused = host.tokenRefused();
         this.send = PanelWidgets.primary("reload-review", "", model::review);
         VersionOptionsView version = new VersionOptionsView(model.options(), host::register);
