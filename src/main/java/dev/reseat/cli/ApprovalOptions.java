@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -89,6 +90,10 @@ final class ApprovalOptions {
                         Approval.RISKS.stream()
                                 .filter(code -> accepted.contains(code.name()))
                                 .toList())
+                .despite(
+                        Stream.of(Doubt.Code.values())
+                                .filter(code -> accepted.contains(code.name()))
+                                .collect(Collectors.toSet()))
                 .named(typed)
                 .noted(Objects.requireNonNullElse(ticket, ""));
     }

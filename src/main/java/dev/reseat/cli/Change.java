@@ -19,8 +19,6 @@ import dev.reseat.reload.rehearsal.PluginChange;
 import dev.reseat.session.Aftermath;
 import dev.reseat.session.Approval;
 import dev.reseat.session.Choices;
-import dev.reseat.session.Doubt;
-import dev.reseat.session.Due;
 import dev.reseat.session.ExitCode;
 import dev.reseat.session.Health;
 import dev.reseat.session.Refusal;
@@ -29,6 +27,7 @@ import dev.reseat.session.Session;
 import dev.reseat.session.Started;
 import dev.reseat.vault.Assessment;
 import dev.reseat.vault.Cluster;
+import dev.reseat.vault.MountPath;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -46,7 +45,7 @@ final class Change {
     private final Output out;
     private final ApprovalOptions options;
     private final Session session;
-    private final List<Doubt> doubts = new ArrayList<>();
+
     private Assessment now;
     private boolean rehearse;
     private Optional<Pace> askedPace = Optional.empty();
@@ -106,13 +105,9 @@ final class Change {
         return this;
     }
 
-    /// Asks the history whether a failed run has left the mounts due.
-    void doubtDue() throws Failure {
+    List<MountPath> chooseDue() throws Failure {
         try {
-            doubts.addAll(
-                    call.hasHistory()
-                            ? Due.doubts(now, session.connection(), call.runs())
-                            : List.of());
+            return session.chooseDue();
         } catch (JournalException e) {
             throw new Failure(Failure.Code.FILE, String.valueOf(e.getMessage()));
         }
@@ -213,11 +208,8 @@ final class Change {
         describe(plan);
         Optional<Refusal> refusal =
                 session.objection(options.of(plan, session.connection().name()));
-        if (refusal.isPresent() && refusal.get().code() != Refusal.Code.RISK_NOT_ACCEPTED) {
+        if (refusal.isPresent()) {
             throw refused(refusal.get(), plan);
-        }
-        if (!unaccepted(plan).isEmpty()) {
-            throw refused(new Refusal(Refusal.Code.RISK_NOT_ACCEPTED, ""), plan);
         }
     }
 
@@ -235,7 +227,8 @@ final class Change {
         Map<String, String> risks = new LinkedHashMap<>();
         Approval.risks(plan)
                 .forEach(c -> risks.merge(c.code().name(), c.text(), (a, b) -> a + " " + b));
-        doubts.forEach(d -> risks.merge(d.code().name(), d.text(), (a, b) -> a + " " + b));
+        session.doubts(plan)
+                .forEach(d -> risks.merge(d.code().name(), d.text(), (a, b) -> a + " " + b));
         options.accepted.forEach(risks::remove);
         return risks;
     }
@@ -342,7 +335,7 @@ final class Change {
             throw refused(refusal.get(), plan);
         }
         last.get().result().left().lines().forEach(out::note);
-        last.get().doubt().ifPresent(doubts::add);
+
         session.read();
         ReloadPlan after = session.plan(plan.choice());
         PlanText.rehearsed(

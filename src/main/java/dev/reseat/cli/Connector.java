@@ -34,7 +34,6 @@ import dev.reseat.vault.signin.EnvironmentDefaults;
 import dev.reseat.vault.signin.EnvironmentDefaults.Sourced;
 import dev.reseat.vault.signin.Login;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -97,15 +96,11 @@ final class Connector {
         EnvironmentDefaults offer = environment.read();
         host.defaults().trouble().forEach(output::note);
         environment.trouble().lines().forEach(output::note);
-        List<String> unread = new ArrayList<>();
-        List<SavedConnection> saved =
-                ConnectionsFile.read(folders.connectionsFile(), unread::add).connections();
-        unread.forEach(output::note);
-        if (!unread.isEmpty() && (changing || options.connection != null)) {
-            throw new Failure(
-                    Failure.Code.FILE,
-                    "Without %s, Reseat can’t tell whether you marked this cluster as production or read-only. Repair or remove the file."
-                            .formatted(folders.connectionsFile()));
+        ConnectionsFile file = ConnectionsFile.read(folders.connectionsFile(), output::note);
+        List<SavedConnection> saved = file.connections();
+        // A session would refuse the change too, but only after the sign-in.
+        if (!file.unmarked().isEmpty() && (changing || options.connection != null)) {
+            throw new Failure(Failure.Code.FILE, file.unmarked());
         }
         SavedConnection used = chosen(saved, offer);
         if (options.connection != null && options.serverNamespace == null) {

@@ -254,7 +254,7 @@ final class ReloadCommand extends Subcommand {
     private int reloadDue(Invocation call, Change change, Optional<Scope> wanted, Pace speed)
             throws Failure {
         Assessment now = change.probeAll();
-        List<MountPath> found = Due.mounts(now);
+        List<MountPath> found = change.chooseDue();
         Health health = new Health(now);
         health.gaps().forEach(call.output()::note);
         if (now.down() > 0) {
@@ -274,7 +274,7 @@ final class ReloadCommand extends Subcommand {
                             : "Nothing was reloaded, but the cluster needs attention. See: "
                                     + call.statusCheck().text());
         }
-        change.doubtDue();
+
         return reload(
                 change, new ReloadTarget.OfMounts(found.stream().sorted().toList()), wanted, speed);
     }

@@ -5,6 +5,7 @@ import dev.reseat.profile.json.JsonFile;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -17,7 +18,10 @@ public final class ConnectionsFile {
     /// The entries as they were read, with fields that only a newer version knows.
     private final List<JsonFields> stored;
 
-    private ConnectionsFile(JsonFile file, List<JsonFields> stored) {
+    private final String unmarked;
+
+    private ConnectionsFile(JsonFile file, List<JsonFields> stored, String unmarked) {
+        this.unmarked = unmarked;
         this.file = file;
         this.stored = stored;
     }
@@ -27,11 +31,24 @@ public final class ConnectionsFile {
     /// @param trouble receives a sentence if the file can't be read
     public static ConnectionsFile read(Path path, Consumer<String> trouble) {
         JsonFile file = new JsonFile(path);
+        List<String> unread = new ArrayList<>();
+        List<JsonFields> stored =
+                file.readList(unread::add).stream()
+                        .map(f -> f.renamed(JsonConnections::usual))
+                        .toList();
+        unread.forEach(trouble);
         return new ConnectionsFile(
                 file,
-                file.readList(trouble).stream()
-                        .map(f -> f.renamed(JsonConnections::usual))
-                        .toList());
+                stored,
+                unread.isEmpty()
+                        ? ""
+                        : "Without %s, Reseat can’t tell whether you marked this cluster as production or read-only. Repair or remove the file, and start Reseat again."
+                                .formatted(path));
+    }
+
+    /// Returns why no cluster may be changed, as sentences. Empty if the file was read, or doesn't exist.
+    public String unmarked() {
+        return unmarked;
     }
 
     /// Returns the connections that the file had when it was read, in the user's order.

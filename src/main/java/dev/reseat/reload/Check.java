@@ -35,6 +35,8 @@ public record Check(
 
         // The connection and its token
         READ_ONLY,
+        /// The saved connections can't be read, so the cluster may be production or read-only.
+        MARKS_UNREAD,
         MAY_RELOAD,
         /// The server will refuse a request of the plan.
         LACKS_RIGHT,

@@ -13,21 +13,28 @@ import java.util.stream.Stream;
 /// @param reviewed true if the user has seen this very plan. Otherwise the user agrees to whichever plan its choice gives when it
 ///     is sent, as an unattended reload does.
 /// @param accepted the risks that the user has accepted. See [#risks(ReloadPlan)].
+/// @param doubts the same for [Session#doubts(ReloadPlan)]
 /// @param name the connection's name as the user typed it; may be empty. See [Session#needsName(ReloadPlan)].
 /// @param ticket for the report; may be empty
 public record Approval(
-        ReloadPlan plan, boolean reviewed, Set<Check.Code> accepted, String name, String ticket) {
+        ReloadPlan plan,
+        boolean reviewed,
+        Set<Check.Code> accepted,
+        Set<Doubt.Code> doubts,
+        String name,
+        String ticket) {
     /// The codes that [#risks(ReloadPlan)] can have.
     public static final List<Check.Code> RISKS =
             List.of(Check.Code.FAILS_ON_NODE, Check.Code.UNSEEN_NODES);
 
     public Approval {
         accepted = Set.copyOf(accepted);
+        doubts = Set.copyOf(doubts);
     }
 
     /// Approves a reviewed plan, but none of its risks.
     public static Approval of(ReloadPlan plan) {
-        return new Approval(plan, true, Set.of(), "", "");
+        return new Approval(plan, true, Set.of(), Set.of(), "", "");
     }
 
     /// Returns the checks of a plan that prevent it unless the user accepts their codes.
@@ -37,7 +44,7 @@ public record Approval(
     }
 
     public Approval unreviewed() {
-        return new Approval(plan, false, accepted, name, ticket);
+        return new Approval(plan, false, accepted, doubts, name, ticket);
     }
 
     public Approval accepting(Collection<Check.Code> more) {
@@ -45,15 +52,25 @@ public record Approval(
                 plan,
                 reviewed,
                 Stream.concat(accepted.stream(), more.stream()).collect(Collectors.toSet()),
+                doubts,
                 name,
                 ticket);
     }
 
+    public Approval despite(Set<Doubt.Code> codes) {
+        return new Approval(plan, reviewed, accepted, codes, name, ticket);
+    }
+
+    /// Returns the same approval for the plan that is sent.
+    Approval on(ReloadPlan sent) {
+        return new Approval(sent, true, accepted, doubts, name, ticket);
+    }
+
     public Approval named(String typed) {
-        return new Approval(plan, reviewed, accepted, typed, ticket);
+        return new Approval(plan, reviewed, accepted, doubts, typed, ticket);
     }
 
     public Approval noted(String text) {
-        return new Approval(plan, reviewed, accepted, name, text);
+        return new Approval(plan, reviewed, accepted, doubts, name, text);
     }
 }

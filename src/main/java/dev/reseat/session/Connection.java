@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 /// @param address the first that the user entered for it
 /// @param note the user's own text; may be empty
 /// @param ownNodes addresses on other computers that the user has declared to belong to a local cluster
+/// @param unmarked why the marks of the saved connections are unknown, as sentences; empty if they were read
 public record Connection(
         Cluster cluster,
         String name,
@@ -29,7 +30,8 @@ public record Connection(
         NodeAddress address,
         String note,
         Set<NodeAddress> ownNodes,
-        ClusterIdentity identity) {
+        ClusterIdentity identity,
+        String unmarked) {
     public Connection {
         ownNodes = Set.copyOf(ownNodes);
     }
@@ -40,7 +42,7 @@ public record Connection(
             Environment environment,
             NodeAddress address,
             String note) {
-        this(cluster, name, environment, address, note, Set.of(), ClusterIdentity.UNKNOWN);
+        this(cluster, name, environment, address, note, Set.of(), ClusterIdentity.UNKNOWN, "");
     }
 
     public Connection(Cluster cluster, String name, Environment environment, NodeAddress address) {
@@ -56,20 +58,31 @@ public record Connection(
                 address,
                 used.extras().note(),
                 Set.of(),
-                used.cluster());
+                used.cluster(),
+                "");
     }
 
     public Connection in(Namespace other) {
         return new Connection(
-                cluster.in(other), name, environment, address, note, ownNodes, identity);
+                cluster.in(other), name, environment, address, note, ownNodes, identity, unmarked);
     }
 
     public Connection as(Environment other) {
-        return new Connection(cluster, name, other, address, note, ownNodes, identity);
+        return new Connection(cluster, name, other, address, note, ownNodes, identity, unmarked);
     }
 
     public Connection owning(Set<NodeAddress> nodes) {
-        return new Connection(cluster, name, environment, address, note, nodes, identity);
+        return new Connection(cluster, name, environment, address, note, nodes, identity, unmarked);
+    }
+
+    /// Returns a connection that changes nothing, because the user's marks are unknown. A practice cluster has none.
+    ///
+    /// @param why empty if they are known
+    public Connection withoutMarks(String why) {
+        return environment == Environment.PRACTICE
+                ? this
+                : new Connection(
+                        cluster, name, environment, address, note, ownNodes, identity, why);
     }
 
     /// Empty unless the cluster is reached through Kubernetes.

@@ -1,6 +1,6 @@
 package dev.reseat.session;
 
-/// A risk that isn't part of a plan. The window shows its evidence beside the plan, so only a command has to accept it.
+/// A risk that isn't part of a plan. A [Session] sends the plan only if the approval accepts it.
 ///
 /// @param text sentences for the user
 public record Doubt(Code code, String text) {

@@ -50,7 +50,7 @@ public final class Due {
 
     /// Returns a doubt for each failed or interrupted run that has left mounts due, or can't be read. The newest run about a mount
     /// decides. Blocks.
-    public static List<Doubt> doubts(Assessment now, Connection on, RunHistory history)
+    static List<Doubt> doubts(Assessment now, Connection on, RunHistory history)
             throws JournalException {
         List<Journal.Summary> rows =
                 history.recent(SEARCHED).stream()

@@ -81,11 +81,6 @@ final class FailureHistory {
         return known;
     }
 
-    /// Returns true if the results of an ended run were read.
-    synchronized boolean hasRead(RunId run) {
-        return results.containsKey(run);
-    }
-
     private RecordedFailures replay(List<Outline> runs, Journal journal, Instant now) {
         Instant recent = now.minus(FailedReload.RECENT);
         Set<RunId> suspects = suspects(runs, recent);

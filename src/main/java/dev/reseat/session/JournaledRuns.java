@@ -158,7 +158,7 @@ public final class JournaledRuns implements Runs, RunHistory, AutoCloseable {
         threads.execute(() -> {
             try {
                 recallUnsaved(on);
-                if (!throwAways.all().isEmpty()) {
+                if (!throwAways.all().isEmpty() && on.unmarked().isEmpty()) {
                     withRehearsal(on, Rehearsal::removeLeftovers);
                 }
             } finally {
@@ -320,6 +320,11 @@ public final class JournaledRuns implements Runs, RunHistory, AutoCloseable {
     }
 
     @Override
+    public Optional<RunHistory> history() {
+        return opening.exists() ? Optional.of(this) : Optional.empty();
+    }
+
+    @Override
     public RecordedFailures failures(Connection on) throws JournalException {
         if (!opening.exists()) {
             return RecordedFailures.NONE;
@@ -334,11 +339,15 @@ public final class JournaledRuns implements Runs, RunHistory, AutoCloseable {
         return failures.of(on, journal(), going, clock.now());
     }
 
-    /// Returns the failures that a later check has to look at: the run's own, unless the history knows better.
+    /// Returns the failures that a later check has to look at: those of the history, and the run's own if it isn't recorded whole.
     private List<FailedReload> failuresFor(Connection on, ReloadRun run) {
         try {
             List<FailedReload> open = failures(on).open();
-            return failures.hasRead(run.plan().id())
+            boolean recorded =
+                    read(run.plan().id()).stream()
+                            .flatMap(s -> s.events().stream())
+                            .anyMatch(ReloadEvent.Closed.class::isInstance);
+            return recorded
                     ? open
                     : Stream.concat(open.stream(), ReloadResults.of(run).failed().stream())
                             .toList();

@@ -55,6 +55,11 @@ final class KnownStarts {
                 about(plan).map(Asked::result).orElse(RehearsalResult.NONE));
     }
 
+    /// Returns a doubt if the newest rehearsal of a plan's new versions has left a node without a result.
+    synchronized Optional<Doubt> doubt(ReloadPlan plan) {
+        return rehearsed.filter(r -> !r.running() && r.tried(plan)).flatMap(Rehearsed::doubt);
+    }
+
     synchronized boolean rehearsing() {
         return rehearsed.filter(Rehearsed::running).isPresent();
     }

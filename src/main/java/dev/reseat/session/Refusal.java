@@ -11,6 +11,8 @@ public record Refusal(Code code, String why) implements Started {
 
     public enum Code {
         READ_ONLY,
+        /// The saved connections can't be read, so the cluster may be production or read-only.
+        FILE,
         /// The plan was made for another cluster or namespace.
         OTHER_CLUSTER,
         /// A check stops the plan, or it has no step.

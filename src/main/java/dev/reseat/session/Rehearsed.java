@@ -41,6 +41,18 @@ public record Rehearsed(Subject subject, RehearsalResult result, boolean running
                 && subject.namespace().equals(other.namespace());
     }
 
+    /// Returns true if it was about a version that a plan newly starts.
+    boolean tried(ReloadPlan plan) {
+        return countsFor(plan)
+                && PluginChange.of(plan).stream()
+                        .anyMatch(c ->
+                                subject.changes().stream()
+                                        .anyMatch(own ->
+                                                own.type() == c.type()
+                                                        && own.plugin().equals(c.plugin())
+                                                        && own.to().equals(c.to())));
+    }
+
     /// Returns a doubt unless every node has shown whether the versions start. A node that fails is a risk of the next plan.
     public Optional<Doubt> doubt() {
         List<String> nodes =

@@ -10,11 +10,15 @@ import dev.reseat.reload.SecretValues;
 import dev.reseat.reload.rehearsal.PluginChange;
 import dev.reseat.reload.rehearsal.RehearsalResult;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /// Carries out what a [Session] has approved, and checks nothing itself. So only a session may start a run or a rehearsal here.
 /// All calls block, except [#connected] and [#leave].
 public interface Runs {
+    /// Returns the past runs. Empty if there is no journal yet.
+    Optional<RunHistory> history();
+
     /// Tells a new connection what the journal knows of its mounts, and removes what an interrupted rehearsal left there.
     void connected(Connection on);
 

@@ -1,6 +1,7 @@
 package dev.reseat.session;
 
 import dev.reseat.reload.Check;
+import dev.reseat.reload.JournalException;
 import dev.reseat.reload.Progress;
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadEvent;
@@ -27,6 +28,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
@@ -44,6 +46,10 @@ public final class Session {
     private final StandingFailures failures;
     private volatile @Nullable Assessment newest;
     private volatile boolean left;
+    private volatile DueMounts due = new DueMounts(Set.of(), List.of());
+
+    /// The mounts that this session has chosen because they are due.
+    private record DueMounts(Set<MountPath> paths, List<Doubt> doubts) {}
 
     /// The parts that outlast a connection.
     ///
@@ -150,6 +156,29 @@ public final class Session {
         return now == null ? read() : now;
     }
 
+    /// Chooses the mounts that need a reload. Nobody has named them, so their plan is in doubt if a failed run has left them due.
+    /// Blocks.
+    public List<MountPath> chooseDue() throws JournalException {
+        Assessment now = newest().withoutHistory();
+        List<MountPath> paths = Due.mounts(now);
+        Optional<RunHistory> history = shared.runs().history().filter(_ -> !paths.isEmpty());
+        due =
+                new DueMounts(
+                        Set.copyOf(paths),
+                        history.isEmpty() ? List.of() : Due.doubts(now, connection, history.get()));
+        return paths;
+    }
+
+    /// Returns the risks that a plan doesn't contain. Asks nobody.
+    public List<Doubt> doubts(ReloadPlan plan) {
+        DueMounts chosen = due;
+        boolean ofDue = plan.mounts().stream().anyMatch(m -> chosen.paths().contains(m.path()));
+        return Stream.concat(
+                        ofDue ? chosen.doubts().stream() : Stream.empty(),
+                        shared.starts().doubt(plan).stream())
+                .toList();
+    }
+
     /// Plans with what the nodes answer now about the programs that they would start. Blocks.
     public ReloadPlan plan(ReloadChoice choice) {
         Assessment now = newest();
@@ -170,18 +199,30 @@ public final class Session {
                         shared.clock(),
                         mount -> shared.testReads().of(connection, mount),
                         plan -> TrialWords.findings(plan, known.trials(plan)));
-        return planner.plan(
-                now.with(failures.known()),
-                choice,
-                new Planner.Destination(
-                        connection.name(),
-                        connection.address(),
-                        connection.cluster().readOnly(),
-                        connection.cluster().entry(),
-                        connection.cluster().tunnel().orElse(null) instanceof Tunnel.Kubernetes k
-                                ? k
-                                : null,
-                        connection.identity().id()));
+        ReloadPlan plan =
+                planner.plan(
+                        now.with(failures.known()),
+                        choice,
+                        new Planner.Destination(
+                                connection.name(),
+                                connection.address(),
+                                connection.cluster().readOnly(),
+                                connection.cluster().entry(),
+                                connection.cluster().tunnel().orElse(null)
+                                                instanceof Tunnel.Kubernetes k
+                                        ? k
+                                        : null,
+                                connection.identity().id()));
+        return connection.unmarked().isEmpty()
+                ? plan
+                : plan.with(
+                        plan.origin(),
+                        plan.interrupted(),
+                        List.of(
+                                new Check(
+                                        Check.Level.STOP,
+                                        Check.Code.MARKS_UNREAD,
+                                        connection.unmarked())));
     }
 
     /// Asks the nodes of a draft for its programs. Changes nothing there. Blocks.
@@ -236,6 +277,9 @@ public final class Session {
         if (connection.cluster().readOnly()) {
             return refusal(Refusal.Code.READ_ONLY, "This connection is read-only.");
         }
+        if (!connection.unmarked().isEmpty()) {
+            return refusal(Refusal.Code.FILE, connection.unmarked());
+        }
         if (!connection.reaches(plan)) {
             return refusal(
                     Refusal.Code.OTHER_CLUSTER,
@@ -260,9 +304,13 @@ public final class Session {
     /// Returns why a plan would be refused, as far as that is known without asking a server.
     public Optional<Refusal> objection(Approval approval) {
         List<String> open =
-                Approval.risks(approval.plan()).stream()
-                        .filter(c -> !approval.accepted().contains(c.code()))
-                        .map(Check::text)
+                Stream.concat(
+                                Approval.risks(approval.plan()).stream()
+                                        .filter(c -> !approval.accepted().contains(c.code()))
+                                        .map(Check::text),
+                                doubts(approval.plan()).stream()
+                                        .filter(d -> !approval.doubts().contains(d.code()))
+                                        .map(Doubt::text))
                         .toList();
         return objectionToRehearsal(approval)
                 .or(() ->
@@ -316,14 +364,7 @@ public final class Session {
         ReloadPlan plan = approval.reviewed() ? approval.plan() : now;
         // Before the last check, so that a disconnect is either seen by it or finds the run.
         shared.started().add(plan.id());
-        Optional<Refusal> late =
-                objection(
-                        new Approval(
-                                plan,
-                                true,
-                                approval.accepted(),
-                                approval.name(),
-                                approval.ticket()));
+        Optional<Refusal> late = objection(approval.on(plan));
         if (late.isPresent()) {
             return late.get();
         }

@@ -15,6 +15,7 @@ import dev.reseat.reload.rehearsal.RehearsalResult;
 import dev.reseat.session.Connection;
 import dev.reseat.session.RecordedFailures;
 import dev.reseat.session.Refusal;
+import dev.reseat.session.RunHistory;
 import dev.reseat.session.Runs;
 import dev.reseat.session.Started;
 import dev.reseat.vault.Answer;
@@ -24,6 +25,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
@@ -112,6 +114,11 @@ public final class FakeRuns implements Runs {
                 asked.add("finish");
             }
         };
+    }
+
+    @Override
+    public Optional<RunHistory> history() {
+        return Optional.empty();
     }
 
     @Override

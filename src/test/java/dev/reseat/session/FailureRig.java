@@ -124,7 +124,8 @@ final class FailureRig implements AutoCloseable {
                         address,
                         "",
                         Set.of(),
-                        new ClusterIdentity(clusterId, ""));
+                        new ClusterIdentity(clusterId, ""),
+                        "");
         Runs runs = new JournaledRuns(opening, clock, Runnable::run, new MemoryThrowAwayMounts());
         return Session.open(on, runs, clock::now, (_, _) -> Optional.empty());
     }

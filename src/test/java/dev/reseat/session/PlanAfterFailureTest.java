@@ -16,11 +16,13 @@ import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.Step;
+import dev.reseat.vault.MountPath;
 import dev.reseat.vault.PluginType;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -143,5 +145,25 @@ class PlanAfterFailureTest {
         ReloadPlan reviewed = window.draft(window.read(), rig.choice(Pace.CAREFUL, "billing/"));
         rig.failsToInitialize("crm/");
         assertFalse(reviewed.doesTheSameAs(window.plan(reviewed.choice())));
+    }
+
+    @Test
+    void onlyMountsThatWereChosenAsDueAreInDoubt() throws JournalException {
+        rig.record(
+                rig.plan("crm/"),
+                r -> r.sent(0).answered(0, FailureRig.failed("crm/")).seen(0, 0, OLD).closed());
+        Session session = rig.session();
+        Approval approval =
+                Approval.of(
+                        session.draft(
+                                session.read(), rig.choice(Pace.CAREFUL, "billing/", "crm/")));
+        assertEquals(Optional.empty(), session.objection(approval));
+
+        assertEquals(
+                List.of(new MountPath("billing/"), new MountPath("crm/")), session.chooseDue());
+        assertEquals(
+                Refusal.Code.RISK_NOT_ACCEPTED, session.objection(approval).orElseThrow().code());
+        assertEquals(
+                Optional.empty(), session.objection(approval.despite(Set.of(Doubt.Code.LEFT_SET))));
     }
 }

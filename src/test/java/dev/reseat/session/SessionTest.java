@@ -201,6 +201,7 @@ class SessionTest {
         assertTrue(session.needsName(runs.started().getFirst()), "it could be another program");
         show();
         assertTrue(session.needsName(other));
+        runs.rehearsing(Trials.of(move, _ -> new Starts()));
         assertEquals(Optional.empty(), session.rehearse(Approval.of(move), _ -> {}));
         assertInstanceOf(Started.Begun.class, apply(Approval.of(session.plan(RELOAD))));
         assertTrue(session.needsName(move), "the errand is over");
@@ -252,5 +253,39 @@ class SessionTest {
         assertEquals(Code.CLOSED, refused(approval));
         assertEquals(
                 Optional.of(Code.CLOSED), session.rehearse(approval, _ -> {}).map(Refusal::code));
+    }
+
+    @Test
+    void aRehearsalWithoutAResultForANodeHasToBeAccepted() {
+        Approval approval = named(RELOAD);
+        runs.rehearsing(new RehearsalResult(List.of(), "Nothing was tried."));
+        session.rehearse(approval, _ -> {});
+
+        assertEquals(Code.RISK_NOT_ACCEPTED, refused(approval.unreviewed()));
+        assertEquals(
+                Code.RISK_NOT_ACCEPTED,
+                refused(approval.unreviewed().despite(Set.of(Doubt.Code.LEFT_SET))));
+        assertInstanceOf(
+                Started.Begun.class,
+                apply(approval.unreviewed().despite(Set.of(Doubt.Code.REHEARSAL_UNCLEAR))));
+    }
+
+    @Test
+    void nothingChangesWhileTheMarksOfTheConnectionsAreUnknown() {
+        Session unmarked = session.next(production.withoutMarks("The file is damaged."));
+        Approval approval = named(RELOAD);
+
+        assertEquals(
+                new Refusal(Code.FILE, "The file is damaged."),
+                unmarked.apply(approval, SecretValues.NONE, _ -> {}));
+        assertEquals("The file is damaged.", unmarked.plan(RELOAD).checks().getFirst().text());
+        assertEquals(Code.FILE, unmarked.rehearse(approval, _ -> {}).orElseThrow().code());
+        assertEquals(
+                Optional.empty(),
+                session.next(
+                                production
+                                        .as(Environment.PRACTICE)
+                                        .withoutMarks("The file is damaged."))
+                        .objection(approval));
     }
 }

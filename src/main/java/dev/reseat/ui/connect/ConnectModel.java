@@ -366,7 +366,8 @@ public final class ConnectModel {
         }
         pods.stop();
         services.prompts().forgetLines();
-        connected.accept(Connection.of(used, in.cluster(), address));
+        connected.accept(
+                Connection.of(used, in.cluster(), address).withoutMarks(saved.all().unmarked()));
         if (!in.markedLike().isEmpty()) {
             services.notifications()
                     .say(

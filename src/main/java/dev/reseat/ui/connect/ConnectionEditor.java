@@ -192,7 +192,9 @@ final class ConnectionEditor {
     /// @return the name to show
     String remember(Optional<SavedConnection> before, SavedConnection used) {
         if (before.isEmpty()) {
-            return remember(used);
+            // A new file would take the place of the unreadable one, and with it of the user's
+            // marks.
+            return saved.unmarked().isEmpty() ? remember(used) : used.name();
         }
         SavedConnection stored = before.get();
         boolean rerouted =

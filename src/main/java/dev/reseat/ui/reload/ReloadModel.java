@@ -11,6 +11,7 @@ import dev.reseat.reload.SecretValues;
 import dev.reseat.reload.Verdict;
 import dev.reseat.session.Approval;
 import dev.reseat.session.Connection;
+import dev.reseat.session.Doubt;
 import dev.reseat.session.Refusal;
 import dev.reseat.session.Scope;
 import dev.reseat.session.Started;
@@ -28,6 +29,7 @@ import dev.reseat.vault.MountPath;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
@@ -229,14 +231,19 @@ public final class ReloadModel {
         return session.get().filter(s -> s.needsName(plan)).isPresent();
     }
 
-    /// A box accepts unseen nodes. The button itself overrides a known failure, and says so.
+    /// A box accepts unseen nodes. The button itself overrides a known failure, and says so. The panel shows a rehearsal's
+    /// results beside the plan.
     private Approval approval(ReloadPlan plan, String typed) {
         List<Check.Code> accepted =
                 Approval.risks(plan).stream()
                         .filter(c -> c.fails() || unseenAccepted.get())
                         .map(Check::code)
                         .toList();
-        return Approval.of(plan).accepting(accepted).named(typed).noted(note.get());
+        return Approval.of(plan)
+                .accepting(accepted)
+                .despite(Set.of(Doubt.Code.REHEARSAL_UNCLEAR))
+                .named(typed)
+                .noted(note.get());
     }
 
     /// Sends the confirmed plan if allowed. If another selection or snapshot is still being planned, first waits for that plan, and

@@ -26,6 +26,7 @@ public final class SavedConnections implements AutoCloseable {
     private final ObservableList<SavedConnection> shown;
     private final LatestOnlyWorker<List<SavedConnection>> store;
     private final ReadOnlyStringProperty trouble;
+    private String unmarked = "";
     private final ReadOnlyObjectWrapper<Optional<Deleted>> deleted =
             new ReadOnlyObjectWrapper<>(Optional.empty());
 
@@ -54,14 +55,24 @@ public final class SavedConnections implements AutoCloseable {
         unread.forEach(sentence -> LOG.log(System.Logger.Level.WARNING, sentence));
         String trouble = String.join("\n", unread);
         StringProperty shown = new SimpleStringProperty(trouble);
-        return new SavedConnections(
-                file.connections(),
-                threads.background(),
-                all -> {
-                    String unsaved = file.write(all);
-                    threads.fx().execute(() -> shown.set(unsaved.isEmpty() ? trouble : unsaved));
-                },
-                shown);
+        SavedConnections saved =
+                new SavedConnections(
+                        file.connections(),
+                        threads.background(),
+                        all -> {
+                            String unsaved = file.write(all);
+                            threads.fx()
+                                    .execute(
+                                            () -> shown.set(unsaved.isEmpty() ? trouble : unsaved));
+                        },
+                        shown);
+        saved.unmarked = file.unmarked();
+        return saved;
+    }
+
+    /// See [ConnectionsFile#unmarked()].
+    public String unmarked() {
+        return unmarked;
     }
 
     public ObservableList<SavedConnection> all() {

@@ -1,0 +1,93 @@
+package dev.reseat.ui.window;
+
+import static dev.reseat.ui.window.Gallery.picture;
+import static dev.reseat.ui.window.Gallery.small;
+
+import dev.reseat.fakes.Example;
+import dev.reseat.fakes.FakeRuns;
+import dev.reseat.fakes.Plans;
+import dev.reseat.fakes.SampleCluster;
+import dev.reseat.reload.Pace;
+import dev.reseat.reload.ReloadResults;
+import dev.reseat.reload.ReloadScope;
+import dev.reseat.session.RecordedFailures;
+import dev.reseat.ui.state.DetailsTarget;
+import dev.reseat.vault.Answer;
+import dev.reseat.vault.ClusterSnapshot;
+import dev.reseat.vault.Mount;
+import dev.reseat.vault.MountPath;
+import dev.reseat.vault.PluginBuild;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestFactory;
+
+/// The new version has started on `payroll/`, and couldn't initialize. Only the history knows that.
+@Tag("pictures")
+class FailedReloadPicturesTest {
+    private static final String CAUSE = "schema 2 needs a migration";
+    private static final MountPath PAYROLL = new MountPath("payroll/");
+    private static final List<MountPath> BOTH = List.of(new MountPath("billing/"), PAYROLL);
+
+    private static ClusterSnapshot cluster(PluginBuild payroll) {
+        List<Mount> mounts =
+                List.of(
+                        Example.mount("billing/", "docs", Plans.NEW.version(), Plans.OLD),
+                        Example.mount("payroll/", "docs", Plans.NEW.version(), payroll));
+        return Example.snapshot(Example.VAULT_1_20, mounts, Plans.ROWS);
+    }
+
+    private static SampleWindow failed() {
+        ClusterSnapshot before = cluster(Plans.OLD);
+        FakeRuns earlier = FakeRuns.willing().at(SampleCluster.READ.minusSeconds(600));
+        earlier.start(
+                Plans.ofMounts(
+                        before, ReloadScope.LOCAL, Pace.CAREFUL, before.mounts().subList(1, 2)),
+                _ -> {});
+        earlier.sent(0)
+                .answered(
+                        0,
+                        new Answer.Failed(500, CAUSE, List.of(new Answer.Item("payroll/", CAUSE))))
+                .seen(0, 0, Plans.NEW)
+                .closed();
+        SampleWindow window = SampleWindow.staging(cluster(Plans.NEW));
+        window.runs.remembering(
+                new RecordedFailures(ReloadResults.of(earlier.run()).failed(), List.of(), ""));
+        return window.show(cluster(Plans.NEW));
+    }
+
+    @TestFactory
+    Stream<DynamicTest> everyScreenTellsIt() {
+        return Stream.of(
+                picture(
+                        "failed-board",
+                        FailedReloadPicturesTest::failed,
+                        w -> w.go(Screen.BOARD),
+                        "The last reload of payroll/ failed.",
+                        "Last reload failed for 1 mount"),
+                picture(
+                        "failed-details",
+                        FailedReloadPicturesTest::failed,
+                        w -> w.open(new DetailsTarget.OfMount(PAYROLL)),
+                        "last reload failed",
+                        "It may respond without working."),
+                picture(
+                        "failed-plan",
+                        FailedReloadPicturesTest::failed,
+                        w -> w.choose(BOTH),
+                        "This version has failed before",
+                        "Reload anyway on 1 node…"),
+                small(
+                        "failed-plan",
+                        FailedReloadPicturesTest::failed,
+                        w -> w.choose(BOTH),
+                        "This version has failed before"),
+                small(
+                        "failed-confirm",
+                        FailedReloadPicturesTest::failed,
+                        w -> w.review(BOTH),
+                        "docs v2.0.0 failed on",
+                        "Reload anyway on 1 node"));
+    }
+}
