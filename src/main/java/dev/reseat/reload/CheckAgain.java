@@ -324,8 +324,7 @@ public final class CheckAgain {
                                 !f.endedBy(seen, run.plan().traits())
                                         && !f.endedBy(probe)
                                         && !restarts.since(f))) {
-            impaired.add(
-                    mount.path() + " responds on " + node.name() + ", but its last reload failed");
+            impaired.add(mount.path() + " failed its last reload on " + node.name());
         }
         TestRead read = mount.testRead();
         if (read != null

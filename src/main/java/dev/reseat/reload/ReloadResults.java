@@ -17,8 +17,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The reloads of a run that failed, and those that succeeded. A lost answer or an unseen node is neither. Pure.
-public record ReloadResults(List<FailedReload> failed, List<Success> succeeded) {
+/// The reloads of a run that failed, and those that succeeded. An unseen node is neither. Pure.
+///
+/// @param unanswered changes of build whose answer was lost, so that a failed initialization would be unseen
+public record ReloadResults(
+        List<FailedReload> failed, List<FailedReload> unanswered, List<Success> succeeded) {
     /// Limits the server's words. A program that doesn't start can cause pages of them.
     private static final int WORDS = 400;
 
@@ -41,10 +44,14 @@ public record ReloadResults(List<FailedReload> failed, List<Success> succeeded) 
         List<Placed> cells = run.placedCells().filter(p -> run.touched(p.place())).toList();
         Set<Integer> explained =
                 cells.stream()
-                        .filter(p -> asked(run, p) && p.cell().state() instanceof CellState.Down)
+                        .filter(p ->
+                                asked(run, p)
+                                        && p.cell().state() instanceof CellState.Down
+                                        && !tainted(p))
                         .map(p -> run.stepOf(p.place()))
                         .collect(Collectors.toSet());
         List<FailedReload> failed = new ArrayList<>();
+        List<FailedReload> unanswered = new ArrayList<>();
         List<Success> succeeded = new ArrayList<>();
         for (Placed p : cells) {
             if (succeeded(run, p)) {
@@ -54,13 +61,18 @@ public record ReloadResults(List<FailedReload> failed, List<Success> succeeded) 
                                 at(run, p),
                                 everywhere(run, p.place().mount()),
                                 ReloadPlan.starts(run.plan().choice(), p.mount())));
+            } else if (!p.cell().state().bad()
+                    && run.steps().get(run.stepOf(p.place())).unanswered()) {
+                if (p.mount().changes() && asked(run, p)) {
+                    unanswered.add(failure(run, p, Sign.UNANSWERED, p.cell().state().detail()));
+                }
             } else if (!run.cannotSave(p.place()) && !tainted(p)) {
-                // A mount that can't save or is tainted has a state of its own, and no reload helps
-                // it.
+                // Those have states of their own, and no reload helps them.
                 failure(run, p, explained.contains(run.stepOf(p.place()))).ifPresent(failed::add);
             }
         }
-        return new ReloadResults(List.copyOf(failed), List.copyOf(succeeded));
+        return new ReloadResults(
+                List.copyOf(failed), List.copyOf(unanswered), List.copyOf(succeeded));
     }
 
     private static boolean tainted(Placed p) {

@@ -35,12 +35,13 @@ final class FailureLedger {
             }
         }
         run.failed().forEach(f -> at(open, f.mount()).add(f));
+        run.unanswered().forEach(f -> at(replaced, f.mount()).add(f));
     }
 
     /// Notes a later reload. It has the last word about its mount, and about the build that it started.
     private void follow(MountLocation mount, PluginBuild build, Predicate<FailedReload> reached) {
-        List<FailedReload> before = open.get(mount);
-        if (before != null) {
+        if (open.containsKey(mount) || replaced.containsKey(mount)) {
+            List<FailedReload> before = at(open, mount);
             List<FailedReload> past = at(replaced, mount);
             before.stream().filter(reached).forEach(past::add);
             before.removeIf(reached);

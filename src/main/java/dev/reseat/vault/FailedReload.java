@@ -40,7 +40,9 @@ public record FailedReload(
         /// The mount responds, but the server's answer, its log or a test read shows the failure.
         NAMED,
         /// A request for several mounts failed, and the server didn't say for which.
-        SUSPECTED
+        SUSPECTED,
+        /// The answer to a change of build was lost. That is no failure, and only decides which mount goes first next time.
+        UNANSWERED
     }
 
     /// The node of a reload.

@@ -283,12 +283,18 @@ class StandingFailuresTest {
     }
 
     @Test
-    void aLostAnswerIsNoFailure() throws JournalException {
+    void aLostAnswerIsNoFailureButItsMountGoesFirstNextTime() throws JournalException {
         rig.record(
                 rig.plan(BILLING),
                 r -> r.sent(0).answered(0, RecordedCalls.LOST).seen(0, 0, NEW).closed());
         rig.runs(BILLING, NEW);
         assertEquals(List.of(), rig.standing());
+
+        ReloadPlan again = rig.plan(BILLING, "crm/");
+        assertEquals(List.of(), again.failedBefore());
+        assertEquals(BILLING, again.mounts().getFirst().path().value());
+        rig.succeeds(rig.plan(BILLING), NEW);
+        assertEquals("crm/", rig.plan(BILLING, "crm/").mounts().getFirst().path().value());
     }
 
     @Test
@@ -374,8 +380,7 @@ class StandingFailuresTest {
     void checkAgainIsNotFooledByAnAnswer() throws JournalException {
         ReloadRun failed = rig.failsToInitialize(BILLING);
         assertEquals(
-                List.of("billing/ responds on bao-0, but its last reload failed"),
-                checkAgain(failed).impaired());
+                List.of("billing/ failed its last reload on bao-0"), checkAgain(failed).impaired());
         assertFalse(checkAgain(failed).allWell());
 
         rig.succeeds(rig.plan(BILLING), NEW);

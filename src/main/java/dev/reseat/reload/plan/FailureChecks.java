@@ -68,14 +68,19 @@ final class FailureChecks {
             boolean over = past.contains(f);
             PlannedMount own =
                     f.mount().namespace().equals(here) ? planned.get(f.mount().path()) : null;
+            boolean failed = f.sign() != FailedReload.Sign.UNANSWERED;
             if (own != null
                     && f.isAbout(own.accessor())
                     && f.tried(ReloadPlan.starts(choice, own))) {
-                if (!over || own.changes()) {
+                // A mount that has recovered with this very build needs no warning.
+                boolean warns = failed && (!over || own.changes());
+                if (warns || !failed) {
                     selected.add(f);
+                }
+                if (warns) {
                     repeated.add(f);
                 }
-            } else if (has(started, f) && !(over && has(working, f))) {
+            } else if (failed && has(started, f) && !(over && has(working, f))) {
                 repeated.add(f);
             }
         }
