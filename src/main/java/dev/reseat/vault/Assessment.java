@@ -177,6 +177,7 @@ public final class Assessment {
         mounts.forEach(a -> downUnlisted.remove(a.location()));
         this.unanswered = new TreeMap<>(open);
         Set<MountLocation> undecided = new HashSet<>(open.keySet());
+        undecided.removeAll(downUnlisted.keySet());
         for (Assessed a : mounts) {
             if (a.state() instanceof Unanswered u) {
                 unanswered.put(a.location(), u);
@@ -404,7 +405,7 @@ public final class Assessment {
         return unknown;
     }
 
-    /// The mounts of all namespaces that may be down, whatever else is known about them.
+    /// The mounts of all namespaces that lack the answer of a node, whatever else is known about them.
     public SortedMap<MountLocation, Unanswered> unanswered() {
         return Collections.unmodifiableSortedMap(unanswered);
     }

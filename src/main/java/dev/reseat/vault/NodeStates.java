@@ -54,14 +54,11 @@ final class NodeStates {
         return found;
     }
 
-    /// Returns the mounts of all namespaces that aren't known to be down, but lack the answer of a node.
+    /// Returns the mounts of all namespaces that lack the answer of a node.
     Map<MountLocation, Unanswered> unanswered() {
         Map<MountLocation, Unanswered> found = new HashMap<>();
-        rows.forEach((mount, reported) -> {
-            if (reported.stream().allMatch(r -> r.down().isEmpty())) {
-                unanswered(reported).ifPresent(state -> found.put(mount, state));
-            }
-        });
+        rows.forEach((mount, reported) ->
+                unanswered(reported).ifPresent(state -> found.put(mount, state)));
         return found;
     }
 

@@ -118,6 +118,19 @@ class OnlyAnswersAreHealthTest {
     }
 
     @Test
+    void aMountThatIsDownOnOneNodeCountsAsDownAndTheNodeWithoutAnAnswerIsNamed() {
+        for (String probe : List.of(" docs/", "team1 own/")) {
+            cluster.one.put(probe, DEAD);
+            cluster.two.put(probe, LIMITED);
+        }
+
+        Assessment now = cluster.read();
+
+        assertEquals(List.of(2, 0), List.of(now.downEverywhere(), now.unknown()));
+        assertSays("Couldn’t check docs/, team1/own/ on two", now);
+    }
+
+    @Test
     void aStandbyThatCannotBeReachedLeavesItsMountsUnknown() {
         cluster.two.close();
 

@@ -44,6 +44,7 @@ record MountFacts(
         List<Fact> facts,
         Reasoning reasoning,
         NodeReports words,
+        Optional<MountState.Unanswered> unanswered,
         String unlisted,
         List<MountPath> sharing,
         ConnectionFacts connections,
@@ -66,6 +67,7 @@ record MountFacts(
                 facts(assessment, assessed),
                 Reasoning.of(assessment, assessed, words),
                 words,
+                Optional.ofNullable(assessment.unanswered().get(assessed.location())),
                 MissingItem.unreadable(assessment.snapshot().nodes()).orElse(""),
                 sharing(assessment, assessed.mount()),
                 assessed.mount().plugin().equals("database") && !assessed.mount().path().isAuth()

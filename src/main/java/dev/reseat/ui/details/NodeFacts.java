@@ -58,7 +58,10 @@ record NodeFacts(
                 facts(assessment.snapshot(), node, started, now),
                 word(assessment, node, noWord),
                 Stream.concat(down.stream(), different).toList(),
-                Repair.of(assessment, down, n -> n.name().equals(node.name())));
+                Repair.of(
+                        assessment,
+                        down.stream().filter(Assessed::needsReload).toList(),
+                        n -> n.name().equals(node.name())));
     }
 
     private static String echo(Node node, Instant now) {
@@ -130,7 +133,10 @@ record NodeFacts(
         Card card =
                 Card.headline("details-why", Tone.NEUTRAL, own.isEmpty() ? mounts : own)
                         .with(
-                                Line.plain(why.isPresent() ? mark.why() : ""),
+                                Line.plain(
+                                        why.isPresent() || mark.tone() == Tone.NEUTRAL
+                                                ? mark.why()
+                                                : ""),
                                 new Line(Line.Mark.QUOTE, why.map(VaultFailure::words).orElse("")),
                                 Line.plain(own.isEmpty() ? "" : mounts))
                         .with(panel.some("details-mounts-more", bad, 6, panel::mount));

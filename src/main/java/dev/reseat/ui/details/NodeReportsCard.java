@@ -137,7 +137,20 @@ final class NodeReportsCard {
         }
         Optional<PluginBuild> runs = report.running();
         if (runs.isPresent()) {
-            return running(runs.get());
+            State state = running(runs.get());
+            boolean open =
+                    mount.unanswered()
+                            .filter(u -> u.everywhere() || u.nodes().contains(report.node().name()))
+                            .isPresent();
+            // the right build is no sign that it responds
+            return open && state.tone() == Tone.SUCCESS
+                    ? new State(
+                            Tone.NEUTRAL,
+                            Messages.text(
+                                    "board.pair",
+                                    state.text(),
+                                    Messages.text("mounts.state.unknown")))
+                    : state;
         }
         String text =
                 report.said() instanceof Said.Awaited
