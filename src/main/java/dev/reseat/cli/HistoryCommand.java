@@ -71,7 +71,7 @@ final class HistoryCommand extends Subcommand {
                 "%s at %s%s, %s"
                         .formatted(
                                 origin.connection(),
-                                Journal.Where.of(stored.plan()).place(),
+                                Journal.Where.of(stored.plan()).placeBesideName(),
                                 RunText.namespace(origin.namespace()),
                                 time(origin.madeAt())));
         if (!origin.note().isEmpty()) {

@@ -58,6 +58,18 @@ record EntrySearch(HttpClients clients, Consumer<ConnectionStep.Stage> begun) {
                 best = next;
             }
         }
+        if (pods.isPresent()
+                && best.greeting() instanceof Greeting.NotMet not
+                && not.why() instanceof VaultFailure.Unreachable why) {
+            // The address is invented, so the usual advice to check it would mislead.
+            VaultFailure none =
+                    new VaultFailure.RouteFailed(
+                            why.tried(),
+                            "no pod of this cluster is reachable",
+                            "Check the pods with kubectl.",
+                            why.words());
+            return new Found(best.addresses(), new Greeting.NotMet(none, not.steps()));
+        }
         return best;
     }
 

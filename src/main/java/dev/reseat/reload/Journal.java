@@ -99,6 +99,13 @@ public interface Journal extends AutoCloseable {
             return kubernetes == null ? address : kubernetes.label();
         }
 
+        /// Returns what [#place()] adds to the connection's name. A command's name has context and namespace already.
+        public String placeBesideName() {
+            return kubernetes != null && connection.equals(context() + "/" + kubernetes.namespace())
+                    ? "StatefulSet " + kubernetes.cluster()
+                    : place();
+        }
+
         /// Returns the Kubernetes context; empty outside Kubernetes.
         public String context() {
             return kubernetes == null ? "" : kubernetes.context();

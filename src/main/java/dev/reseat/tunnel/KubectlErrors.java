@@ -28,9 +28,9 @@ record KubectlErrors(String context, String namespace, String right) {
         // The API server reports this of a kubelet, in words that otherwise mean itself or the
         // login.
         if (has(output, "error dialing backend")) {
-            return failure(
+            return new TunnelFailure(
                     Kind.NO_POD,
-                    "The API server of %s can’t reach the kubelet of this pod, so check the pod’s Kubernetes node.",
+                    "Kubernetes can’t reach the kubelet of this pod, so check its machine.",
                     output);
         }
         Matcher helper = MISSING_HELPER.matcher(output);

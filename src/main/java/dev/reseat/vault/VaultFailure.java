@@ -142,7 +142,11 @@ public sealed interface VaultFailure {
     /// Describes the failure as a clause without a period.
     default String brief() {
         return switch (this) {
-            case Unreachable f -> "no server answers at " + f.tried().address();
+            // The words tell whether the server or the way to it has failed.
+            case Unreachable f ->
+                    Tunnel.Kubernetes.podAt(f.tried().address())
+                            .map(pod -> "the pod %s isn’t reachable (%s)".formatted(pod, f.words()))
+                            .orElse("no server answers at " + f.tried().address());
             case TimedOut f ->
                     "no answer from %s within %s s"
                             .formatted(f.tried().address(), f.limit().toSeconds());
@@ -198,6 +202,8 @@ public sealed interface VaultFailure {
     /// Tells the user how to solve it, as a sentence.
     default String advice() {
         return switch (this) {
+            case Unreachable f when Tunnel.Kubernetes.podAt(f.tried().address()).isPresent() ->
+                    "Check the pod with kubectl.";
             case Unreachable _ ->
                     "Check the address and port, and whether a VPN or proxy is needed.";
             case TimedOut _ ->

@@ -137,7 +137,7 @@ class KubernetesRealTest extends ThroughPods {
                             .toList();
 
             assertEquals(List.of(standby.hostName()), silent.stream().map(Node::name).toList());
-            String words = silent.getFirst().troubled().orElseThrow().words();
+            String words = silent.getFirst().troubled().orElseThrow().what();
             assertTrue(words.contains("can’t reach the kubelet of this pod"), words);
         } finally {
             pods.api().cutOff();
@@ -197,7 +197,9 @@ class KubernetesRealTest extends ThroughPods {
             assertTrue(
                     found.said().contains("The Kubernetes API server of staging doesn’t answer"),
                     found::said);
-            assertFalse(found.whole().contains("no server answers"), found::whole);
+            assertFalse(
+                    found.whole().matches("(?s).*(no server answers|isn’t reachable).*"),
+                    found::whole);
         }
     }
 }

@@ -207,7 +207,7 @@ public final class RunFacts {
         return Messages.text(
                 "past.at",
                 plan.origin().connection(),
-                Journal.Where.of(plan).place(),
+                Journal.Where.of(plan).placeBesideName(),
                 plan.origin().namespace().label(),
                 plan.traits().label());
     }
