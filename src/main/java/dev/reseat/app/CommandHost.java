@@ -82,7 +82,12 @@ class CommandHost implements Host {
 
     @Override
     public void onSignal(Runnable handler) {
-        SignalHandlers.install(handler);
+        SignalHandlers.onEnd(handler);
+    }
+
+    @Override
+    public Runnable onSuspend(Runnable handler) {
+        return SignalHandlers.onSuspend(handler);
     }
 
     @Override

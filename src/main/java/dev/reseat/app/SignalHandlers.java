@@ -6,36 +6,57 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.InvocationTargetException;
 import java.util.List;
+import java.util.Optional;
 
-/// Handles the signals that would end the process. A shutdown hook would hear only the first, and would lose the exit code.
+/// Handles the signals that would end or suspend the process. A shutdown hook would hear only the first, and would lose the exit code.
 /// Uses reflection, because the compiler's warning about `sun.misc.Signal` can't be suppressed.
 final class SignalHandlers {
     private SignalHandlers() {}
 
     /// @param handler runs on a thread of its own for each signal
-    static void install(Runnable handler) {
+    static void onEnd(Runnable handler) {
+        Object proxy = proxy(handler);
+        List.of("INT", "TERM", "HUP").forEach(name -> handle(name, proxy));
+    }
+
+    /// Returns the action that puts the earlier handler back.
+    static Runnable onSuspend(Runnable handler) {
+        Optional<Object> earlier = handle("TSTP", proxy(handler));
+        return () -> earlier.ifPresent(old -> handle("TSTP", old));
+    }
+
+    private static Object proxy(Runnable handler) {
         try {
-            Class<?> signal = Class.forName("sun.misc.Signal");
-            Class<?> type = Class.forName("sun.misc.SignalHandler");
             MethodHandle run =
                     MethodHandles.publicLookup()
                             .findVirtual(Runnable.class, "run", MethodType.methodType(void.class));
-            Object proxy =
-                    MethodHandleProxies.asInterfaceInstance(
-                            type, MethodHandles.dropArguments(run.bindTo(handler), 0, signal));
-            for (String name : List.of("INT", "TERM", "HUP")) {
-                try {
-                    signal.getMethod("handle", signal, type)
+            return MethodHandleProxies.asInterfaceInstance(
+                    Class.forName("sun.misc.SignalHandler"),
+                    MethodHandles.dropArguments(
+                            run.bindTo(handler), 0, Class.forName("sun.misc.Signal")));
+        } catch (ReflectiveOperationException e) {
+            throw unsupported(e);
+        }
+    }
+
+    /// Returns the earlier handler. Empty if the system lacks the signal, as Windows lacks HUP and TSTP.
+    private static Optional<Object> handle(String name, Object handler) {
+        try {
+            Class<?> signal = Class.forName("sun.misc.Signal");
+            return Optional.ofNullable(
+                    signal.getMethod("handle", signal, Class.forName("sun.misc.SignalHandler"))
                             .invoke(
                                     null,
                                     signal.getConstructor(String.class).newInstance(name),
-                                    proxy);
-                } catch (InvocationTargetException _) {
-                    // Windows has no HUP.
-                }
-            }
+                                    handler));
+        } catch (InvocationTargetException _) {
+            return Optional.empty();
         } catch (ReflectiveOperationException e) {
-            throw new LinkageError("this runtime lacks the module jdk.unsupported", e);
+            throw unsupported(e);
         }
+    }
+
+    private static LinkageError unsupported(ReflectiveOperationException cause) {
+        return new LinkageError("this runtime lacks the module jdk.unsupported", cause);
     }
 }

@@ -180,23 +180,31 @@ final class Change {
         }
         Approval approval = options.of(plan, name);
         RunProgress progress = new RunProgress(out);
-        return switch (session.apply(
-                options.yes ? approval.unreviewed() : approval,
-                secrets,
-                progress::add,
-                call.signals()::beginChange)) {
-            case Refusal refusal ->
-                    throw refused(
-                            refusal,
-                            refusal.code() == Refusal.Code.RISK_NOT_ACCEPTED
-                                    ? session.plan(choice)
-                                    : plan);
-            case Started.Begun begun -> {
-                call.signals().follow(begun);
-                List<ReloadEvent> events = progress.follow(begun);
-                yield end(begun.progress(), events);
-            }
-        };
+        Runnable suspendable =
+                cluster().logsAllowed() ? call.signals().whileReadingLogs() : () -> {};
+        Started.Begun begun;
+        List<ReloadEvent> events;
+        try {
+            begun =
+                    switch (session.apply(
+                            options.yes ? approval.unreviewed() : approval,
+                            secrets,
+                            progress::add,
+                            call.signals()::beginChange)) {
+                        case Refusal refusal ->
+                                throw refused(
+                                        refusal,
+                                        refusal.code() == Refusal.Code.RISK_NOT_ACCEPTED
+                                                ? session.plan(choice)
+                                                : plan);
+                        case Started.Begun started -> started;
+                    };
+            call.signals().follow(begun);
+            events = progress.follow(begun);
+        } finally {
+            suspendable.run();
+        }
+        return end(begun.progress(), events);
     }
 
     private boolean covers(ReloadPlan plan) {

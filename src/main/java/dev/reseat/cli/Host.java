@@ -38,6 +38,11 @@ public interface Host {
     /// Passes Ctrl+C and the requests to end on, instead of ending the process.
     void onSignal(Runnable handler);
 
+    /// Passes Ctrl+Z on, instead of suspending the process.
+    ///
+    /// @return lets Ctrl+Z suspend the process again
+    Runnable onSuspend(Runnable handler);
+
     /// Ends the process at once.
     void exit(int code);
 

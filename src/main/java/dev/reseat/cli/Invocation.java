@@ -67,7 +67,7 @@ final class Invocation implements AutoCloseable {
         this.folders = host.open(data);
         this.throwAways = host.throwAways(folders, output::note);
         this.runs = host.runs(folders, new OnlyWhenChanging());
-        this.signals = new Signals(output, this::abort);
+        this.signals = new Signals(host, output, this::abort);
         closing.push(runs::close);
         host.onSignal(signals::received);
     }

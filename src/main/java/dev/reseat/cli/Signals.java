@@ -3,11 +3,16 @@ package dev.reseat.cli;
 import dev.reseat.session.Started;
 import java.util.Optional;
 
-/// Turns Ctrl+C and SIGTERM into *Stop after this step*, and the second one into *Stop checking*. None cuts a request. Thread-safe.
+/// Turns Ctrl+C and SIGTERM into *Stop after this step*, and the second one into *Stop checking*. None cuts a request. Ignores
+/// Ctrl+Z while a run reads logs. Thread-safe.
 final class Signals {
     static final String WAITS =
             "Reseat still waits for the server’s answer, because a dropped request can leave mounts down.";
 
+    private static final String STAYS =
+            "Ctrl+Z is ignored while Reseat reads the nodes’ logs, because a log that stays open blocks a failover. Ctrl+C stops after this step.";
+
+    private final Host host;
     private final Output output;
     private final Runnable abort;
     private int received;
@@ -15,7 +20,8 @@ final class Signals {
     private Optional<Started.Begun> run = Optional.empty();
 
     /// @param abort ends the process, while no change has begun
-    Signals(Output output, Runnable abort) {
+    Signals(Host host, Output output, Runnable abort) {
+        this.host = host;
         this.output = output;
         this.abort = abort;
     }
@@ -53,6 +59,13 @@ final class Signals {
     synchronized boolean beginChange() {
         changing |= received == 0;
         return received == 0;
+    }
+
+    /// Keeps the process from being suspended, because it couldn't close a node's log then.
+    ///
+    /// @return ends that
+    Runnable whileReadingLogs() {
+        return host.onSuspend(() -> output.warn(STAYS));
     }
 
     synchronized void follow(Started.Begun begun) {

@@ -21,6 +21,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -211,6 +212,24 @@ class CommandRunsTest {
                 .json("reload --mount auth/corp --yes")
                 .ends(0)
                 .says("still waits for the server’s answer");
+    }
+
+    @Test
+    void ctrlZIsIgnoredOnlyWhileARunReadsLogs() {
+        CommandUser user = at(Flavour.VAULT_2_0, BadDay.ALL_WELL);
+        String reload = "reload --mount auth/corp --yes";
+        AtomicInteger suspended = new AtomicInteger();
+
+        user.suspendsAt(" has begun", suspended::incrementAndGet)
+                .run(reload + " --logs")
+                .ends(0)
+                .says("Ctrl+Z is ignored");
+        assertEquals(0, suspended.get());
+        user.suspendsAt("reseat-run/1", suspended::incrementAndGet)
+                .json(reload + " --logs")
+                .ends(0);
+        user.suspendsAt(" has begun", suspended::incrementAndGet).run(reload).ends(0);
+        assertEquals(2, suspended.get());
     }
 
     @Test

@@ -34,6 +34,7 @@ final class CommandUser {
     private Optional<Deque<String>> answers = Optional.empty();
     private Consumer<String> reader = _ -> {};
     private Runnable signal = () -> {};
+    private volatile Optional<Runnable> suspend = Optional.empty();
 
     /// The end of a command.
     record Result(int code, String out, String err) {
@@ -106,6 +107,20 @@ final class CommandUser {
     /// Presses Ctrl+C when a line with this text is printed.
     CommandUser interruptsAt(String text) {
         return interruptsAt(text, 1);
+    }
+
+    /// Presses Ctrl+Z at the first line that contains a text.
+    ///
+    /// @param suspended runs if the command lets that happen
+    CommandUser suspendsAt(String text, Runnable suspended) {
+        reader =
+                line -> {
+                    if (line.contains(text)) {
+                        reader = _ -> {};
+                        suspend.orElse(suspended).run();
+                    }
+                };
+        return this;
     }
 
     CommandUser interruptsAt(String text, int times) {
@@ -183,6 +198,12 @@ final class CommandUser {
         @Override
         public void onSignal(Runnable handler) {
             signal = handler;
+        }
+
+        @Override
+        public Runnable onSuspend(Runnable handler) {
+            suspend = Optional.of(handler);
+            return () -> suspend = Optional.empty();
         }
 
         @Override
