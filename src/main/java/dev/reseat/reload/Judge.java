@@ -59,7 +59,7 @@ final class Judge {
                             + " restarted all plugins after this error: "
                             + cell.log().cause());
         }
-        if (lags(node, cell, step)) {
+        if (facts.lags(step.number(), node, cell)) {
             return new CellState.Reloading();
         }
         CellState state = byAnswer(planned, node, cell, step, how);
@@ -73,10 +73,6 @@ final class Judge {
     /// failed shows the new build and responds afterwards. The line names no path, so it counts for each mount of the step.
     boolean coreRestarted(Cell cell) {
         return rules >= 11 && cell.log().coreRestarted() && !plan.traits().tuneRestartsStandbys();
-    }
-
-    private boolean lags(int node, Cell cell, Step step) {
-        return facts.lags(step.number(), node) && !cell.changed();
     }
 
     /// Adds the cause from the node's own log.
@@ -330,7 +326,7 @@ final class Judge {
         if (seen == null || !cell.trouble().isEmpty() || !told) {
             return new CellState.NotSeen(cell.trouble().isEmpty() ? why : cell.trouble());
         }
-        if (lags(place.node(), cell, step)) {
+        if (facts.lags(step.number(), place.node(), cell)) {
             return new CellState.NotSeen(LAGS);
         }
         if (failed(seen)) {

@@ -308,9 +308,9 @@ public final class ReloadRun {
                 && cell.runsAnotherThan(plan.mounts().get(place.mount()).expectation());
     }
 
-    /// Returns true if a standby hasn't shown that it has received the reload of a mount, by raft's index or by a new build.
+    /// Returns true if a standby hasn't shown that it has received the reload of a mount.
     boolean lags(CellRef place) {
-        return facts.lags(stepOf(place), place.node()) && !cells.at(place).changed();
+        return facts.lags(stepOf(place), place.node(), cells.at(place));
     }
 
     /// Returns true if a mount answers again, but its server can't write for it until another node is active.

@@ -115,7 +115,7 @@ final class RunFold {
                         .withAll(
                                 plan.steps().get(event.step()).mounts(),
                                 (_, n, cell) ->
-                                        n != event.node() || cell.changed()
+                                        n != event.node()
                                                 ? cell
                                                 : event.reached()
                                                         ? cell.beforeReceipt()

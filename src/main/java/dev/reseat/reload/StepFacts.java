@@ -69,6 +69,13 @@ record StepFacts(
         return failures.getOrDefault(step, NamedFailures.NONE);
     }
 
+    /// Returns true if a standby hasn't shown that it has received a step. A new build shows that only where the active node told no
+    /// index, because somebody else's reload can start it too.
+    boolean lags(int step, int node, Cell cell) {
+        ReloadEvent.RaftChecked lag = lagging.get(new AtNode(step, node));
+        return lag != null && (lag.index() > 0 || !cell.changed());
+    }
+
     boolean lags(int step, int node) {
         return lagging.containsKey(new AtNode(step, node));
     }

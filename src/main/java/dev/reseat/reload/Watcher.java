@@ -39,9 +39,6 @@ final class Watcher {
     /// Time for which a standby's log stays open after its last probe. A failed reload lets the probe pass, and is logged next.
     private static final Duration LAST_LINE = Duration.ofMillis(250);
 
-    /// A standby that is still behind after this time is recorded as lagging.
-    private static final Duration LAG = Duration.ofSeconds(1);
-
     private static final Duration MOMENT = Duration.ofMillis(5);
     private static final Duration GLANCE = Duration.ofMillis(20);
 
@@ -67,9 +64,6 @@ final class Watcher {
     private final Patience patience = new Patience();
     private final Set<Integer> probedSinceTheEnd = ConcurrentHashMap.newKeySet();
     private final Set<Integer> probedAgain = ConcurrentHashMap.newKeySet();
-
-    /// Null before the answer, and at the node that gave it.
-    private volatile @Nullable RaftWait raft;
 
     Watcher(
             Cluster cluster,
@@ -254,36 +248,59 @@ final class Watcher {
     ///
     /// @param logging true while lines of this node may still arrive
     void follow(BooleanSupplier watching, Supplier<Duration> answered, BooleanSupplier logging) {
+        if (step.mounts().isEmpty()) {
+            return;
+        }
+        for (Duration pause = SHORTEST;
+                watching.getAsBoolean() && !(state() instanceof StepState.Ended);
+                pause = longer(pause)) {
+            reader.nextRound();
+            step.mounts().stream().filter(mount -> planned(mount).changes()).forEach(reader::read);
+            awaitAnswer(pause);
+        }
+        if (!(state() instanceof StepState.Ended ended)) {
+            step.mounts().forEach(this::watchNoMore);
+        } else if (ended.touched()) {
+            decideAll(ended, answered.get(), watching, logging);
+        }
+    }
+
+    private void decideAll(
+            StepState.Ended ended,
+            Duration answered,
+            BooleanSupplier watching,
+            BooleanSupplier logging) {
+        ReloadArrival arrival = new ReloadArrival(cluster, recorder, clock, step, node, answered);
         List<Integer> open = new ArrayList<>(step.mounts());
         Duration pause = SHORTEST;
-        while (watching.getAsBoolean()
-                && !open.isEmpty()
-                && !(state() instanceof StepState.Ended)) {
-            reader.nextRound();
-            open.stream().filter(mount -> planned(mount).changes()).forEach(reader::read);
-            awaitAnswer(pause);
-            pause = longer(pause);
-        }
-        if (state() instanceof StepState.Ended ended) {
-            if (ended.answer() instanceof Answer.Refused) {
+        while (!open.isEmpty()) {
+            if (!watching.getAsBoolean()) {
+                open.forEach(this::watchNoMore);
                 return;
             }
-            if (!asked() && !open.isEmpty() && !(ended.answer() instanceof Answer.Lost)) {
-                raft = raftWait(answered.get());
+            if (asked() && ended.answer() instanceof Answer.Done) {
+                // A probe only proves a restart that was logged before it.
+                awaitLines(
+                        answered,
+                        LINE,
+                        logging,
+                        m -> planned(m).changes() || cell(m).log().namesRestart());
             }
-            pause = SHORTEST;
-            while (watching.getAsBoolean() && !open.isEmpty()) {
-                open.removeAll(round(open, ended, answered.get(), logging));
-                if (reader.mayBeFormer()) {
-                    return;
-                }
-                if (!open.isEmpty()) {
-                    pause = rest(pause);
-                }
+            arrival.check();
+            boolean early = !arrival.begun();
+            open.removeAll(round(open, ended, arrival));
+            if (reader.mayBeFormer()) {
+                return;
+            }
+            if (!open.isEmpty() && early) {
+                arrival.await(pause);
+                pause = arrival.begun() ? SHORTEST : longer(pause);
+            } else if (!open.isEmpty()) {
+                clock.pause(pause);
+                pause = longer(pause);
             }
         }
-        open.forEach(this::watchNoMore);
-        if (!asked() && open.isEmpty()) {
+        if (!asked()) {
             probeWhileBusy(watching);
             awaitLastLines(logging);
         }
@@ -301,79 +318,23 @@ final class Watcher {
         }
     }
 
-    /// Pauses between two rounds, and returns the next pause.
-    private Duration rest(Duration pause) {
-        RaftWait wait = raft;
-        if (wait == null || wait.begun()) {
-            clock.pause(pause);
-            return longer(pause);
-        }
-        wait.pause(pause);
-        return wait.begun() ? SHORTEST : longer(pause);
-    }
-
     private static Duration longer(Duration pause) {
         return Collections.min(List.of(pause.multipliedBy(3).dividedBy(2), LONGEST));
     }
 
-    /// A standby reloads a list one mount after the other, and may begin only now. So it gets the time that the active node took for all
-    /// mounts but the last.
-    private RaftWait raftWait(Duration answered) {
-        int mounts = step.mounts().size();
-        Duration others = recorder.run().facts().took().dividedBy(mounts).multipliedBy(mounts - 1L);
-        return new RaftWait(
-                cluster,
-                clock,
-                step.asked(),
-                recorder.run().nodes().get(node).asked(),
-                answered,
-                RaftWait.START.plus(others));
-    }
-
     /// Looks at each open mount once, and returns those that are decided.
-    private Set<Integer> round(
-            List<Integer> open, StepState.Ended ended, Duration answered, BooleanSupplier logging) {
+    private Set<Integer> round(List<Integer> open, StepState.Ended ended, ReloadArrival arrival) {
         reader.nextRound();
-        if (asked() && ended.answer() instanceof Answer.Done) {
-            // A probe only proves a restart that was logged before it.
-            awaitLines(
-                    answered,
-                    LINE,
-                    logging,
-                    m -> planned(m).changes() || cell(m).log().namesRestart());
-        }
-        checkRaft(answered);
         Set<Integer> decided = ConcurrentHashMap.newKeySet();
         sweep.each(
                 open,
                 mount -> {
-                    if (decide(mount, ended, answered)) {
+                    if (decide(mount, ended, arrival)) {
                         reader.test(mount);
                         decided.add(mount);
                     }
                 });
         return decided;
-    }
-
-    /// Records that this standby lags, again if it has logged a restart meanwhile, and that it has caught up.
-    private void checkRaft(Duration answered) {
-        RaftWait wait = raft;
-        if (wait == null) {
-            return;
-        }
-        boolean logged =
-                step.mounts().stream()
-                        .anyMatch(m -> !cell(m).changed() && cell(m).log().namesRestart());
-        wait.look();
-        boolean reached = wait.applied().isPresent();
-        if (reached ? lags() : passed(answered, LAG) && (!lags() || logged)) {
-            recorder.record((n, at) ->
-                    new ReloadEvent.RaftChecked(n, at, step.number(), node, wait.goal(), reached));
-        }
-    }
-
-    private boolean passed(Duration since, Duration time) {
-        return clock.elapsed().minus(since).compareTo(time) > 0;
     }
 
     /// A probe that had to wait shows that this standby is slower than the active node. The old processes of a list may then have
@@ -423,7 +384,7 @@ final class Watcher {
     }
 
     /// Reads one mount, and probes it if that can decide it. Returns true once nothing more is awaited for it here.
-    private boolean decide(int mount, StepState.Ended ended, Duration answered) {
+    private boolean decide(int mount, StepState.Ended ended, ReloadArrival arrival) {
         MountReading seen = reader.read(mount);
         if (seen instanceof MountReading.Own own && planned(mount).isNot(own)) {
             giveUp(mount, ANOTHER);
@@ -431,8 +392,8 @@ final class Watcher {
         }
         Answer answer = recorder.run().activeChanged() ? STARTED : ended.answer();
         Duration grace = grace(answer);
-        boolean late = late(answered, grace);
-        boolean conclusive = conclusive(mount, seen, answer) && heard(mount, answered);
+        boolean late = arrival.late(grace);
+        boolean conclusive = conclusive(mount, seen, answer) && arrival.counts(cell(mount));
         if (!late && !(conclusive && probedSinceTheEnd.add(mount))) {
             return false;
         }
@@ -475,30 +436,6 @@ final class Watcher {
 
     private boolean settled(int mount) {
         return recorder.run().cells().at(mount, node).state().settled();
-    }
-
-    /// Returns false while another node may not have begun the reload. A line of its log doesn't tell, because somebody else's reload
-    /// causes the same.
-    private boolean heard(int mount, Duration answered) {
-        RaftWait wait = raft;
-        return asked()
-                || cell(mount).changed()
-                || (wait == null ? passed(answered, HEARD) : wait.begun());
-    }
-
-    /// A standby's time limit runs from the moment at which it had the reload.
-    private boolean late(Duration answered, Duration grace) {
-        RaftWait wait = raft;
-        if (wait == null) {
-            return passed(answered, grace);
-        }
-        return wait.applied()
-                .map(applied -> wait.begun() && passed(applied, grace))
-                .orElseGet(() -> lags() && passed(answered, wait.behind() ? LATE : grace));
-    }
-
-    private boolean lags() {
-        return recorder.run().facts().lags(step.number(), node);
     }
 
     private static Duration grace(Answer answer) {

@@ -52,6 +52,15 @@ class LaggingStandbyTest {
         return stage.clock.elapsed().toMillis();
     }
 
+    /// The time of the late standby's last probe, in milliseconds.
+    private long probedAt() {
+        return stage.journal.events(ReloadEvent.Probed.class).stream()
+                .filter(e -> e.place().node() == 1)
+                .mapToLong(e -> Duration.between(Example.START, e.at()).toMillis())
+                .max()
+                .orElseThrow();
+    }
+
     private static boolean after(@Nullable Duration since, long millis) {
         return since != null && since.toMillis() >= millis;
     }
@@ -78,7 +87,7 @@ class LaggingStandbyTest {
         ReloadRun run = stage.run(lagging(plan, 9_000), plan);
 
         assertTrue(run.verdict().orElseThrow().confirmed());
-        assertTrue(now() < 9_000 + 250 + RaftWait.START.toMillis() + 1, "no pause overshoots");
+        assertTrue(probedAt() <= 9_250 + RaftWait.START.toMillis(), "no pause overshoots");
     }
 
     @Test
@@ -88,7 +97,7 @@ class LaggingStandbyTest {
         ReloadRun run = stage.run(lagging(plan, 0), plan);
 
         assertTrue(run.verdict().orElseThrow().confirmed());
-        assertTrue(now() <= RaftWait.START.toMillis() + 20, now() + " ms");
+        assertTrue(probedAt() < RaftWait.START.toMillis() + 100, probedAt() + " ms");
         assertEquals(List.of(), stage.journal.events(ReloadEvent.RaftChecked.class));
     }
 
@@ -128,6 +137,28 @@ class LaggingStandbyTest {
 
         assertEquals(Verdict.Detail.UNCONFIRMED, verdict.detail());
         assertTrue(verdict.sentence().startsWith("bao-1 couldn’t be checked."), verdict::sentence);
+    }
+
+    @Test
+    void aNewBuildThatSomebodyElseStartedThereDoesNotEndTheWait() throws Exception {
+        ReloadPlan plan = SimulatedRun.global(1);
+        ScriptedCluster cluster =
+                stage.cluster(plan)
+                        .raft(node -> position(node, 4_000))
+                        .probes((node, _, since) ->
+                                node.equals(LATE) && after(since, 4_300) ? DOWN : SERVES);
+
+        assertInstanceOf(CellState.Down.class, stage.run(cluster, plan).cells().at(0, 1).state());
+    }
+
+    @Test
+    void aMoveThatShowsAtOnceWaitsForNothing() throws Exception {
+        ReloadPlan plan = SimulatedRun.global(1);
+
+        ReloadRun run = stage.run(stage.cluster(plan).raft(node -> position(node, 0)), plan);
+
+        assertEquals(Word.VERIFIED, SimulatedRun.word(run));
+        assertTrue(probedAt() < 100, probedAt() + " ms");
     }
 
     @Test

@@ -177,9 +177,9 @@ class LogProofTest {
         cluster.allowLogs(true);
         // The other standby is later, and lends its thread to the line.
         cluster.probes((node, _, since) -> {
-            if (since != null && node.equals("bao-2")) {
+            if (since != null && node.equals("bao-1")) {
                 stage.clock.pause(Duration.ofMillis(100));
-                cluster.log("bao-1", coreRestart());
+                cluster.log("bao-2", coreRestart());
             }
             return new Probe.Serves();
         });
@@ -187,7 +187,7 @@ class LogProofTest {
         ReloadRun run = stage.run(cluster, plan);
 
         assertEquals(Word.PARTIAL, SimulatedRun.word(run));
-        assertInstanceOf(CellState.Failed.class, run.cells().at(0, 1).state());
+        assertInstanceOf(CellState.Failed.class, run.cells().at(0, 2).state());
     }
 
     @Test
