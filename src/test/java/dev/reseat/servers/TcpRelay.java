@@ -92,7 +92,12 @@ public final class TcpRelay {
         }
         ServerSocket opened = Await.value("port " + port + " is free", PATIENCE, this::bound);
         door = opened;
-        Thread.ofVirtual().start(() -> accept(opened));
+        start(() -> accept(opened));
+    }
+
+    /// Virtual threads would wait behind a test's busy ones, and raft elects another leader after half a second.
+    private static void start(Runnable task) {
+        Thread.ofPlatform().daemon().start(task);
     }
 
     private @Nullable ServerSocket bound() {
@@ -123,7 +128,7 @@ public final class TcpRelay {
         while (!at.isClosed()) {
             try {
                 Socket client = at.accept();
-                Thread.ofVirtual().start(() -> join(client));
+                start(() -> join(client));
             } catch (IOException e) {
                 return;
             }
@@ -134,7 +139,7 @@ public final class TcpRelay {
         try {
             Line line = new Line(client, new Socket(InetAddress.getByAddress(LOOPBACK), target));
             lines.add(line);
-            Thread.ofVirtual().start(() -> copy(line, true));
+            start(() -> copy(line, true));
             copy(line, false);
         } catch (IOException e) {
             end(client);
