@@ -79,7 +79,7 @@ final class StoredJson {
             MAPPER.readTree(
                     """
                     {
-                      "origin": {"cluster": "", "unlisted": "", "by": "", "note": "", "kubernetes": null, "clusterId": ""},
+                      "origin": {"cluster": "", "unlisted": "", "by": "", "note": "", "kubernetes": null, "clusterId": "", "bastion": ""},
                       "choice": {"nodes": [], "version": null, "byBatch": false, "pinning": "KEEP", "earlier": []},
                       "mounts": {"accessor": "", "pinned": "", "overridesPin": false, "testRead": null},
                       "nodes": {"needsRestart": false, "sharing": 0},

@@ -4,6 +4,7 @@ import dev.reseat.vault.HiddenCharacters;
 import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.PlannedRequest;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /// Formats a request for pasting elsewhere. The token and the values of a registration are always variables. Commands pass
@@ -22,6 +23,18 @@ public sealed interface CopyAs permits PosixShell, PowerShell {
     ///
     /// @param program `vault` or `bao`
     String cli(String program, PlannedRequest wire, NodeAddress node);
+
+    /// Formats a request so that it reaches a node of a plan, also through the plan's tunnel.
+    static String reaching(
+            ReloadPlan plan, NodeAddress node, Function<NodeAddress, String> request) {
+        String bastion = plan.origin().bastion();
+        return PodCommands.of(plan)
+                .map(pods -> pods.forwarded(node, request))
+                .orElseGet(() ->
+                        bastion.isEmpty()
+                                ? request.apply(node)
+                                : new BastionCommands(bastion).forwarded(node, request));
+    }
 
     /// Formats the request line, headers and body as they are sent, without the token.
     static String http(PlannedRequest wire) {

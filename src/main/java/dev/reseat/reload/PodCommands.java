@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 /// Formats `kubectl` commands for the user to paste into a POSIX shell.
 public record PodCommands(Tunnel.Kubernetes tunnel) {
     /// An unusual port, so that a pasted request doesn't go into a forward that is open already.
-    private static final int LOCAL_PORT = 18_200;
+    static final int LOCAL_PORT = 18_200;
 
     /// Empty unless the plan's cluster is reached through Kubernetes.
     public static Optional<PodCommands> of(ReloadPlan plan) {

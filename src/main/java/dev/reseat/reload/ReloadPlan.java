@@ -46,6 +46,7 @@ public record ReloadPlan(
     /// @param note what the user wrote for the report, such as a ticket; may be empty
     /// @param kubernetes null unless the cluster is reached through Kubernetes
     /// @param clusterId the server's `cluster_id`; empty if unknown, and in plans of earlier releases
+    /// @param bastion the SSH host through which the cluster is reached; empty for none, and in plans of earlier releases
     public record Origin(
             Instant madeAt,
             String connection,
@@ -57,7 +58,8 @@ public record ReloadPlan(
             String by,
             String note,
             Tunnel.@Nullable Kubernetes kubernetes,
-            String clusterId) {
+            String clusterId,
+            String bastion) {
 
         public Origin(
                 Instant madeAt,
@@ -80,6 +82,7 @@ public record ReloadPlan(
                     by,
                     note,
                     null,
+                    "",
                     "");
         }
 
@@ -134,7 +137,8 @@ public record ReloadPlan(
                         o.by(),
                         note.strip(),
                         o.kubernetes(),
-                        o.clusterId());
+                        o.clusterId(),
+                        o.bastion());
         return with(noted, interrupted, checks);
     }
 

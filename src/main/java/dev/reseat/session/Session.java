@@ -22,7 +22,6 @@ import dev.reseat.vault.ClusterSnapshot;
 import dev.reseat.vault.FailedReloads;
 import dev.reseat.vault.MountPath;
 import dev.reseat.vault.TestRead;
-import dev.reseat.vault.Tunnel;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -208,10 +207,7 @@ public final class Session {
                                 connection.address(),
                                 connection.cluster().readOnly(),
                                 connection.cluster().entry(),
-                                connection.cluster().tunnel().orElse(null)
-                                                instanceof Tunnel.Kubernetes k
-                                        ? k
-                                        : null,
+                                connection.cluster().tunnel().orElse(null),
                                 connection.identity().id()));
         return connection.unmarked().isEmpty()
                 ? plan

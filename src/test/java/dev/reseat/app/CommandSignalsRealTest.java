@@ -78,6 +78,12 @@ class CommandSignalsRealTest {
                             .toList());
             assertEquals("UNFINISHED", run.at("/verdict/detail").asString(), shell::printed);
             assertTrue(shell.printed().contains("reseat reload --continue"), shell::printed);
+            // The kubeconfig's current context may be another when the command is pasted.
+            assertTrue(
+                    shell.printed()
+                            .contains(
+                                    "--kube-context staging --kube-namespace vault --namespace /"),
+                    shell::printed);
             kubernetes.user().awaitNoneRunning();
         }
     }

@@ -394,7 +394,8 @@ class StoredJsonTest {
                         "",
                         "",
                         new Tunnel.Kubernetes("prod", "vault", "bao-0"),
-                        "cluster-id"),
+                        "cluster-id",
+                        "jump"),
                 p.interrupted(),
                 p.checks());
     }

@@ -46,14 +46,14 @@ public final class Planner {
     /// @param name the user's name for it
     /// @param readOnly true if it sends no request that changes the server
     /// @param entry the address through which the cluster is read now
-    /// @param kubernetes null unless the cluster is reached through Kubernetes
+    /// @param tunnel null if the cluster is reached directly
     /// @param clusterId empty if unknown
     public record Destination(
             String name,
             NodeAddress address,
             boolean readOnly,
             NodeAddress entry,
-            Tunnel.@Nullable Kubernetes kubernetes,
+            @Nullable Tunnel tunnel,
             String clusterId) {
         public Destination(String name, NodeAddress address, boolean readOnly) {
             this(name, address, readOnly, address, null, "");
@@ -137,8 +137,9 @@ public final class Planner {
                                 ExpectedNodes.unlisted(snapshot, choice.scope()),
                                 snapshot.token().known().map(TokenFacts::displayName).orElse(""),
                                 "",
-                                connection.kubernetes(),
-                                connection.clusterId()),
+                                connection.tunnel() instanceof Tunnel.Kubernetes pods ? pods : null,
+                                connection.clusterId(),
+                                connection.tunnel() instanceof Tunnel.Ssh ssh ? ssh.bastion() : ""),
                         choice,
                         cut.mounts(),
                         nodes,

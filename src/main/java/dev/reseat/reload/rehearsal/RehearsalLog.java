@@ -54,7 +54,8 @@ final class RehearsalLog implements AutoCloseable {
                                 from.by(),
                                 "",
                                 from.kubernetes(),
-                                from.clusterId()),
+                                from.clusterId(),
+                                from.bastion()),
                         new ReloadChoice(
                                 new ReloadTarget.Rehearsal(
                                         change.type(), change.plugin(), change.to(), mount.path()),

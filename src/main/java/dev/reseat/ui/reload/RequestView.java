@@ -1,7 +1,6 @@
 package dev.reseat.ui.reload;
 
 import dev.reseat.reload.CopyAs;
-import dev.reseat.reload.PodCommands;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.Step;
 import dev.reseat.ui.kit.PanelWidgets;
@@ -10,7 +9,7 @@ import dev.reseat.ui.kit.Visibility;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.vault.NodeAddress;
 import java.util.List;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.function.Function;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -102,10 +101,7 @@ public final class RequestView extends VBox {
     }
 
     private String command(Step step, Function<NodeAddress, String> request) {
-        return Optional.ofNullable(plan)
-                .flatMap(PodCommands::of)
-                .map(pods -> pods.forwarded(step.asked(), request))
-                .orElseGet(() -> request.apply(step.asked()));
+        return CopyAs.reaching(Objects.requireNonNull(plan), step.asked(), request);
     }
 
     private void item(String id, String title, Function<Step, String> as) {

@@ -10,15 +10,25 @@ import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
+import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.ReloadTarget.CatalogEntry;
+import dev.reseat.reload.plan.Planner;
 import dev.reseat.ui.window.Headless;
 import dev.reseat.ui.window.Toolkit;
+import dev.reseat.vault.Assessment;
+import dev.reseat.vault.ClusterSnapshot;
+import dev.reseat.vault.MountPath;
+import dev.reseat.vault.Node;
+import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.PluginType;
+import dev.reseat.vault.Tunnel;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
+import javafx.scene.input.Clipboard;
 import org.junit.jupiter.api.Test;
 
 @Headless
@@ -44,6 +54,49 @@ class RequestViewTest {
                 menu(false));
         assertEquals("curl command for PowerShell", menu(true).getFirst());
         assertEquals(menu(false), menu(true).subList(3, 8));
+    }
+
+    @Test
+    void aCopiedCommandDoesNotTakeTheLoopbackOfAnSshHostForThisComputer() {
+        assertTrue(
+                copiedThrough("ada@jump:2222", "https://bao-0:8200")
+                        .startsWith("# Run this on ada@jump:2222,"));
+
+        String copied = copiedThrough("ada@jump:2222", "http://127.0.0.1:8200");
+
+        assertTrue(
+                copied.contains("ssh -N -L '18200:127.0.0.1:8200' 'ssh://ada@jump:2222'"), copied);
+        assertTrue(
+                copied.endsWith("'http://127.0.0.1:18200/v1/sys/plugins/reload/backend'"), copied);
+    }
+
+    private static String copiedThrough(String bastion, String address) {
+        NodeAddress at = new NodeAddress(address);
+        ClusterSnapshot direct = SampleCluster.reachable();
+        ClusterSnapshot behind =
+                direct.withNodes(
+                        direct.nodes()
+                                .map(all ->
+                                        all.stream()
+                                                .map(n ->
+                                                        n.active() ? n.routed(at, Node.Way.OWN) : n)
+                                                .toList()));
+        ReloadPlan plan =
+                Plans.planner(InstantSource.system())
+                        .plan(
+                                Assessment.of(behind),
+                                new ReloadChoice(
+                                        new ReloadTarget.OfMounts(List.of(MountPath.auth("corp"))),
+                                        ReloadScope.LOCAL,
+                                        Pace.CAREFUL),
+                                new Planner.Destination(
+                                        "prod", at, false, at, new Tunnel.Ssh(bastion), ""));
+        return Toolkit.on(() -> {
+            RequestView view = new RequestView("r", false);
+            view.show(plan);
+            ((MenuButton) view.lookup("#reload-copy")).getItems().getFirst().fire();
+            return Clipboard.getSystemClipboard().getString();
+        });
     }
 
     @Test
