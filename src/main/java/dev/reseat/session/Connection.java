@@ -4,6 +4,7 @@ import dev.reseat.profile.ClusterIdentity;
 import dev.reseat.profile.ClusterMemory;
 import dev.reseat.profile.Remembered;
 import dev.reseat.profile.SavedConnection;
+import dev.reseat.reload.Journal;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.vault.Cluster;
 import dev.reseat.vault.Namespace;
@@ -90,6 +91,12 @@ public record Connection(
         return cluster.tunnel()
                 .filter(Tunnel.Kubernetes.class::isInstance)
                 .map(Tunnel.Kubernetes.class::cast);
+    }
+
+    /// Returns the origin that a run on this connection has in the history.
+    public Journal.Where where() {
+        return new Journal.Where(
+                name, address.value(), cluster.namespace(), kubernetes().orElse(null));
     }
 
     /// Returns what the user has said about this cluster.

@@ -193,7 +193,7 @@ public final class JournaledRuns implements Runs, RunHistory, AutoCloseable {
                                         plan,
                                         change ->
                                                 RegisteredVariables.has(
-                                                        this, plan.origin().address(), change),
+                                                        this, Journal.Where.of(plan), change),
                                         publish));
     }
 
@@ -238,7 +238,7 @@ public final class JournaledRuns implements Runs, RunHistory, AutoCloseable {
         try {
             List<Journal.Summary> there =
                     recent(RECALLED).stream()
-                            .filter(row -> row.where().address().equals(on.address().value()))
+                            .filter(row -> row.where().sharesCluster(on.where()))
                             .toList();
             runs(there)
                     .filter(run -> on.reaches(run.plan()))

@@ -16,12 +16,12 @@ final class RegisteredVariables {
 
     private RegisteredVariables() {}
 
-    /// Returns true if the newest registration of this build at an address named variables. Blocks.
-    static boolean has(RunHistory history, String address, PluginChange change) {
+    /// Returns true if the newest registration of this build on a cluster named variables. Blocks.
+    static boolean has(RunHistory history, Journal.Where where, PluginChange change) {
         try {
             List<Journal.Summary> here =
                     history.recent(RUNS).stream()
-                            .filter(r -> r.where().address().equals(address))
+                            .filter(r -> r.where().sharesCluster(where))
                             .toList();
             return history.runs(here)
                     .filter(run -> run.verdict().filter(Verdict::good).isPresent())

@@ -1,5 +1,6 @@
 package dev.reseat.session;
 
+import dev.reseat.reload.Journal;
 import dev.reseat.reload.Plurals;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.rehearsal.PluginChange;
@@ -14,13 +15,17 @@ import java.util.Optional;
 public record Rehearsed(Subject subject, RehearsalResult result, boolean running) {
     /// The versions that a plan starts, and where.
     ///
+    /// @param place as [Journal.Where#place()]
     /// @param cluster the name that it gives itself, because the same address can lead elsewhere
     public record Subject(
-            List<PluginChange> changes, String address, String cluster, Namespace namespace) {
+            List<PluginChange> changes, String place, String cluster, Namespace namespace) {
         static Subject of(ReloadPlan plan) {
             ReloadPlan.Origin o = plan.origin();
             return new Subject(
-                    PluginChange.startedBy(plan), o.address(), o.cluster(), o.namespace());
+                    PluginChange.startedBy(plan),
+                    Journal.Where.of(plan).place(),
+                    o.cluster(),
+                    o.namespace());
         }
     }
 
@@ -36,7 +41,7 @@ public record Rehearsed(Subject subject, RehearsalResult result, boolean running
     /// Returns true if its results count for a plan, which may have only some of its versions.
     boolean countsFor(ReloadPlan plan) {
         Subject other = Subject.of(plan);
-        return subject.address().equals(other.address())
+        return subject.place().equals(other.place())
                 && subject.cluster().equals(other.cluster())
                 && subject.namespace().equals(other.namespace());
     }

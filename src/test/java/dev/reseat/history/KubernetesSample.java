@@ -3,13 +3,13 @@ package dev.reseat.history;
 import dev.reseat.reload.ReloadPlan;
 import tools.jackson.databind.node.ObjectNode;
 
-/// Turns a plan of [Samples] into one that was made through Kubernetes.
-final class KubernetesSample {
-    static final String ADDRESS = "https://bao.secrets.svc:8200";
+/// Turns a plan into one that was made through Kubernetes.
+public final class KubernetesSample {
+    private static final String ADDRESS = "https://bao.secrets.svc:8200";
 
     private KubernetesSample() {}
 
-    static ReloadPlan in(String context, ReloadPlan plan) {
+    public static ReloadPlan in(String context, ReloadPlan plan) {
         ObjectNode json = StoredJson.tree(plan);
         json.withObject("origin")
                 .put("address", ADDRESS)

@@ -32,8 +32,9 @@ class RegisteredVariablesTest {
             new JournaledRuns(
                     () -> journal, new FakeClock(), Runnable::run, new MemoryThrowAwayMounts());
 
-    /// Records a registration, and returns its address.
-    private String registered(List<String> variables, Verdict.Word word) throws JournalException {
+    /// Records a registration, and returns its origin.
+    private Journal.Where registered(List<String> variables, Verdict.Word word)
+            throws JournalException {
         CatalogEntry entry =
                 new CatalogEntry(
                         PluginType.SECRET, "docs", Plans.NEW, false, "docs", 0, variables, "");
@@ -47,18 +48,22 @@ class RegisteredVariablesTest {
                             1, Example.START, new Verdict(word, "", ""), Verdicts.RULES),
                     true);
         }
-        return plan.origin().address();
+        return Journal.Where.of(plan);
     }
 
     @Test
     void theyCountForThatBuildAtThatAddress() throws JournalException {
-        String address = registered(List.of("HTTPS_PROXY"), Verdict.Word.VERIFIED);
-        assertTrue(RegisteredVariables.has(history, address, CHANGE));
-        assertFalse(RegisteredVariables.has(history, "https://other.example.com", CHANGE));
+        Journal.Where where = registered(List.of("HTTPS_PROXY"), Verdict.Word.VERIFIED);
+        assertTrue(RegisteredVariables.has(history, where, CHANGE));
         assertFalse(
                 RegisteredVariables.has(
                         history,
-                        address,
+                        new Journal.Where("", "https://other.example.com", where.namespace()),
+                        CHANGE));
+        assertFalse(
+                RegisteredVariables.has(
+                        history,
+                        where,
                         new PluginChange(PluginType.SECRET, "docs", Plans.NEW, Plans.OLD)));
     }
 

@@ -1,8 +1,16 @@
 package dev.reseat.session;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.fakes.Example;
+import dev.reseat.fakes.Plans;
+import dev.reseat.history.KubernetesSample;
+import dev.reseat.reload.Pace;
 import dev.reseat.reload.PlannedNode;
+import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.rehearsal.PluginChange;
 import dev.reseat.reload.rehearsal.RehearsalResult;
 import dev.reseat.reload.rehearsal.RehearsalResult.Outcome;
@@ -55,5 +63,14 @@ class RehearsedTest {
                         new RehearsalResult.CannotTell("no answer"),
                         new RehearsalResult.Awaited()));
         assertEquals(Optional.of("The rehearsal has no result for any node."), doubt());
+    }
+
+    @Test
+    void aRehearsalDoesNotCountInAnotherKubernetesContext() {
+        ReloadPlan plan = Plans.changing(Example.BAO_2_7, ReloadScope.LOCAL, Pace.CAREFUL, 1);
+        Rehearsed inTest = Rehearsed.begun(KubernetesSample.in("test", plan));
+
+        assertTrue(inTest.countsFor(KubernetesSample.in("test", plan)));
+        assertFalse(inTest.countsFor(KubernetesSample.in("prod", plan)));
     }
 }

@@ -19,7 +19,6 @@ import dev.reseat.ui.text.VerdictBadge;
 import dev.reseat.vault.MountPath;
 import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.PluginBuild;
-import dev.reseat.vault.Tunnel;
 import java.util.List;
 import java.util.Optional;
 
@@ -100,8 +99,7 @@ final class MountHistory extends BackgroundQuery<MountHistory.Told> {
                             Optional.of(Touched.plugin(address, p.type(), p.name()));
                     case DetailsTarget.OfNode _ -> node.map(n -> Touched.node(address, n));
                 };
-        return item.map(
-                each -> each.in(on.kubernetes().map(Tunnel.Kubernetes::context).orElse("")));
+        return item.map(each -> each.in(on.where().context()));
     }
 
     private Told read(Touched what) {

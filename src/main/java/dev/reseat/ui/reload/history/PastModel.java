@@ -154,23 +154,15 @@ public final class PastModel implements OpenedRun {
         return connection
                 .get()
                 .filter(c ->
-                        where.sharesCluster(origin(c))
+                        where.sharesCluster(c.where())
                                 && where.namespace().equals(c.cluster().namespace()))
                 .isPresent();
-    }
-
-    private static Journal.Where origin(Connection c) {
-        return new Journal.Where(
-                c.name(),
-                c.address().value(),
-                c.cluster().namespace(),
-                c.kubernetes().orElse(null));
     }
 
     /// Returns what the list shows. Leaves out practice beside other runs, unless the window is connected to a practice cluster.
     Told listed(Told all) {
         boolean practicing =
-                connection.get().map(PastModel::origin).filter(RunFacts::practiced).isPresent();
+                connection.get().map(Connection::where).filter(RunFacts::practiced).isPresent();
         List<Journal.Summary> others =
                 all.runs().stream().filter(r -> !RunFacts.practiced(r.where())).toList();
         return practicing || others.isEmpty() ? all : new Told(all.read(), others, all.trouble());
