@@ -19,6 +19,7 @@ import dev.reseat.reload.rehearsal.PluginChange;
 import dev.reseat.session.Aftermath;
 import dev.reseat.session.Approval;
 import dev.reseat.session.Choices;
+import dev.reseat.session.Connection;
 import dev.reseat.session.ExitCode;
 import dev.reseat.session.Health;
 import dev.reseat.session.Refusal;
@@ -88,6 +89,10 @@ final class Change {
     void leaves(List<Health.Concern> concerns) {
         leavesConcerns = !concerns.isEmpty();
         concerns.stream().map(Enum::name).forEach(out.document().putArray("concerns")::add);
+    }
+
+    Connection connection() {
+        return session.connection();
     }
 
     Cluster cluster() {

@@ -6,6 +6,7 @@ import dev.reseat.reload.Plurals;
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.session.Choices;
+import dev.reseat.session.Connection;
 import dev.reseat.session.Due;
 import dev.reseat.session.Health;
 import dev.reseat.session.Scope;
@@ -98,7 +99,8 @@ final class ReloadCommand extends Subcommand {
             order = 12,
             paramLabel = "SCOPE",
             completionCandidates = Scopes.class,
-            description = "${COMPLETION-CANDIDATES}. Global if the server can do that.")
+            description =
+                    "${COMPLETION-CANDIDATES}. Global if the server can do that. this-node is the node at the address; with --to or behind a load balancer, the active one.")
     @Nullable String scope;
 
     @Option(
@@ -298,6 +300,21 @@ final class ReloadCommand extends Subcommand {
                 : change.make(Choices.of(move));
     }
 
+    /// Returns the standby at the connection's address. Empty for the active node.
+    private static List<NodeAddress> thisNode(Connection on, ClusterSnapshot snapshot)
+            throws Failure {
+        List<Node> there = Scope.standbyAt(on, snapshot);
+        if (there.size() > 1) {
+            throw new Failure(
+                    Failure.Code.UNREAD,
+                    "Nothing was sent, because Reseat can’t tell which node answers at %s. Name it with --node: %s."
+                            .formatted(
+                                    on.address(),
+                                    String.join(", ", there.stream().map(Node::name).toList())));
+        }
+        return there.stream().map(Node::asked).toList();
+    }
+
     private int reload(Change change, ReloadTarget target, Optional<Scope> wanted, Pace speed)
             throws Failure {
         Names names = new Names(change.now());
@@ -312,17 +329,20 @@ final class ReloadCommand extends Subcommand {
         if (objection.isPresent()) {
             throw new Failure(
                     Failure.Code.SCOPE_NOT_OFFERED,
-                    "%s isn’t possible: %s Use --scope %s."
+                    "%s isn’t possible: %s %s"
                             .formatted(
                                     chosen.label(0),
                                     objection.get(),
-                                    Words.of(
-                                            Scope.NODE_BY_NODE.offeredBy(snapshot.traits())
-                                                    ? Scope.NODE_BY_NODE
-                                                    : Scope.usual(snapshot.traits()))));
+                                    // An explicit this-node could mean a standby.
+                                    Scope.NODE_BY_NODE.offeredBy(snapshot.traits())
+                                            ? "Use --scope node-by-node."
+                                            : "Leave --scope out."));
         }
         if (chosen == Scope.NODE_BY_NODE && at.isEmpty()) {
             at = Scope.inService(snapshot).stream().map(Node::asked).toList();
+        }
+        if (wanted.equals(Optional.of(Scope.THIS_NODE)) && at.isEmpty() && version == null) {
+            at = thisNode(change.connection(), snapshot);
         }
         String to =
                 version != null && target instanceof ReloadTarget.OfMounts(var paths)
