@@ -7,7 +7,9 @@ import dev.reseat.ui.board.model.BoardColumn;
 import dev.reseat.ui.board.model.BoardPlan;
 import dev.reseat.ui.board.model.BoardState;
 import dev.reseat.ui.board.model.ScrollPosition;
+import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Consumer;
 
 /// Keyboard navigation on the board: along columns, across cables, and from problem to problem.
@@ -110,12 +112,32 @@ public final class BoardKeyboard {
         }
     }
 
-    /// Moves the focus to the next mount with a problem. After the last one come the unreadable namespaces, then the first mount
-    /// again. Expands the group that contains the target.
+    /// Moves the focus to the next mount with a problem. After the last one come the unreadable namespaces and the nodes, then the
+    /// first mount again. Expands the group that contains the target.
     ///
     /// @param step 1 for forward, -1 for backward
     public void nextProblem(int step) {
-        plan().all().nextProblem(number(step), step).ifPresent(board::show);
+        List<Element> nodes =
+                plan().nodes()
+                        .slots()
+                        .map(BoardColumn.Slot::element)
+                        .filter(e -> e instanceof Element.OfNode n && n.card().problem())
+                        .toList();
+        List<Element> ahead = step > 0 ? nodes : nodes.reversed();
+        int at =
+                board.focused()
+                        .map(e -> ahead.stream().map(Element::key).toList().indexOf(e.key()))
+                        .orElse(-1);
+        int from = number(step);
+        OptionalInt mount = plan().all().nextProblem(from, step);
+        boolean wraps = mount.isEmpty() || (from >= 0 && (mount.getAsInt() - from) * step <= 0);
+        if (at >= 0 ? at + 1 < ahead.size() : wraps && !ahead.isEmpty()) {
+            board.focus(ahead.get(at + 1));
+        } else if (mount.isPresent()) {
+            board.show(mount.getAsInt());
+        } else if (!ahead.isEmpty()) {
+            board.focus(ahead.getFirst());
+        }
     }
 
     /// Returns the number of the focused row, or of the one next to the focused element.

@@ -2,6 +2,7 @@ package dev.reseat.ui.board;
 
 import dev.reseat.ui.board.content.BoardPicture;
 import dev.reseat.ui.board.content.Grouping;
+import dev.reseat.ui.board.content.NodeCard;
 import dev.reseat.ui.board.model.BoardModel;
 import dev.reseat.ui.kit.Icon;
 import dev.reseat.ui.kit.PanelWidgets;
@@ -104,7 +105,9 @@ final class BoardTools extends FlowPane {
         chooseDown.setVisible(down());
         grouping.offer(Grouping.NAMESPACE.place(), model.all());
         groups = model.all() || counts.getFirst() > BoardPicture.FOLDS_ABOVE;
-        next.setDisable(picture.all().problems().isEmpty());
+        next.setDisable(
+                picture.all().problems().isEmpty()
+                        && picture.assessment().filter(NodeCard::anyProblem).isEmpty());
         view.show(counts, groups);
         sayFacet();
     }

@@ -17,13 +17,15 @@ import java.util.List;
 /// @param seen its state, with a reason if there is trouble
 /// @param detail the last line of the card
 /// @param runsPlugins true if it runs the mounts; on some servers only the active node does
+/// @param problem true if it is sealed or doesn't answer. F8 stops at such nodes
 public record NodeCard(
         NodeAddress address,
         String name,
         String role,
         BadgeText seen,
         String detail,
-        boolean runsPlugins) {
+        boolean runsPlugins,
+        boolean problem) {
     public static List<NodeCard> of(Assessment assessment, Instant now) {
         return assessment.snapshot().nodes().known().orElse(List.of()).stream()
                 .map(n ->
@@ -36,6 +38,16 @@ public record NodeCard(
                 .toList();
     }
 
+    public static boolean anyProblem(Assessment assessment) {
+        return assessment.snapshot().nodes().known().orElse(List.of()).stream()
+                .anyMatch(NodeCard::hasProblem);
+    }
+
+    private static boolean hasProblem(Node node) {
+        return node.seal().closed()
+                || (node.troubled().isPresent() && !node.unrouted() && !node.withheld());
+    }
+
     private static NodeCard of(Node node, BadgeText seen, Instant now, boolean runsPlugins) {
         Instant echo = node.lastEcho();
         if (node.unrouted() && !seen.bad()) {
@@ -45,7 +57,8 @@ public record NodeCard(
                     node.role().label(),
                     seen,
                     seen.word(),
-                    runsPlugins);
+                    runsPlugins,
+                    hasProblem(node));
         }
         if (node.troubled().isPresent() && echo != null) {
             return new NodeCard(
@@ -54,7 +67,8 @@ public record NodeCard(
                     Messages.text("board.pair", node.role().label(), seen.word()),
                     seen,
                     Messages.text("board.echo", Durations.text(echo, now)),
-                    runsPlugins);
+                    runsPlugins,
+                    hasProblem(node));
         }
         String role =
                 node.seal() == SealStatus.UNKNOWN
@@ -65,6 +79,7 @@ public record NodeCard(
                 node.version().isEmpty() || seen.bad()
                         ? seen.word()
                         : Messages.text("board.pair", seen.word(), node.version());
-        return new NodeCard(node.apiAddress(), node.name(), role, seen, detail, runsPlugins);
+        return new NodeCard(
+                node.apiAddress(), node.name(), role, seen, detail, runsPlugins, hasProblem(node));
     }
 }

@@ -75,12 +75,10 @@ public record BoardCanvas(
 
     /// Draws the keyboard focus: a ring with a bar at its left.
     public void ring(double x, double y, double w, double h) {
-        g.setStroke(ink.apply(BoardColor.ACCENT));
-        g.setLineWidth(2);
+        // Blue means selected, so the focus has the color of the text.
+        g.setStroke(ink.apply(BoardColor.TEXT));
+        g.setLineWidth(1.5);
         g.strokeRoundRect(x, y, w, h, 16 * unit, 16 * unit);
-        double inset = Math.rint(6 * unit);
-        g.setFill(ink.apply(BoardColor.ACCENT));
-        g.fillRoundRect(x - 2, y + inset, 5, h - 2 * inset, 4, 4);
     }
 
     /// Draws a key cap with an arrow up or down.

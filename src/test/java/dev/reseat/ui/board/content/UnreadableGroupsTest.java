@@ -79,21 +79,21 @@ class UnreadableGroupsTest {
         MountIndex all = model.picture().all();
         int problems = all.problems(new Range(0, all.size()));
         List<String> there = new ArrayList<>();
-        for (int i = 0; i < problems + 4; i++) {
+        for (int i = 0; i < problems + 5; i++) {
             walk.nextProblem(1);
             there.add(Boards.focus(board));
         }
         // F8 stops at each namespace of a small group, and at the row of a large one
         assertEquals(
-                List.of("team-payments/n00030", "denied", "team-payments/n00070"),
-                there.subList(problems, problems + 3));
+                List.of("team-payments/n00030", "denied", "team-payments/n00070", "bao-4"),
+                there.subList(problems, problems + 4));
         assertEquals(there.getFirst(), there.getLast());
         List<String> back = new ArrayList<>();
-        for (int i = 0; i < problems + 3; i++) {
+        for (int i = 0; i < problems + 4; i++) {
             walk.nextProblem(-1);
             back.add(Boards.focus(board));
         }
-        assertEquals(there.subList(0, problems + 3).reversed(), back);
+        assertEquals(there.subList(0, problems + 4).reversed(), back);
     }
 
     @Test
@@ -151,6 +151,8 @@ class UnreadableGroupsTest {
         assertEquals(9, model.picture().all().rows());
         walk.nextProblem(1);
         assertEquals("denied", Boards.focus(board));
+        walk.nextProblem(-1);
+        assertEquals("bao-4", Boards.focus(board));
         walk.nextProblem(-1);
         assertEquals("denied", Boards.focus(board));
     }

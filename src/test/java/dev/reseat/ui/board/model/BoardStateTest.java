@@ -19,6 +19,7 @@ import dev.reseat.ui.state.DetailsHistory;
 import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.vault.MountPath;
 import dev.reseat.vault.PluginType;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +28,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 class BoardStateTest {
-    private final BoardState large = Boards.of(LargeCluster.of(14_000));
+    private final BoardState large = Boards.of(SampleCluster.reachable(LargeCluster.of(14_000)));
     private final BoardKeyboard walk = new BoardKeyboard(large);
 
     @Test
@@ -209,5 +210,22 @@ class BoardStateTest {
         large.model().facetProperty().set(0);
         assertEquals(before, Boards.column(large));
         assertEquals(focus, Boards.focus(large));
+    }
+
+    @Test
+    void nextProblemStopsAtANodeThatDoesNotAnswerAfterTheMounts() {
+        BoardState board = Boards.of(SampleCluster.full(), new DetailsHistory());
+        BoardKeyboard keys = new BoardKeyboard(board);
+        List<String> stops = new ArrayList<>();
+        for (int i = 0; i < board.model().picture().all().problems().cardinality() + 2; i++) {
+            keys.nextProblem(1);
+            stops.add(Boards.focus(board));
+        }
+        assertEquals(
+                List.of("bao-4", stops.getFirst()), stops.subList(stops.size() - 2, stops.size()));
+        keys.nextProblem(-1);
+        assertEquals("bao-4", Boards.focus(board));
+        keys.nextProblem(-1);
+        assertEquals(stops.get(stops.size() - 3), Boards.focus(board));
     }
 }
