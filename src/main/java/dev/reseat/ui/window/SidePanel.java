@@ -53,6 +53,9 @@ public final class SidePanel extends StackPane {
     private double scale = 1;
     private double width;
 
+    /// The divider's position when the user last pressed a mouse button.
+    private double pressedAt;
+
     /// @param screen the content beside or below the panel
     /// @param usual the content while no item is open
     /// @param preferences stores the width
@@ -68,6 +71,7 @@ public final class SidePanel extends StackPane {
         split.setFocusTraversable(false);
         split.setMinWidth(0);
         split.widthProperty().subscribe(this::keepWidth);
+        split.addEventFilter(MouseEvent.MOUSE_PRESSED, _ -> pressedAt = split.getDividerPosition());
         split.addEventFilter(MouseEvent.MOUSE_RELEASED, _ -> rememberWidth());
         // An open item is closed by the window, which then hides the panel.
         screen.addEventHandler(
@@ -100,9 +104,11 @@ public final class SidePanel extends StackPane {
         }
     }
 
+    /// Stores the width only after a drag. Measures to the divider's middle, as [#keepWidth] does.
     private void rememberWidth() {
-        double now = Math.rint(getWidth() / scale);
-        if (beside() && Math.abs(now - width) > 1) {
+        double position = split.getDividerPosition();
+        double now = Math.rint((1 - position) * split.getWidth() / scale);
+        if (beside() && Math.abs(position - pressedAt) * split.getWidth() >= 1) {
             width = now;
             preferences.keep(NAME, String.valueOf(now));
         }

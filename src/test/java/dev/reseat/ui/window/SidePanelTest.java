@@ -9,11 +9,14 @@ import dev.reseat.screen.Eyes;
 import dev.reseat.ui.kit.Theme;
 import dev.reseat.vault.MountPath;
 import java.util.List;
+import java.util.Optional;
 import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.control.Button;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.input.KeyCode;
+import javafx.scene.input.MouseButton;
+import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.Region;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.Tag;
@@ -44,6 +47,39 @@ class SidePanelTest {
             }
         }
         Toolkit.run(() -> stage.close());
+    }
+
+    @Test
+    void aClickThatDragsNothingStoresNoWidth() {
+        Toolkit.run(() -> {
+            WindowModel model = Pictures.connected(SampleCluster.full());
+            MainWindow window = Pictures.window(model);
+            Pictures.shown(model, window, 1280, 800).snapshot(null);
+            Node panel = window.lookup(".panel");
+            for (var type : List.of(MouseEvent.MOUSE_PRESSED, MouseEvent.MOUSE_RELEASED)) {
+                panel.fireEvent(
+                        new MouseEvent(
+                                type,
+                                0,
+                                0,
+                                0,
+                                0,
+                                MouseButton.PRIMARY,
+                                1,
+                                false,
+                                false,
+                                false,
+                                false,
+                                false,
+                                false,
+                                false,
+                                false,
+                                false,
+                                true,
+                                null));
+            }
+            assertEquals(Optional.empty(), model.services().remembered().read("side-panel"));
+        });
     }
 
     @Test
