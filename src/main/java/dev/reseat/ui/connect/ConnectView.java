@@ -4,6 +4,7 @@ import dev.reseat.ui.kit.EnvironmentBadge;
 import dev.reseat.ui.kit.OpenLink;
 import dev.reseat.ui.kit.PairPane;
 import dev.reseat.ui.kit.PanelWidgets;
+import dev.reseat.ui.kit.TabStops;
 import dev.reseat.ui.kit.Visibility;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.vault.signin.EnvironmentDefaults;
@@ -11,12 +12,14 @@ import dev.reseat.vault.signin.EnvironmentDefaults.Sourced;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyDoubleProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.css.PseudoClass;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
+import javafx.scene.Scene;
 import javafx.scene.control.Button;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
@@ -31,6 +34,7 @@ import javafx.scene.layout.VBox;
 /// The Connect screen: the offered connections, the form and the practice cluster.
 public final class ConnectView extends HBox {
     private static final double FORM = 640;
+    private static final double MARGIN = 12;
 
     private final ConnectModel model;
     private final FormView form;
@@ -45,6 +49,15 @@ public final class ConnectView extends HBox {
         HBox.setHgrow(form, Priority.ALWAYS);
         HBox.setHgrow(scroll, Priority.ALWAYS);
         getChildren().setAll(side(), scroll);
+        model.problemProperty()
+                .subscribe(_ -> form.problemCard().ifPresent(card -> reveal(scroll, card, card)));
+        // The user may be typing, so the field stays in sight.
+        model.preview()
+                .property()
+                .map(ServerDescription::problem)
+                .subscribe(_ ->
+                        form.problemCard()
+                                .ifPresent(card -> reveal(scroll, card, typedIn().orElse(card))));
         addEventHandler(
                 KeyEvent.KEY_PRESSED,
                 e -> {
@@ -145,5 +158,29 @@ public final class ConnectView extends HBox {
     /// Moves the focus to the token field, or to the address field if that is empty.
     public void focusForm() {
         form.focusFirst();
+    }
+
+    private Optional<Node> typedIn() {
+        return Optional.ofNullable(getScene())
+                .map(Scene::getFocusOwner)
+                .filter(owner -> TabStops.holds(form, owner));
+    }
+
+    /// Scrolls down to the end of a card, which has its button, as far as another node stays in sight.
+    private void reveal(ScrollPane scroll, Node card, Node kept) {
+        if (getScene() == null) {
+            return;
+        }
+        getScene().getRoot().applyCss();
+        getScene().getRoot().layout();
+        Node content = scroll.getContent();
+        double view = scroll.getViewportBounds().getHeight();
+        double hidden = content.getLayoutBounds().getHeight() - view;
+        double end = content.sceneToLocal(card.localToScene(card.getLayoutBounds())).getMaxY();
+        double start = content.sceneToLocal(kept.localToScene(kept.getLayoutBounds())).getMinY();
+        double wanted = Math.min(end + MARGIN - view, start - MARGIN);
+        if (hidden > 0 && wanted > scroll.getVvalue() * hidden) {
+            scroll.setVvalue(Math.min(1, wanted / hidden));
+        }
     }
 }

@@ -115,6 +115,15 @@ final class FormView extends VBox {
                                 .collect(Collectors.joining(" ")));
     }
 
+    /// Returns the card that says why a sign-in failed or will fail. Empty if there is none.
+    Optional<Node> problemCard() {
+        boolean foreseen = model.preview().property().get().problem().isPresent();
+        return Stream.concat(
+                        trouble.getChildren().stream(),
+                        server.getChildren().stream().filter(_ -> foreseen))
+                .findFirst();
+    }
+
     /// Changes the form. Signs in again if that has failed before.
     private void use(Remedy remedy) {
         boolean again = problem.isPresent();

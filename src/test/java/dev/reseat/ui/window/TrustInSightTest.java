@@ -1,0 +1,55 @@
+package dev.reseat.ui.window;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.reseat.fakes.FakeSignIn;
+import dev.reseat.fakes.SampleCluster;
+import dev.reseat.vault.FailedRequest;
+import dev.reseat.vault.ServerCertificate;
+import dev.reseat.vault.VaultFailure;
+import dev.reseat.vault.signin.EnvironmentDefaults;
+import java.time.Instant;
+import javafx.geometry.Bounds;
+import javafx.scene.Node;
+import javafx.scene.Scene;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// With an unknown certificate authority, the user sees the button that solves it.
+@Headless
+class TrustInSightTest {
+    private static final VaultFailure UNKNOWN_CA =
+            new VaultFailure.Untrusted(
+                    new FailedRequest("GET", SampleCluster.ADDRESS, "/v1/sys/seal-status"),
+                    "is signed by an authority that this computer doesn’t know",
+                    "Choose its CA certificate under Certificates.",
+                    new ServerCertificate(
+                            "CN=bao-0.eu.example.com",
+                            "CN=Example Issuing CA",
+                            Instant.EPOCH,
+                            Instant.EPOCH,
+                            "AB:".repeat(31) + "CD"),
+                    "");
+
+    @ParameterizedTest
+    @CsvSource({"1280, 700, false", "1280, 600, true", "960, 500, true"})
+    void theButtonIsInSight(int width, int height, boolean signsIn) {
+        Bounds button =
+                Toolkit.on(() -> {
+                    SampleWindow window =
+                            SampleWindow.before(
+                                    FakeSignIn.failing(UNKNOWN_CA), EnvironmentDefaults.NOTHING);
+                    Scene scene = window.shown(width, height);
+                    window.shell.connect().form().address().set(SampleCluster.ADDRESS.value());
+                    window.shell.connect().look();
+                    if (signsIn) {
+                        window.shell.connect().form().secret().set("s.token");
+                        window.shell.connect().signIn();
+                    }
+                    Node trust = window.laidOut().lookup("#connect-trust");
+                    Pictures.write("connect-trust-" + width + (signsIn ? "-tried" : ""), scene);
+                    return trust.localToScene(trust.getLayoutBounds());
+                });
+        assertTrue(button.getMinY() > 0 && button.getMaxY() <= height, button::toString);
+    }
+}
