@@ -122,7 +122,8 @@ final class HistoryCommand extends Subcommand {
                                     row.where().listed(UnaryOperator.identity())
                                             + RunText.namespace(row.where().namespace()),
                                     verdict,
-                                    row.what())));
+                                    row.what()
+                                            + (row.scope().isEmpty() ? "" : " · " + row.scope()))));
         }
         if (rows.isEmpty()) {
             out.say("No runs yet.");

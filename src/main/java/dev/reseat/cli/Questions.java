@@ -76,7 +76,7 @@ final class Questions implements SignInQuestion.Asker, Prompts {
 
     /// Tells what to do in a browser or on a phone. The sign-in ends the question.
     private CompletableFuture<String> elsewhere(String instruction) {
-        tell(instruction);
+        host.err(Output.harmless(instruction));
         return new CompletableFuture<>();
     }
 
@@ -93,7 +93,7 @@ final class Questions implements SignInQuestion.Asker, Prompts {
     }
 
     @Override
-    public void tell(String line) {
+    public void tell(String program, String line) {
         host.err(Output.harmless(line));
     }
 }

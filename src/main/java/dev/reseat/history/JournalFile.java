@@ -3,7 +3,9 @@ package dev.reseat.history;
 import dev.reseat.reload.Journal;
 import dev.reseat.reload.Journal.Summary;
 import dev.reseat.reload.ReloadPlan.Origin;
+import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.RunId;
+import dev.reseat.reload.ScopeWords;
 import dev.reseat.reload.Touched;
 import dev.reseat.reload.Verdict;
 import dev.reseat.vault.Namespace;
@@ -38,7 +40,7 @@ final class JournalFile implements AutoCloseable {
                 ORDER BY number DESC LIMIT 1) END
             """;
 
-    /// The note of a run, the distinct versions before and after, and its place in Kubernetes, from its plan.
+    /// The note of a run, the distinct versions before and after, its place in Kubernetes and its scope, from its plan.
     private static final String PLANNED =
             """
             , json_extract(plan, '$.origin.note')
@@ -49,6 +51,10 @@ final class JournalFile implements AutoCloseable {
             , json_extract(plan, '$.origin.kubernetes.namespace')
             , json_extract(plan, '$.origin.kubernetes.pod')
             , json_extract(plan, '$.nodes[0].asked')
+            , iif(json_array_length(plan, '$.mounts') > 0 OR json_extract(plan, '$.choice.target.kind') = 'plugin',
+                json_extract(plan, '$.choice.scope'), NULL)
+            , json_array_length(plan, '$.choice.nodes')
+            , json_extract(plan, '$.nodes[0].name')
             """;
 
     static final String RECENT =
@@ -282,7 +288,21 @@ final class JournalFile implements AutoCloseable {
                 row.getString(8),
                 detail(row),
                 Objects.requireNonNullElse(row.getString(10), ""),
-                versions(Objects.requireNonNullElse(row.getString(11), "")));
+                versions(Objects.requireNonNullElse(row.getString(11), "")),
+                scope(row));
+    }
+
+    private static String scope(ResultSet row) throws SQLException {
+        String scope = row.getString(16);
+        if (scope == null) {
+            return "";
+        } else if (scope.equalsIgnoreCase(ReloadScope.GLOBAL.name())) {
+            return ScopeWords.global(0);
+        }
+        String node = row.getString(18);
+        return row.getInt(17) > 1
+                ? ScopeWords.NODE_BY_NODE
+                : ScopeWords.THIS_NODE + (node == null ? "" : " (" + node + ")");
     }
 
     private static Tunnel.@Nullable Kubernetes kubernetes(ResultSet row) throws SQLException {

@@ -159,6 +159,7 @@ public interface Journal extends AutoCloseable {
     /// @param verdict the verdict's label; empty while there is none
     /// @param note the ticket or note that the user entered; may be empty
     /// @param versions the changes of its mounts, as `v0.9.1 → v0.9.2`; empty if none gets another version
+    /// @param scope as [ScopeWords] says it, without a count of nodes; empty if it reloads no mounts
     record Summary(
             RunId run,
             Instant begunAt,
@@ -168,8 +169,9 @@ public interface Journal extends AutoCloseable {
             String sentence,
             Verdict.Detail detail,
             String note,
-            String versions) {
-        /// Creates a row without a note or a change of version.
+            String versions,
+            String scope) {
+        /// Creates a row without a note, a change of version or a scope.
         public Summary(
                 RunId run,
                 Instant begunAt,
@@ -178,7 +180,7 @@ public interface Journal extends AutoCloseable {
                 String verdict,
                 String sentence,
                 Verdict.Detail detail) {
-            this(run, begunAt, where, what, verdict, sentence, detail, "", "");
+            this(run, begunAt, where, what, verdict, sentence, detail, "", "", "");
         }
     }
 }

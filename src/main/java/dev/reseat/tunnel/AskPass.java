@@ -129,7 +129,7 @@ final class AskPass implements AutoCloseable {
             String hint = in.readUTF();
             String question = Child.plain(in.readUTF());
             if (hint.equals("none")) {
-                prompts.tell(question);
+                prompts.tell("ssh", question);
                 return;
             }
             // ssh gives no hint for a host key, so only the offered answers tell it from a

@@ -156,6 +156,7 @@ final class Kubectl {
                     }
                     Matcher forwarding = FORWARDING.matcher(line);
                     if (forwarding.find()) {
+                        prompts.connected();
                         listening.complete(Integer.valueOf(forwarding.group(1)));
                     } else {
                         tell(child, line);
@@ -217,7 +218,7 @@ final class Kubectl {
     private void tell(Child child, String line) {
         if (!OWN_MESSAGE.matcher(line).lookingAt()) {
             child.involveUser();
-            prompts.tell(line);
+            prompts.tell("kubectl", line);
         }
     }
 }

@@ -14,7 +14,7 @@ public interface Prompts {
                 }
 
                 @Override
-                public void tell(String line) {}
+                public void tell(String program, String line) {}
             };
 
     /// Waits for the user's answer. The thread is interrupted if the program no longer needs it.
@@ -25,5 +25,10 @@ public interface Prompts {
     Optional<String> ask(String question, boolean secret);
 
     /// Shows a line, such as the address of a login page. Must not block.
-    void tell(String line);
+    ///
+    /// @param program `kubectl` or `ssh`
+    void tell(String program, String line);
+
+    /// Reports that a program has got through, so that the lines told so far are out of date. Must not block.
+    default void connected() {}
 }

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.regex.Pattern;
 
 /// Runs the user's ssh as a SOCKS proxy. Their configuration decides about keys, host keys and jumps.
 final class Ssh {
@@ -33,6 +34,11 @@ final class Ssh {
                     // a request.
                     "ServerAliveInterval=15",
                     "ServerAliveCountMax=8");
+
+    /// Finds notes that need nothing from the user: a stored host key, and the forwards of the user's configuration.
+    private static final Pattern HARMLESS =
+            Pattern.compile(
+                    "Warning: Permanently added |bind \\[|channel_setup_fwd_listener|Could not request local forwarding");
 
     private final Programs programs;
     private final Tunnel.Ssh tunnel;
@@ -80,16 +86,18 @@ final class Ssh {
                 process.getInputStream(),
                 line -> {
                     if (line.endsWith(ready)) {
+                        prohibited.set(false);
+                        prompts.connected();
                         listening.complete(true);
                     } else if (line.endsWith("cannot listen to port: " + port)) {
                         listening.complete(false);
-                    } else if (!listening.isDone()) {
+                    } else if (!listening.isDone() && !HARMLESS.matcher(line).lookingAt()) {
                         // A ProxyCommand or the bastion may ask for a login in the browser.
                         child.involveUser();
-                        prompts.tell(line);
+                        prompts.tell("ssh", line);
                     } else if (line.contains("administratively prohibited")
                             && !prohibited.getAndSet(true)) {
-                        prompts.tell(errors.prohibited());
+                        prompts.tell("ssh", errors.prohibited());
                     }
                 });
         SshAnswers.Login login = answers.login(child::involveUser, child::close);

@@ -84,9 +84,9 @@ final class SshAnswers {
         }
 
         @Override
-        public void tell(String line) {
+        public void tell(String program, String line) {
             asking.run();
-            prompts.tell(line);
+            prompts.tell(program, line);
         }
 
         synchronized void succeeded() {

@@ -196,7 +196,9 @@ public sealed interface VaultFailure {
 
     default String what() {
         String b = brief();
-        return Character.toUpperCase(b.charAt(0)) + b.substring(1) + ".";
+        // Programs and addresses keep their spelling.
+        boolean name = b.matches("(?s)(?:ssh|kubectl|https?:)\\W.*");
+        return (name ? b : Character.toUpperCase(b.charAt(0)) + b.substring(1)) + ".";
     }
 
     /// Tells the user how to solve it, as a sentence.

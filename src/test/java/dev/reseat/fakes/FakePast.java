@@ -68,7 +68,8 @@ public final class FakePast implements RunHistory {
                         closed.map(c -> c.verdict().sentence()).orElse(""),
                         closed.map(c -> c.verdict().detail()).orElse(Verdict.Detail.NONE),
                         "CHG-4711",
-                        "v0.9.1 → v0.9.2"));
+                        "v0.9.1 → v0.9.2",
+                        "Global"));
         return this;
     }
 

@@ -51,7 +51,8 @@ class RecentRunsTest {
                 sentence,
                 Verdict.Detail.NONE,
                 Samples.plan().origin().note(),
-                "v0.9.1 → v0.9.2");
+                "v0.9.1 → v0.9.2",
+                "Global");
     }
 
     @Test
@@ -190,6 +191,23 @@ class RecentRunsTest {
             Journal.Summary row = journal.recent(1).getFirst();
             assertEquals("CHG-4711", row.note());
             assertEquals("v0.9.1 → v0.9.2", row.versions());
+        }
+    }
+
+    @Test
+    void aRowNamesItsScopeUnlessItReloadsNothing() throws Exception {
+        assertEquals("This node (bao-0)", scopeWith("'$.choice.scope', 'LOCAL'"));
+        assertEquals("Node by node", scopeWith("'$.choice.nodes', json('[\"a\", \"b\"]')"));
+        assertEquals("", scopeWith("'$.mounts', json('[]')"));
+    }
+
+    private String scopeWith(String change) throws Exception {
+        try (SqliteJournal journal = place.open()) {
+            if (journal.recent(1).isEmpty()) {
+                journal.begin(Samples.plan()).close();
+            }
+            place.sql("UPDATE run SET plan = json_set(plan, " + change + ")");
+            return journal.recent(1).getFirst().scope();
         }
     }
 }

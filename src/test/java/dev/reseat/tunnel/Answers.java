@@ -25,7 +25,7 @@ public final class Answers implements Prompts {
     }
 
     @Override
-    public void tell(String line) {
+    public void tell(String program, String line) {
         told.add(line);
     }
 }

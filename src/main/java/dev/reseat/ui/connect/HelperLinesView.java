@@ -28,18 +28,22 @@ public final class HelperLinesView extends VBox {
         this.stack = new CardStack("banners", left);
         getChildren().add(stack);
         prompts.linesProperty()
-                .subscribe(lines -> {
-                    stack.show(
-                            lines.isEmpty() ? List.of() : List.of(card(String.join("\n", lines))));
-                    Visibility.show(this, !lines.isEmpty());
+                .subscribe(told -> {
+                    stack.show(told.lines().isEmpty() ? List.of() : List.of(card(told)));
+                    Visibility.show(this, !told.lines().isEmpty());
                 });
     }
 
-    private Card card(String text) {
-        Card card =
-                Card.banner("helper-lines", Tone.ATTENTION, Messages.text("connect.helper.says"))
-                        .with(new Line(Line.Mark.CODE, text));
+    /// Only a link asks something of the user. A failure has a banner of its own.
+    private Card card(TunnelPrompts.Told told) {
+        String text = String.join("\n", told.lines());
         List<String> links = LINK.matcher(text).results().map(MatchResult::group).toList();
+        Card card =
+                Card.banner(
+                                "helper-lines",
+                                links.isEmpty() ? Tone.NEUTRAL : Tone.ATTENTION,
+                                Messages.text("connect.helper.says", told.program()))
+                        .with(new Line(Line.Mark.CODE, text));
         if (!links.isEmpty()) {
             String link = links.getLast();
             Runnable open = () -> OpenLink.ask(this, link, () -> TextClipboard.copy(link));

@@ -66,10 +66,7 @@ public record LiveText(BadgeText pill, String little, String line) {
         if (!old.isEmpty()) {
             return still(old, old, Tone.ATTENTION, why);
         }
-        return new LiveText(
-                new BadgeText(Messages.text("live.every", every), Tone.SUCCESS, why),
-                Messages.text("live.little"),
-                "");
+        return still(Messages.text("live.on"), Messages.text("live.on"), Tone.SUCCESS, why);
     }
 
     private static LiveText failing(LiveState.Failing f, String age, Instant now) {

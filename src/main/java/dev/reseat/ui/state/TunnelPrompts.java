@@ -18,7 +18,7 @@ public final class TunnelPrompts implements Prompts {
     private final Deque<Question> open = new ArrayDeque<>();
     private final Deque<String> told = new ArrayDeque<>();
     private final FxValue<Optional<Question>> question;
-    private final FxValue<List<String>> lines;
+    private final FxValue<Told> lines;
     private boolean closed;
 
     /// A question that waits for the user.
@@ -28,9 +28,14 @@ public final class TunnelPrompts implements Prompts {
     public record Question(
             String text, boolean secret, CompletableFuture<Optional<String>> answer) {}
 
+    /// The newest lines of a program, oldest first.
+    public record Told(String program, List<String> lines) {
+        static final Told NOTHING = new Told("", List.of());
+    }
+
     public TunnelPrompts(Executor fx) {
         question = new FxValue<>(Optional.empty(), fx);
-        lines = new FxValue<>(List.of(), fx);
+        lines = new FxValue<>(Told.NOTHING, fx);
     }
 
     @Override
@@ -67,20 +72,25 @@ public final class TunnelPrompts implements Prompts {
     }
 
     @Override
-    public synchronized void tell(String line) {
+    public synchronized void tell(String program, String line) {
         String text = line.substring(0, Math.min(line.length(), LONGEST_LINE)).strip();
         if (!text.isEmpty() && !told.contains(text)) {
             told.add(text);
             if (told.size() > MOST_LINES) {
                 told.removeFirst();
             }
-            lines.publish(List.copyOf(told));
+            lines.publish(new Told(program, List.copyOf(told)));
         }
+    }
+
+    @Override
+    public void connected() {
+        forgetLines();
     }
 
     public synchronized void forgetLines() {
         told.clear();
-        lines.publish(List.of());
+        lines.publish(Told.NOTHING);
     }
 
     /// Cancels all questions, also later ones. A reload can outlive its window, and must not wait for an answer then.
@@ -93,8 +103,7 @@ public final class TunnelPrompts implements Prompts {
         return question.property();
     }
 
-    /// The newest lines, oldest first.
-    public ReadOnlyObjectProperty<List<String>> linesProperty() {
+    public ReadOnlyObjectProperty<Told> linesProperty() {
         return lines.property();
     }
 }

@@ -70,7 +70,7 @@ class LiveModelTest {
         assertEquals(List.of(), asked);
         pass(1);
         assertEquals(List.of(RefreshScope.NODES), asked);
-        assertEquals("live · every 30 s", words().pill().word());
+        assertEquals("live", words().pill().word());
     }
 
     @Test
@@ -232,11 +232,11 @@ class LiveModelTest {
     }
 
     @Test
-    void lookingAwayMakesTheIntervalLongerAndThePillSaysSo() {
+    void lookingAwayMakesTheIntervalLongerAndTheTooltipSaysSo() {
         readOnce(SampleCluster.full());
         model.attend(Attention.BESIDE);
-        assertEquals("live · every 90 s", words().pill().word());
+        assertTrue(words().pill().why().startsWith("Refreshes every 90 s"));
         model.attend(Attention.AWAY);
-        assertEquals("live · every 5 min", words().pill().word());
+        assertTrue(words().pill().why().startsWith("Refreshes every 5 min"));
     }
 }

@@ -2,6 +2,7 @@ package dev.reseat.ui.state;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -35,11 +36,19 @@ class TunnelPromptsTest {
     @Test
     void aTalkativeHelperLeavesItsNewestLinesOnce() {
         for (int i = 0; i < 100; i++) {
-            prompts.tell("line " + i);
-            prompts.tell("line " + i);
+            prompts.tell("ssh", "line " + i);
+            prompts.tell("ssh", "line " + i);
         }
 
-        assertEquals(8, prompts.linesProperty().get().size());
-        assertEquals("line 92", prompts.linesProperty().get().getFirst());
+        assertEquals(8, prompts.linesProperty().get().lines().size());
+        assertEquals("line 92", prompts.linesProperty().get().lines().getFirst());
+    }
+
+    @Test
+    void linesNameTheirProgramAndEndWhenTheRouteIsBack() {
+        prompts.tell("ssh", "Connection refused");
+        assertEquals("ssh", prompts.linesProperty().get().program());
+        prompts.connected();
+        assertEquals(List.of(), prompts.linesProperty().get().lines());
     }
 }

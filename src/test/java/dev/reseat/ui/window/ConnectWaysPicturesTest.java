@@ -75,6 +75,7 @@ class ConnectWaysPicturesTest {
                                                 .services()
                                                 .prompts()
                                                 .tell(
+                                                        "kubectl",
                                                         "Open https://login.example.com/device and enter the code HQ7-M2D.")),
                                 "log in again",
                                 "HQ7-M2D"),

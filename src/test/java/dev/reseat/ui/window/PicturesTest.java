@@ -49,7 +49,7 @@ class PicturesTest {
                         SampleWindow::troubled,
                         w -> w.large().go(Screen.NODES),
                         "unreachable"),
-                small("evidence", w -> w.go(Screen.EVIDENCE), "5 reloads, stored on this computer"),
+                small("evidence", w -> w.go(Screen.EVIDENCE), "5 runs, stored on this computer"),
                 picture(
                         "mounts-awaited",
                         () -> SampleWindow.staging(SampleCluster.awaited()),
@@ -93,7 +93,7 @@ class PicturesTest {
                 small(
                         "evidence-large-text",
                         w -> w.large().go(Screen.EVIDENCE),
-                        "5 reloads, stored on this computer"));
+                        "5 runs, stored on this computer"));
     }
 
     private static SampleWindow longNames() {

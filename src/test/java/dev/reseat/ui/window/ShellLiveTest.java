@@ -107,7 +107,7 @@ class ShellLiveTest {
         assertEquals(before, cluster.readings());
         pass(model, 1);
         assertEquals(before + 1, cluster.readings());
-        assertEquals("live · every 30 s", model.texts().liveProperty().get().pill().word());
+        assertEquals("live", model.texts().liveProperty().get().pill().word());
     }
 
     private static ClusterSnapshot allUnreadable() {

@@ -82,7 +82,7 @@ public record PastWords(Clock clock) {
         BadgeText mark = mark(run);
         return Messages.text(
                 "past.accessible",
-                joined(", ", run.what(), run.versions(), run.note()),
+                joined(", ", run.what(), run.versions(), run.scope(), run.note()),
                 when(run.begunAt()),
                 mark.word(),
                 mark.why(),

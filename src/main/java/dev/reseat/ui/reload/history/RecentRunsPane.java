@@ -37,6 +37,7 @@ import org.jspecify.annotations.Nullable;
 /// The newest runs on any cluster in this computer's journal.
 final class RecentRunsPane extends VBox {
     private static final double WHAT = 240;
+    private static final double SCOPE = 130;
     private static final double WHERE = 290;
 
     /// Room for a long path in two lines, in pixels.
@@ -81,6 +82,7 @@ final class RecentRunsPane extends VBox {
         add("past.verdict", 146, Cells.badge(s -> Optional.of(PastWords.mark(s)))).setMinWidth(146);
         add("past.what", WHAT, Cells.code(Summary::what)).setMinWidth(WHAT_LEAST);
         table.getColumns().add(versions);
+        add("past.scope", SCOPE, Cells.words(Summary::scope));
         table.getColumns().add(ticket);
         add("past.where", WHERE, Cells.words(this::where));
         Cells.growWithText(table);
@@ -152,6 +154,7 @@ final class RecentRunsPane extends VBox {
                         || runs.stream()
                                 .anyMatch(r ->
                                         !Cells.fits(r.what(), WHAT)
+                                                || !Cells.fits(r.scope(), SCOPE)
                                                 || !Cells.fits(where(r), WHERE)));
         table.getItems().setAll(runs);
         int same =
