@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.Verdict;
+import dev.reseat.servers.Await;
 import dev.reseat.servers.LabPlugins;
 import dev.reseat.servers.RaftCluster;
 import dev.reseat.vault.Assessment;
@@ -24,8 +25,16 @@ final class DocumentedPolicy {
         // A node that knows the mount also knows a token from before it.
         String token = Tokens.with(cluster.api(), "documented", policy);
         cluster.mount(MOUNT, LabPlugins.engineWithoutSharing("v1.0.0"));
-        cluster.setUp().tune(MOUNT, "v1.1.0");
         try (Operator operator = Operator.at(cluster.active().address(), token)) {
+            Await.until(
+                    "the mount answers this token on every node",
+                    () ->
+                            Assessment.of(operator.read())
+                                            .mount(new MountPath(MOUNT + "/"))
+                                            .orElseThrow()
+                                            .state()
+                                    instanceof MountState.InOrder);
+            cluster.setUp().tune(MOUNT, "v1.1.0");
             Assessment assessment = Assessment.of(operator.read());
             // A pipeline with this token must be able to pass `status --check`.
             assertEquals(

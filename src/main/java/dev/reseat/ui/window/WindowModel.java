@@ -275,16 +275,25 @@ public final class WindowModel {
         place.set(next);
     }
 
-    /// Shows the mounts that match a filter on the board. Includes other namespaces if something is down there.
+    /// Shows the mounts that match a filter on the board. Includes other namespaces if some are only there.
     void showOnBoard(MountFilter mounts) {
         boolean elsewhere =
                 snapshots
                         .mounts()
                         .shownProperty()
                         .get()
-                        .filter(a -> a.downEverywhere() > a.down())
+                        .filter(a ->
+                                mounts == MountFilter.DOWN
+                                        ? a.downEverywhere() > a.down()
+                                        : mounts == MountFilter.UNKNOWN
+                                                && a.unanswered().keySet().stream()
+                                                        .anyMatch(m ->
+                                                                !m.namespace()
+                                                                        .equals(
+                                                                                a.snapshot()
+                                                                                        .namespace())))
                         .isPresent();
-        if (mounts == MountFilter.DOWN && elsewhere && !navigation.all().shownProperty().get()) {
+        if (elsewhere && !navigation.all().shownProperty().get()) {
             navigation.all().toggle();
         }
         board.facetProperty().set(mounts.place());
