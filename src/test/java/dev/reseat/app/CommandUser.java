@@ -11,6 +11,7 @@ import dev.reseat.practice.Flavour;
 import dev.reseat.practice.PracticeCluster;
 import dev.reseat.profile.Directories;
 import dev.reseat.profile.Keychain;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -22,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -87,6 +89,11 @@ final class CommandUser {
                                 .toList(),
                         List.of());
         return PracticeCluster.start(Flavour.OPENBAO_2_7_2, copy, Map.of(), Set.of());
+    }
+
+    /// Returns the options that send the token to these nodes, after a blank.
+    static String trusting(List<URI> nodes) {
+        return nodes.stream().map(node -> " --trust-node " + node).collect(Collectors.joining());
     }
 
     CommandUser at(Object address, String token) {
