@@ -227,7 +227,11 @@ final class Judge {
         }
         // The server names each mount of a list that failed, so the others were reloaded.
         boolean spared = asked && named.complete();
-        boolean suspect = heals() || (asked && !failed.items().isEmpty());
+        // Standbys also follow a reload whose initialization failed at the active node, and hide
+        // their own failure.
+        boolean cleared = named.complete() && named.cause(planned).isEmpty();
+        boolean suspect =
+                heals() || (rules >= 11 && !cleared && (!asked || !failed.items().isEmpty()));
         if (serves && shows(planned, cell, seen)) {
             return spared || !suspect ? new CellState.Proved(seen) : looksAlike(seen);
         }

@@ -165,7 +165,7 @@ class CellAfterTroubleTest {
         ReloadRun run = answered(failed("docs-0/")).read(0, 1, NEW).probed(0, 1, SERVES).run();
 
         assertInstanceOf(CellState.Failed.class, run.cells().at(0, 0).state());
-        assertInstanceOf(CellState.Proved.class, run.cells().at(0, 1).state());
+        assertInstanceOf(CellState.NotSeen.class, run.cells().at(0, 1).state());
     }
 
     @Test
