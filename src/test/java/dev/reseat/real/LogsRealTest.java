@@ -1,9 +1,13 @@
 package dev.reseat.real;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.fakes.Plans;
 import dev.reseat.reload.Damage;
+import dev.reseat.reload.Pace;
+import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.Verdict;
@@ -11,6 +15,7 @@ import dev.reseat.servers.LabPlugins;
 import dev.reseat.servers.PluginFile;
 import dev.reseat.servers.RaftCluster;
 import dev.reseat.servers.ServerNode;
+import dev.reseat.servers.ServerSetUp;
 import dev.reseat.servers.SharedCluster;
 import dev.reseat.servers.Steering;
 import org.junit.jupiter.api.Test;
@@ -36,6 +41,34 @@ class LogsRealTest extends ReadingLogs {
         } finally {
             cluster.api().delete("sys/mounts/starter").ok();
             cluster.api().delete("sys/mounts/joiner").ok();
+        }
+    }
+
+    @Test
+    void anInitializationThatFailsOnOneStandbyStopsTheMove(RaftCluster cluster) {
+        PluginFile next = LabPlugins.engineWithoutSharing("v1.1.0");
+        cluster.mount("canary", ALONE);
+        cluster.mount("spared", ALONE);
+        ServerNode standby = cluster.standbys().getFirst();
+        next.steer(standby.pluginDirectory(), Steering.asBuilt().failsToInitialise("no migration"));
+        try (Operator operator = reading(cluster)) {
+            ReloadChoice both =
+                    new ReloadChoice(
+                            Operator.mounts("canary/", "spared/"),
+                            ReloadScope.GLOBAL,
+                            Pace.CAREFUL);
+            ReloadRun run = operator.run(operator.plan(Plans.moving(both, "v1.1.0")));
+
+            new Findings(run).is(Verdict.Word.PARTIAL);
+            assertEquals(1, run.cells().counts().failed(), run.verdict()::toString);
+            assertTrue(run.verdict().orElseThrow().beside().contains("no migration"));
+            assertFalse(new ServerSetUp(cluster.api(standby)).info("canary").initialised());
+            assertEquals("v1.0.0", cluster.setUp().info("spared").version());
+        } finally {
+            next.unsteer(standby.pluginDirectory());
+            cluster.api().delete("sys/mounts/canary").ok();
+            cluster.api().delete("sys/mounts/spared").ok();
+            cluster.revive();
         }
     }
 

@@ -70,6 +70,7 @@ public final class Operator implements AutoCloseable {
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
     private volatile @Nullable JournaledRuns newestRuns;
+    private volatile Optional<Journal> history = Optional.empty();
 
     /// The snapshot and the test reads with which a plan was made.
     private record Basis(Assessment shown, Session.TestReads reads) {}
@@ -137,6 +138,24 @@ public final class Operator implements AutoCloseable {
         return cluster;
     }
 
+    /// Plans with what this history knows from now on.
+    public void remember(Journal journal) {
+        history = Optional.of(journal);
+    }
+
+    /// Reads everything, with the history, as a new command does.
+    public Assessment status() {
+        cluster.forgetKept();
+        JournaledRuns runs =
+                new JournaledRuns(
+                        history::orElseThrow,
+                        new WallClock(),
+                        threads,
+                        new MemoryThrowAwayMounts());
+        return Session.open(connection(), runs, InstantSource.system(), (_, _) -> Optional.empty())
+                .probeAll();
+    }
+
     /// The token's properties at sign-in.
     TokenFacts token() {
         return known(token);
@@ -163,9 +182,10 @@ public final class Operator implements AutoCloseable {
     }
 
     public ReloadPlan plan(ReloadChoice choice, Session.TestReads reads) {
-        Basis basis = new Basis(Assessment.of(read()), reads);
+        Basis basis = new Basis(history.isEmpty() ? Assessment.of(read()) : status(), reads);
         ReloadPlan plan =
-                session(basis, new MemoryJournal(), new MemoryThrowAwayMounts()).plan(choice);
+                session(basis, history.orElseGet(MemoryJournal::new), new MemoryThrowAwayMounts())
+                        .plan(choice);
         bases.put(plan.id(), basis);
         return plan;
     }

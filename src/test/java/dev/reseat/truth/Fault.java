@@ -68,6 +68,25 @@ sealed interface Fault {
     /// @param step the request after whose answer it happens, modulo their number
     record CutOff(Cut cut, int step) implements Fault {}
 
+    /// Raft reaches a standby late, from just before the first reload.
+    record Lags(Who who, Lag lag) implements Fault {}
+
+    /// The same job has run before, and the program failed on the active node.
+    ///
+    /// @param mended the program works again when the job runs the second time
+    record SecondRun(Harm harm, boolean mended) implements Fault {}
+
+    /// The course of a lag.
+    enum Lag {
+        /// It lasts 4 s, and the program that a planned mount starts next fails there.
+        THEN_FAILS,
+        /// The same, but it lasts until the verdict.
+        LONG_THEN_FAILS,
+        HARMLESS,
+        /// Like [#THEN_FAILS], but another administrator reloads that standby first.
+        RELOADED_THEN_FAILS
+    }
+
     /// The cause that cuts a move off.
     enum Cut {
         STOPPED,
@@ -138,13 +157,18 @@ sealed interface Fault {
                         && cut != Cut.STOPPED
                         && cut != Cut.RESEAT_KILLED)
                 || this instanceof SecondAdministrator
+                || (this instanceof Lags(_, var lag) && lag == Lag.RELOADED_THEN_FAILS)
                 || (this instanceof BadNode(var who, var blow, _)
                         && (who == Who.ACTIVE || blow == Blow.PAUSED));
     }
 
     /// How many reload requests others send.
     default int otherReloads() {
-        return this instanceof SecondAdministrator(var deed, _) && deed == Deed.RELOADS ? 1 : 0;
+        return switch (this) {
+            case SecondAdministrator(var deed, _) when deed == Deed.RELOADS -> 1;
+            case Lags(_, var lag) when lag == Lag.RELOADED_THEN_FAILS -> 1;
+            default -> 0;
+        };
     }
 
     /// One clause for people.
@@ -181,6 +205,9 @@ sealed interface Fault {
                             + millis
                             + " ms"
                             + (fileMissing ? ", program missing on the others" : "");
+            case Lags(var who, var lag) -> words(who) + " lags: " + words(lag);
+            case SecondRun(var harm, var mended) ->
+                    "second run, program " + words(harm) + (mended ? " no more" : " again");
             case CutOff(var cut, _) -> "cut off: " + words(cut);
             case Pinned(var version) -> "pinned to " + version;
             case DeadAtUnsealing(var revived) ->

@@ -8,8 +8,8 @@ import java.util.stream.Stream;
 ///
 /// @param verdict what was said and did not happen, or happened and was not said
 /// @param prediction what happened and was not announced, or was announced and did not happen
-/// @param hidden what is wrong with praised mounts and no server interface shows: one that serves uninitialised (OpenBao
-///     2.7), or can't save since a repair that Reseat never saw (Vault). It counts in neither figure.
+/// @param hidden what is wrong with praised mounts and no server interface shows: one that serves uninitialised (standbys of
+///     OpenBao 2.7, without logs), or can't save since a repair that Reseat never saw (Vault). It counts in neither figure.
 /// @param cells how many cells had to be decided
 /// @param unseen how many of them stayed *not seen*, which claims nothing
 record Judgement(
@@ -24,9 +24,11 @@ record Judgement(
         long all = (long) played.plan().mounts().size() * played.plan().nodes().size();
         VerdictRules verdict = new VerdictRules(played);
         return new Judgement(
-                Stream.concat(
-                                verdict.problems().stream(),
-                                new EvidenceRules(played).problems().stream())
+                Stream.of(
+                                verdict.problems(),
+                                new EvidenceRules(played).problems(),
+                                played.forgotten())
+                        .flatMap(List::stream)
                         .toList(),
                 new PredictionRules(played).problems(),
                 verdict.hidden(),

@@ -63,6 +63,10 @@ final class Laboratory implements AutoCloseable {
                 logs);
     }
 
+    boolean logs() {
+        return logs;
+    }
+
     Product product() {
         return binary.product();
     }
@@ -241,6 +245,7 @@ final class Laboratory implements AutoCloseable {
 
     private void mend() {
         cluster.nodes().forEach(node -> node.relay().harmNext(null));
+        cluster.nodes().forEach(node -> node.raftRelay().release());
         cluster.nodes().stream().filter(ServerNode::running).forEach(n -> n.relay().open());
         for (PluginFile program : changed) {
             for (ServerNode node : cluster.nodes()) {

@@ -17,6 +17,8 @@ import java.util.stream.Collectors;
 /// @param nodes places ([Truth#place]) of the cluster's nodes by their address
 /// @param active the place of the node that led when the plan was made
 /// @param where the node that the fault hit; empty for none
+/// @param logs true if Reseat was allowed to read the nodes' logs
+/// @param forgotten the disagreements of [MemoryRules]
 /// @param ranBeforeFault whether the reload had stopped a plugin before the fault hit a node
 /// @param leadEnded when the active node lost its lead by the fault; [Instant#MIN] if it didn't
 /// @param before the truth just before the first request
@@ -33,6 +35,8 @@ record Played(
         String where,
         ReloadRun run,
         List<ReloadEvent> events,
+        boolean logs,
+        List<String> forgotten,
         boolean ranBeforeFault,
         Instant leadEnded,
         Truth before,
@@ -60,6 +64,26 @@ record Played(
     boolean hidden(String place) {
         return scenario.fault() instanceof Fault.Unreachable(var who, _, _)
                 && place.equals(who == Fault.Who.ACTIVE ? active : where);
+    }
+
+    /// Returns true if the reload reached a place only after the verdict, which says so.
+    boolean toldLagging(String place) {
+        return scenario.fault() instanceof Fault.Lags(_, var lag)
+                && lag == Fault.Lag.LONG_THEN_FAILS
+                && place.equals(where)
+                && run.inspected().stream()
+                        .flatMap(end -> end.unconfirmed().stream())
+                        .anyMatch(name -> nodeCalled(name).equals(place));
+    }
+
+    /// Returns true if a failed initialization at a column has left a sign that Reseat could see: an answer, or a line of its log.
+    boolean showsInitialisation(ReloadEvent.CellRef place) {
+        return plan().askedNode(plan().steps().get(run.stepOf(place))) == place.node()
+                || (logs
+                        && events.stream()
+                                .noneMatch(e ->
+                                        e instanceof ReloadEvent.LogMissed m
+                                                && m.node() == place.node()));
     }
 
     /// Locations of the mounts that Reseat calls set to a version that they don't run.

@@ -2,8 +2,10 @@ package dev.reseat.truth;
 
 import dev.reseat.fakes.MemoryJournal;
 import dev.reseat.fakes.Plans;
+import dev.reseat.history.SqliteJournal;
 import dev.reseat.real.Operator;
 import dev.reseat.real.WallClock;
+import dev.reseat.reload.Journal;
 import dev.reseat.reload.JournalException;
 import dev.reseat.reload.Recovery;
 import dev.reseat.reload.ReloadChoice;
@@ -26,11 +28,17 @@ import dev.reseat.vault.Namespace;
 import dev.reseat.vault.Node;
 import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.PluginType;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 
 /// Plays one scenario: what an administrator does with Reseat, while the fault happens.
@@ -53,6 +61,9 @@ final class Player {
     private final Laboratory laboratory;
     private final Scenario scenario;
     private final RaftCluster cluster;
+    private final Instant begun = Instant.now();
+    private final MemoryRules memory = new MemoryRules();
+    private final List<ReloadEvent> events = new CopyOnWriteArrayList<>();
 
     private Player(Laboratory laboratory, Scenario scenario) {
         this.laboratory = laboratory;
@@ -90,19 +101,27 @@ final class Player {
         Trouble.beforeThePlan(laboratory, scenario);
         ServerNode active = cluster.active();
         Trouble trouble = new Trouble(laboratory, scenario);
-        try (Operator operator =
-                laboratory.signIn(
-                        active, new Namespace(scenario.first().namespace()), trouble.token())) {
+        try (Journal journal = journal();
+                Operator operator =
+                        laboratory.signIn(
+                                active,
+                                new Namespace(scenario.first().namespace()),
+                                trouble.token())) {
             if (scenario.fault() instanceof Fault.DeadAtUnsealing(var revived)
                     && revived == Fault.Reviver.RESEAT) {
                 ended(operator.start(plan(operator), new MemoryJournal(), _ -> {}));
             }
             ReloadPlan plan = plan(operator);
             trouble.arm();
+            if (scenario.fault() instanceof Fault.SecondRun(_, var mended)) {
+                plan = planAfterFailure(operator, plan, journal, active);
+                if (mended) {
+                    trouble.mend();
+                }
+            }
             Truth before = Truth.of(cluster, scenario.mounts());
             Map<String, String> setBefore = configured();
             Map<ServerNode, Long> audited = audited();
-            MemoryJournal journal = new MemoryJournal();
             boolean ran = false;
             ReloadRun run = ReloadRun.of(plan);
             if (plan.sendable()) {
@@ -111,11 +130,20 @@ final class Player {
                 run = ended(running);
             }
             if (scenario.killsReseat()) {
-                journal = leftByKill(plan, journal, trouble);
-                run = recovered(journal);
+                MemoryJournal left = leftByKill(plan, trouble);
+                run = recovered(left);
+                events.clear();
+                events.addAll(left.events());
             }
             Truth atOnce = truth();
             Truth settled = settled();
+            if (scenario.fault() instanceof Fault.SecondRun(_, var mended)
+                    && run.verdict().isPresent()) {
+                memory.status("the second run", run, operator.status());
+                if (mended) {
+                    memory.mended(run);
+                }
+            }
             if (!scenario.fault().restartsPlugins() && active.ledUntil().isAfter(before.at())) {
                 throw new Disturbed(active);
             }
@@ -126,7 +154,9 @@ final class Player {
                     Truth.place(cluster, active),
                     trouble.where(),
                     run,
-                    journal.events(),
+                    List.copyOf(events),
+                    laboratory.logs(),
+                    memory.problems(),
                     ran,
                     trouble.leadEnded(),
                     before,
@@ -138,23 +168,56 @@ final class Player {
         }
     }
 
+    /// Only a second run needs a history, which the real journal keeps.
+    private Journal journal() {
+        if (!(scenario.fault() instanceof Fault.SecondRun)) {
+            return new MemoryJournal();
+        }
+        try {
+            Path folder =
+                    Files.createTempDirectory(Files.createDirectories(Report.FOLDER), "history");
+            return SqliteJournal.open(folder.resolve("journal.db"), InstantSource.system());
+        } catch (IOException | JournalException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    private ReloadPlan planAfterFailure(
+            Operator operator, ReloadPlan first, Journal journal, ServerNode active) {
+        operator.remember(journal);
+        ReloadRun failed = ended(operator.start(first, journal, _ -> {}));
+        if (active.ledUntil().isAfter(begun)) {
+            throw new Disturbed(active);
+        }
+        memory.status("the first run", failed, operator.status());
+        ReloadPlan second = plan(operator);
+        memory.secondPlan(failed, second);
+        return second;
+    }
+
     private static boolean decided(Started.Begun running) {
         return running.progress().run().verdict().isPresent();
     }
 
     private static ReloadRun ended(Started.Begun running) {
-        Await.until("the run ends", RUN_ENDS, () -> decided(running));
+        Await.until("the run ends", RUN_ENDS, running::ended);
         return running.progress().run();
     }
 
-    private static Started.Begun sent(
-            Operator operator, ReloadPlan plan, MemoryJournal journal, Trouble trouble) {
+    private Started.Begun sent(
+            Operator operator, ReloadPlan plan, Journal journal, Trouble trouble) {
         CompletableFuture<Started.Begun> started = new CompletableFuture<>();
         Started.Begun running =
                 operator.start(
                         plan,
                         journal,
                         progress -> {
+                            progress.run()
+                                    .newest()
+                                    .ifPresent(event -> {
+                                        events.add(event);
+                                        trouble.at(event, plan);
+                                    });
                             if (progress.run()
                                     .newest()
                                     .filter(e -> trouble.dueAt(e, plan))
@@ -168,15 +231,16 @@ final class Player {
                 SENT,
                 () ->
                         decided(running)
-                                || journal.events(ReloadEvent.Sent.class).stream()
+                                || events.stream()
                                         .anyMatch(e ->
-                                                plan.steps().get(e.step()) instanceof Step.Reload));
+                                                e instanceof ReloadEvent.Sent sent
+                                                        && plan.steps().get(sent.step())
+                                                                instanceof Step.Reload));
         return running;
     }
 
     /// The journal as it was when the run was told to stop. Nothing was sent afterwards, so the servers are as after a kill.
-    private static MemoryJournal leftByKill(ReloadPlan plan, MemoryJournal whole, Trouble trouble) {
-        List<ReloadEvent> events = whole.events();
+    private MemoryJournal leftByKill(ReloadPlan plan, Trouble trouble) {
         long before = events.stream().takeWhile(e -> !trouble.dueAt(e, plan)).count();
         return new MemoryJournal().leftBehind(plan, events.stream().limit(before + 1).toList());
     }

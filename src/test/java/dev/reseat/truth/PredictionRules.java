@@ -97,7 +97,12 @@ final class PredictionRules {
                 played.scenario().fault() instanceof Fault.Unreachable(_, var fileMissing, _)
                         && fileMissing
                         && node.equals(played.where());
+        boolean late =
+                played.scenario().fault() instanceof Fault.Lags(_, var lag)
+                        && lag != Fault.Lag.HARMLESS
+                        && node.equals(played.where());
         return badProgram
+                || late
                 || lacks
                 || played.settled().diedSince(played.before()).stream()
                         .anyMatch(spot -> spot.node().equals(node));

@@ -10,7 +10,7 @@ import java.util.Objects;
 
 /// Tells what happened in one run: one line, its disagreements, and all details in a file.
 record Report(Played played, Judgement judgement) {
-    private static final Path FOLDER = Path.of("target", "truth");
+    static final Path FOLDER = Path.of("target", "truth");
 
     /// One line, and one more for each disagreement.
     String lines() {

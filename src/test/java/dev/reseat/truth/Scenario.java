@@ -39,7 +39,63 @@ record Scenario(
     /// Derives a scenario for a product. Every draw happens in a fixed order, whatever the cluster does.
     static Scenario of(long seed, Product product) {
         Scenario drawn = of(seed);
-        return (product == Product.VAULT ? drawn.forVault() : drawn).varied(product);
+        return (product == Product.VAULT ? drawn.forVault() : drawn)
+                .varied(product)
+                .hidden(product);
+    }
+
+    /// Gives three of nine seeds a fault that no probe shows at once. They take turns, so that any 36 seeds in a row have all.
+    private Scenario hidden(Product product) {
+        int turn = Math.floorMod(seed / 9, 4);
+        boolean standbys = product == Product.OPENBAO;
+        Fault.Who standby = turn % 2 == 0 ? Fault.Who.FIRST_STANDBY : Fault.Who.LAST_STANDBY;
+        return switch (Math.floorMod(seed, 9)) {
+            case 0 ->
+                    with(
+                            new Fault.Lags(
+                                    standby,
+                                    standbys
+                                            ? List.of(Fault.Lag.values()).get(turn)
+                                            : Fault.Lag.HARMLESS),
+                            turn == 2);
+            case 2 ->
+                    with(
+                            new Fault.BadProgram(
+                                    standbys && turn < 3 ? standby : Fault.Who.ACTIVE,
+                                    Fault.Harm.FAILS_TO_INITIALISE,
+                                    0),
+                            turn != 1);
+            case 6 ->
+                    with(
+                            new Fault.SecondRun(
+                                    turn < 3
+                                            ? Fault.Harm.FAILS_TO_INITIALISE
+                                            : Fault.Harm.FAILS_TO_SET_UP,
+                                    turn % 2 == 1),
+                            true);
+            default -> this;
+        };
+    }
+
+    /// Reloads the chosen mounts on all nodes with another fault.
+    ///
+    /// @param moves true to move them to the new version; otherwise they start the binary that they run
+    private Scenario with(Fault other, boolean moves) {
+        List<LabMount> all = new ArrayList<>(unchanged().mounts());
+        if (moves) {
+            chosen.forEach(i -> all.set(i, mounts.get(i).moving(first().plugin())));
+        }
+        return new Scenario(
+                seed,
+                List.copyOf(all),
+                -1,
+                chosen,
+                byPlugin && !moves,
+                ReloadScope.GLOBAL,
+                pace,
+                other,
+                false,
+                moves);
     }
 
     /// Turns some scenarios into moves, and most faults into those that leave Reseat without an answer.

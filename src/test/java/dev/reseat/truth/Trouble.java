@@ -3,6 +3,7 @@ package dev.reseat.truth;
 import dev.reseat.real.WallClock;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.Step;
 import dev.reseat.servers.Await;
 import dev.reseat.servers.PluginFile;
 import dev.reseat.servers.RaftCluster;
@@ -26,6 +27,8 @@ final class Trouble {
     private static final Duration LONG_PAUSE = Duration.ofSeconds(12);
 
     private static final Duration SLOW_SET_UP = Duration.ofMillis(700);
+
+    private static final Duration LAG = Duration.ofSeconds(4);
 
     private static final Duration FROZEN = Duration.ofSeconds(90);
     private static final String POLICY = "sys/policies/acl/truth";
@@ -52,6 +55,7 @@ final class Trouble {
                     case Fault.BadProgram(var who, _, _) -> node(who);
                     case Fault.BadNode(var who, _, _) -> node(who);
                     case Fault.Hangs(var who, _) -> node(who);
+                    case Fault.Lags(var who, _) -> node(who);
                     case Fault.Unreachable(var who, _, _) -> node(who);
                     default -> active;
                 };
@@ -98,6 +102,8 @@ final class Trouble {
                         || fault instanceof Fault.BadNode
                         || fault instanceof Fault.LeadMoves
                         || fault instanceof Fault.Hangs
+                        || fault instanceof Fault.Lags
+                        || fault instanceof Fault.SecondRun
                         || fault instanceof Fault.Unreachable
                         || fault instanceof Fault.Frozen
                 ? hit.name()
@@ -150,6 +156,13 @@ final class Trouble {
             return;
         }
         laboratory.changes(program);
+        if (fault instanceof Fault.Lags) {
+            return;
+        }
+        if (fault instanceof Fault.SecondRun(var harm, _)) {
+            harm(harm, Duration.ZERO);
+            return;
+        }
         if (fault instanceof Fault.BadProgram(_, var harm, var millis)) {
             harm(harm, Duration.ofMillis(millis));
             return;
@@ -177,6 +190,39 @@ final class Trouble {
         // long enough to be hit in the middle
         for (ServerNode node : laboratory.cluster().nodes()) {
             program.steer(node.pluginDirectory(), Steering.asBuilt().setUpTakes(SLOW_SET_UP));
+        }
+    }
+
+    /// Lets the program work again.
+    void mend() {
+        program.unsteer(hit.pluginDirectory());
+    }
+
+    /// Acts on each event before the run goes on.
+    void at(ReloadEvent event, ReloadPlan plan) {
+        if (fault instanceof Fault.Lags
+                && event instanceof ReloadEvent.Intended e
+                && plan.steps().stream().limit(e.step()).noneMatch(Step.Reload.class::isInstance)
+                && plan.steps().get(e.step()) instanceof Step.Reload) {
+            hit.raftRelay().hold();
+        }
+    }
+
+    private void lag(Fault.Lag lag, BooleanSupplier over) {
+        try {
+            if (lag == Fault.Lag.RELOADED_THEN_FAILS) {
+                reload(Laboratory.in(laboratory.cluster().api(hit), mount), mount);
+            }
+            if (lag != Fault.Lag.HARMLESS) {
+                harm(Fault.Harm.FAILS_TO_SET_UP, Duration.ZERO);
+            }
+            if (lag == Fault.Lag.LONG_THEN_FAILS) {
+                Await.until("a verdict while a standby lags", FROZEN, over);
+            } else {
+                pause(LAG);
+            }
+        } finally {
+            hit.raftRelay().release();
         }
     }
 
@@ -219,8 +265,10 @@ final class Trouble {
                     Fault.Pinned _,
                     Fault.DeadAtUnsealing _,
                     Fault.Hangs _,
+                    Fault.SecondRun _,
                     Fault.Unreachable _,
                     Fault.CutOff _ -> {}
+            case Fault.Lags(_, var lag) -> lag(lag, over);
             case Fault.Frozen(_, var millis) -> {
                 pause(Duration.ofMillis(millis));
                 if (!over.getAsBoolean()) {

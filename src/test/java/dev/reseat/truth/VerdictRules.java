@@ -63,7 +63,8 @@ final class VerdictRules {
             toldDown.add(spot);
         }
         if (praised(said) && fair instanceof State.Alive a && !a.info().initialised()) {
-            hidden.add(spot + " serves uninitialised");
+            (played.showsInitialisation(new CellRef(mount, node)) ? problems : hidden)
+                    .add(spot + " is praised, and serves uninitialised");
         }
         if (fair instanceof State.Unmounted && played.scenario().unmounted(spot.mount())) {
             // what was read before another administrator took it away was true then
@@ -200,7 +201,9 @@ final class VerdictRules {
 
     private void damage() {
         for (Spot spot : damaged()) {
-            if (!toldDown.contains(spot) && !played.hidden(spot.node())) {
+            if (!toldDown.contains(spot)
+                    && !played.hidden(spot.node())
+                    && !played.toldLagging(spot.node())) {
                 problems.add(spot + ": nobody is told of the damage; " + played.settled().at(spot));
             }
         }
@@ -229,6 +232,11 @@ final class VerdictRules {
                     .filter(spot -> played.atOnce().restarted(spot, before))
                     .findFirst()
                     .ifPresent(spot -> problems.add("refused: but " + spot + " was restarted"));
+        }
+        if (played.scenario().fault() instanceof Fault.Lags(_, var lag)
+                && lag == Fault.Lag.HARMLESS
+                && !verdict.confirmed()) {
+            problems.add(verdict.word().label() + ": but a standby was only late");
         }
         long died = damaged().size();
         if (verdict.confirmed() && died > 0) {
