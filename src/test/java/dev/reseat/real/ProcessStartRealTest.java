@@ -48,6 +48,9 @@ class ProcessStartRealTest {
                 Duration off = Duration.between(node.startedAt(), says).abs();
                 assertTrue(off.compareTo(ROUNDED) < 0, () -> node.name() + " is off by " + off);
             }
+            Duration uptime = operator.cluster().readUptime(address(anew)).orElseThrow();
+            Duration lived = Duration.between(anew.startedAt(), Instant.now());
+            assertTrue(uptime.compareTo(lived.plus(ROUNDED.multipliedBy(2))) < 0, uptime::toString);
         }
     }
 
@@ -62,6 +65,9 @@ class ProcessStartRealTest {
 
             assertInstanceOf(VaultFailure.Denied.class, part.why());
             assertEquals("the token lacks read on sys/metrics", part.why().brief());
+            assertTrue(
+                    operator.cluster().readUptime(active).isPresent(),
+                    "it tells since when it is active");
         }
         try (Operator operator = Operator.at(cluster.active().address(), right)) {
             assertInstanceOf(Part.Known.class, operator.cluster().readStart(active));
