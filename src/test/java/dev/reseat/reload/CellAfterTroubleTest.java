@@ -161,7 +161,7 @@ class CellAfterTroubleTest {
 
     @Test
     void errorTextSpeaksOnlyForTheNodeThatWasAsked() {
-        // OpenBao 2.7.2: the active node fails, the others continue by themselves.
+        // OpenBao 2.7.2: standbys follow after a failed initialization, and hide their own.
         ReloadRun run = answered(failed("docs-0/")).read(0, 1, NEW).probed(0, 1, SERVES).run();
 
         assertInstanceOf(CellState.Failed.class, run.cells().at(0, 0).state());
