@@ -36,7 +36,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.stream.Stream;
 
 /// Takes one change from its plan to its verdict: show, ask, rehearse, apply and report. The session decides each step.
 final class Change {
@@ -143,14 +142,9 @@ final class Change {
                     Failure.Code.STILL_RUNNING,
                     "Another Reseat is still carrying this run out. Wait for its verdict.");
         }
-        Aftermath after = Aftermath.of(session, run, false);
-        return Stream.concat(
-                        after.steps().stream()
-                                .filter(s -> s.kind() == kind)
-                                .map(s -> Choices.of(s, pace)),
-                        after.moves().stream()
-                                .filter(m -> m.kind() == kind)
-                                .map(m -> Choices.of(m.target())))
+        return Aftermath.of(session, run, false).possible().stream()
+                .filter(step -> step.kind() == kind)
+                .map(step -> Choices.of(step, pace))
                 .toList();
     }
 
@@ -170,7 +164,7 @@ final class Change {
         ReloadPlan plan = session.plan(choice);
         PlanText.print(plan, options.dryRun, out);
         review(plan);
-        boolean rehearses = rehearse && rehearsable(plan);
+        boolean rehearses = rehearse ? rehearsable(plan) : session.rehearsesFirst(plan);
         if (options.dryRun) {
             out.say("Dry run: nothing was sent.");
             return out.end(PLAN, covers(plan) ? ExitCode.DONE : ExitCode.ATTENTION);
@@ -372,13 +366,14 @@ final class Change {
         List<ReloadEvent> all = new ArrayList<>(events);
         out.document().remove(List.of("accept", "confirm"));
         out.document().putArray("next");
-        if (!done && run.verdict().isPresent()) {
+        if (run.verdict().isPresent() && (!done || !session.series(run).earlier().isEmpty())) {
             Aftermath after = Aftermath.of(session, run, true);
             all.addAll(after.check());
             after.run()
                     .checkedAgain()
                     .ifPresent(check -> out.say(EventWords.checkedAgain(check, run.plan())));
-            new NextCommands(call, options, rehearse, askedPace, after).print();
+            new NextCommands(call, options, rehearse, askedPace, after, after.next(session))
+                    .print(done);
         }
         boolean saved = Report.deliver(call, new Journal.Stored(run.plan(), all), options.report);
         boolean whole = done && covers(run.plan());

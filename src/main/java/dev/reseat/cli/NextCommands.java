@@ -1,7 +1,7 @@
 package dev.reseat.cli;
 
 import dev.reseat.cli.Output.Tone;
-import dev.reseat.reload.NextMove;
+import dev.reseat.reload.FollowUp;
 import dev.reseat.reload.NextStep;
 import dev.reseat.reload.NextStep.Kind;
 import dev.reseat.reload.Pace;
@@ -12,14 +12,14 @@ import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.session.Aftermath;
 import dev.reseat.session.Choices;
+import dev.reseat.session.NextSteps;
+import dev.reseat.session.OutsideAct;
+import dev.reseat.session.Recommendation;
 import dev.reseat.session.Scope;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -29,9 +29,15 @@ record NextCommands(
         ApprovalOptions approval,
         boolean rehearse,
         Optional<Pace> pace,
-        Aftermath after) {
+        Aftermath after,
+        NextSteps steps) {
 
-    private record Next(String kind, String purpose, ShellCommand command, boolean recommended) {}
+    private record Next(
+            String kind,
+            String purpose,
+            ShellCommand command,
+            boolean recommended,
+            List<OutsideAct> before) {}
 
     /// Names the version that a way back returns to, as `back --to` takes it.
     static String version(ReloadChoice back) {
@@ -40,33 +46,26 @@ record NextCommands(
                 : Objects.requireNonNullElse(back.version(), "unpinned");
     }
 
-    void print() {
-        List<Next> all = new ArrayList<>();
-        Optional<NextStep> best = after.bestStep();
-        Stream.concat(best.stream(), after.steps().stream())
-                .distinct()
-                .forEach(s ->
-                        all.add(
-                                next(
-                                        s.kind(),
-                                        Choices.of(s, Choices.USUAL_PACE),
-                                        s,
-                                        best.equals(Optional.of(s)))));
-        after.moves()
-                .forEach(m ->
-                        all.add(
-                                next(
-                                        m.kind(),
-                                        Choices.of(m.target()),
-                                        null,
-                                        after.bestMove().equals(Optional.of(m)))));
-        if (all.stream().noneMatch(Next::recommended)) {
-            all.add(new Next("CHECK", "See how the cluster is now", call.statusCheck(), true));
+    /// @param done true if the run itself has left nothing to do; then only what an earlier one has left is printed
+    void print(boolean done) {
+        if (done && steps.best() instanceof Recommendation.Nothing) {
+            return;
         }
-        all.sort(Comparator.comparing(next -> !next.recommended()));
+        List<Next> all = new ArrayList<>(steps.offers().stream().map(this::next).toList());
+        if (steps.recommended().isEmpty()) {
+            all.addFirst(
+                    new Next(
+                            "CHECK",
+                            "See how the cluster is now",
+                            call.statusCheck(),
+                            true,
+                            steps.beforeCheck()));
+        }
         Output out = call.output();
         ArrayNode listed = out.document().putArray("next");
         out.say("");
+        steps.notes().forEach(out::say);
+        printFirst(all.getFirst().before(), out);
         for (Next next : all) {
             out.say(
                     next.recommended() ? Tone.STRONG : Tone.PLAIN,
@@ -78,18 +77,39 @@ record NextCommands(
                             .put("recommended", next.recommended())
                             .put("command", next.command().text());
             next.command().arguments().forEach(one.putArray("arguments")::add);
+            ArrayNode before = one.putArray("before");
+            for (OutsideAct act : next.before()) {
+                before.addObject()
+                        .put("kind", act.kind().name())
+                        .put("text", act.text())
+                        .put("command", act.command().isEmpty() ? null : act.command());
+            }
         }
         if (call.practice().isPresent()) {
             out.say("This practice cluster ends now. To take these steps, practice in the window.");
         }
     }
 
-    /// @param step null for a move of connections
-    private Next next(
-            Kind kind, ReloadChoice choice, @Nullable NextStep step, boolean recommended) {
+    /// Leaves out the advice that stands below the server's message already.
+    private void printFirst(List<OutsideAct> acts, Output out) {
+        List<String> said = RunText.advice(after.run());
+        List<OutsideAct> open = acts.stream().filter(a -> !said.contains(a.text())).toList();
+        if (!open.isEmpty()) {
+            out.say(Tone.STRONG, "First, outside Reseat:");
+        }
+        for (int i = 0; i < open.size(); i++) {
+            out.say("  %d. %s".formatted(i + 1, open.get(i).text()));
+            open.get(i).command().lines().forEach(line -> out.say("     " + line));
+        }
+    }
+
+    private Next next(NextSteps.Offer offer) {
+        Kind kind = offer.kind();
+        ReloadChoice choice = Choices.of(offer.step(), Choices.USUAL_PACE);
+        NextStep step = offer.step() instanceof NextStep reload ? reload : null;
         String run = RunText.id(after.run().plan().id());
         // The run itself doesn't know the reload that opens connections again.
-        Kind form = step != null && !after.steps().contains(step) ? Kind.HEAL : kind;
+        Kind form = after.possible().contains(offer.step()) ? kind : Kind.HEAL;
         ShellCommand command =
                 switch (form) {
                     case HEAL -> call.command("reload");
@@ -124,7 +144,7 @@ record NextCommands(
                                     ? "Remove the pin again"
                                     : "Go back to " + version(choice);
                 };
-        return new Next(kind.name(), purpose, command, recommended);
+        return new Next(kind.name(), purpose, command, steps.recommends(offer), offer.before());
     }
 
     /// Names the run's own node for a reload without nodes, because `--scope this-node` alone means the one at the address.
@@ -146,10 +166,6 @@ record NextCommands(
     }
 
     private long waysBack() {
-        return Stream.concat(
-                        after.steps().stream().map(NextStep::kind),
-                        after.moves().stream().map(NextMove::kind))
-                .filter(Kind.GO_BACK::equals)
-                .count();
+        return after.possible().stream().map(FollowUp::kind).filter(Kind.GO_BACK::equals).count();
     }
 }

@@ -13,6 +13,7 @@ import dev.reseat.vault.Namespace;
 import dev.reseat.vault.PluginErrorGuide;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -67,21 +68,40 @@ final class RunText {
                 .limit(QUOTED)
                 .forEach(message -> {
                     out.say("  " + Plurals.some(message.getValue()) + ": " + message.getKey());
-                    PluginErrorGuide.explain(
-                                    message.getKey(),
-                                    run.plan().traits().product(),
-                                    run.plan().nodes().getFirst().asked())
-                            .ifPresent(advice -> out.say("    " + advice.sentences()));
+                    advice(run, message.getKey()).ifPresent(advice -> out.say("    " + advice));
                 });
+    }
+
+    /// Returns the advice that [#print] gives.
+    static List<String> advice(ReloadRun run) {
+        return messages(run).keySet().stream()
+                .limit(QUOTED)
+                .flatMap(words -> advice(run, words).stream())
+                .toList();
+    }
+
+    /// The next steps name the cure of a mount that can't save, because it depends on the other nodes.
+    private static Optional<String> advice(ReloadRun run, String words) {
+        boolean unsaved =
+                run.placedCells()
+                        .anyMatch(p ->
+                                run.cannotSave(p.place())
+                                        && flat(p.cell().state().detail()).equals(words));
+        return PluginErrorGuide.explain(
+                        words, run.plan().traits().product(), run.plan().nodes().getFirst().asked())
+                .filter(_ -> !unsaved)
+                .map(PluginErrorGuide.Advice::sentences);
+    }
+
+    private static String flat(String words) {
+        return words.strip().replaceAll("\\s+", " ");
     }
 
     /// Returns the places that have failed or are down, by the server's message.
     private static Map<String, Set<String>> messages(ReloadRun run) {
         Map<String, Set<String>> places = new LinkedHashMap<>();
         Function<String, Set<String>> with =
-                words ->
-                        places.computeIfAbsent(
-                                words.strip().replaceAll("\\s+", " "), _ -> new LinkedHashSet<>());
+                words -> places.computeIfAbsent(flat(words), _ -> new LinkedHashSet<>());
         if (run.cells().counts().failed() > 0) {
             run.placedCells()
                     .filter(p -> p.cell().state() instanceof CellState.Failed)

@@ -18,7 +18,8 @@ import java.util.stream.Stream;
 /// A move of database connections that the user can plan after a run, to finish or to undo it. Pure.
 ///
 /// @param without the connection at which the run has stopped, if this move leaves it out
-public record NextMove(Kind kind, Connections target, Optional<Config> without) {
+public record NextMove(Kind kind, Connections target, Optional<Config> without)
+        implements FollowUp {
     /// Returns the moves that make sense after a run.
     ///
     /// @param catalog as read since; without it there is no way back

@@ -28,9 +28,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -54,7 +54,8 @@ public record NextStep(
         boolean byBatch,
         Pinning pinning,
         boolean together,
-        List<PlannedMount> earlier) {
+        List<PlannedMount> earlier)
+        implements FollowUp {
     public enum Kind {
         /// Reloads what is down, at the nodes where it is, and nothing else.
         HEAL,
@@ -199,6 +200,16 @@ public record NextStep(
     ///
     /// @param now the cluster as read since; without it there is no way back
     public static List<NextStep> after(ReloadRun run, Optional<Assessment> now) {
+        return after(RunSeries.of(run), now);
+    }
+
+    /// Returns the steps that make sense after a series of runs, with what its earlier ones have left to do.
+    public static List<NextStep> after(RunSeries series, Assessment now) {
+        return after(series, Optional.of(now));
+    }
+
+    private static List<NextStep> after(RunSeries series, Optional<Assessment> now) {
+        ReloadRun run = series.last();
         List<NextStep> steps = new ArrayList<>();
         Optional<PlannedNode> active = now.flatMap(a -> active(a, run));
         for (int n = 0; n < run.nodes().size(); n++) {
@@ -209,6 +220,7 @@ public record NextStep(
             }
         }
         now.ifPresent(a -> healOthers(steps, run, a));
+        now.ifPresent(a -> healEarlier(steps, series, a));
         // What the reload itself broke comes first, then what went down beside it.
         Set<MountPath> planned =
                 run.plan().mounts().stream().map(PlannedMount::path).collect(Collectors.toSet());
@@ -225,12 +237,120 @@ public record NextStep(
                             List.of(active.orElseGet(() -> PlannedNode.activeOf(run.nodes()))),
                             null));
         }
-        addAll(steps, Kind.RETRY, run, failed(run, place -> !run.cannotSave(place)));
-        now.ifPresent(a -> goBack(steps, run, a));
-        addAll(steps, Kind.CONTINUE, run, pending(run));
-        List<PlannedMount> moved = steps.isEmpty() ? List.of() : WayBack.moved(run);
+        addNewest(steps, Kind.RETRY, series, r -> stillFailed(series, r, now), now);
+        now.ifPresent(a -> goBack(steps, series, a));
+        addNewest(steps, Kind.CONTINUE, series, series::stillPending, now);
+        List<PlannedMount> moved = steps.isEmpty() ? List.of() : WayBack.moved(series);
         Set<MountPath> down = Set.copyOf(down(run, _ -> true));
         return steps.stream().map(s -> s.following(moved, down)).toList();
+    }
+
+    /// Returns the reload that opens the database connections again which a reload of their engines has left down.
+    public static Optional<NextStep> reopening(ReloadRun run) {
+        ReloadPlan plan = run.plan();
+        List<MountPath> engines =
+                ConnectionResults.of(run).down().stream()
+                        .map(d -> d.result().connection().engine())
+                        .distinct()
+                        .toList();
+        return engines.isEmpty() || plan.changesSettings()
+                ? Optional.empty()
+                : Optional.of(
+                        new NextStep(
+                                Kind.RETRY,
+                                engines,
+                                plan.choice().scope(),
+                                plan.choice().nodes().isEmpty() ? List.of() : plan.nodes(),
+                                null));
+    }
+
+    /// Adds the work of the newest run that has left any of a kind. Older work follows once that is done.
+    private static void addNewest(
+            List<NextStep> steps,
+            Kind kind,
+            RunSeries series,
+            Function<ReloadRun, List<BitSet>> work,
+            Optional<Assessment> now) {
+        int before = steps.size();
+        boolean last = true;
+        for (ReloadRun run : series.current().reversed()) {
+            List<BitSet> needed = work.apply(run);
+            BitSet useless = useless(run, now, last);
+            needed.forEach(mounts -> mounts.andNot(useless));
+            addAll(steps, kind, run, needed);
+            if (steps.size() > before) {
+                return;
+            }
+            last = false;
+        }
+    }
+
+    /// Finds the tainted mounts. For an earlier run, also those that have been moved or replaced since.
+    private static BitSet useless(ReloadRun run, Optional<Assessment> now, boolean last) {
+        BitSet useless = new BitSet();
+        ReloadPlan plan = run.plan();
+        for (int m = 0; now.isPresent() && m < plan.mounts().size(); m++) {
+            PlannedMount then = plan.mounts().get(m);
+            Optional<Assessed> is = now.get().mount(then.path());
+            useless.set(
+                    m,
+                    is.filter(Assessed::tainted).isPresent()
+                            || (!last && is.filter(a -> waits(plan, then, a)).isEmpty()));
+        }
+        return useless;
+    }
+
+    private static boolean waits(ReloadPlan plan, PlannedMount then, Assessed is) {
+        Mount mount = is.mount();
+        boolean arrived =
+                then.expectation() instanceof Expectation.Changes(var to)
+                        && to.equals(mount.running())
+                        && is.state() instanceof MountState.InOrder;
+        return !arrived
+                && mount.accessor().equals(then.accessor())
+                && List.of(then.configuredVersion(), plan.startsAfter(then))
+                        .contains(mount.configuredVersion());
+    }
+
+    /// Leaves out the mounts of an earlier run that were reloaded since, or that are in order again.
+    private static List<BitSet> stillFailed(
+            RunSeries series, ReloadRun run, Optional<Assessment> now) {
+        Set<MountPath> reloaded = series.reloadedSince(run);
+        boolean last = run.plan().id().equals(series.last().plan().id());
+        return failed(
+                run,
+                place -> {
+                    MountPath path = run.plan().mounts().get(place.mount()).path();
+                    boolean well =
+                            now.flatMap(a -> a.mount(path))
+                                    .filter(a -> a.state() instanceof MountState.InOrder)
+                                    .isPresent();
+                    return !run.cannotSave(place) && (last || !(well || reloaded.contains(path)));
+                });
+    }
+
+    /// Heals what an earlier run has left down, because a repair looks only at its own nodes and mounts.
+    private static void healEarlier(List<NextStep> steps, RunSeries series, Assessment now) {
+        if (!steps.isEmpty()) {
+            return;
+        }
+        boolean anyNode = series.last().plan().followsActive();
+        List<Damage.Place> places =
+                series.earlier().stream().flatMap(r -> series.stillDown(r).stream()).toList();
+        for (Node node : now.snapshot().nodes().known().orElse(List.of())) {
+            heal(
+                    steps,
+                    PlannedNode.of(node),
+                    places.stream()
+                            .filter(p -> anyNode ? node.active() : p.node().equals(node.name()))
+                            .map(p -> p.mount().path())
+                            .distinct()
+                            .filter(path ->
+                                    now.mount(path)
+                                            .filter(a -> a.down() && !a.tainted())
+                                            .isPresent())
+                            .toList());
+        }
     }
 
     /// The node that is active by the cluster's own list. Empty if the run has seen a newer change.
@@ -279,10 +399,11 @@ public record NextStep(
         steps.add(new NextStep(Kind.HEAL, mounts, ReloadScope.LOCAL, nodes, null));
     }
 
-    private static void goBack(List<NextStep> steps, ReloadRun run, Assessment now) {
+    private static void goBack(List<NextStep> steps, RunSeries series, Assessment now) {
+        ReloadRun run = series.last();
         ReloadScope scope =
                 run.plan().traits().offersGlobal() ? ReloadScope.GLOBAL : ReloadScope.LOCAL;
-        WayBack.after(run, now)
+        WayBack.after(series, now)
                 .forEach((to, mounts) ->
                         steps.add(
                                 new NextStep(
@@ -369,16 +490,5 @@ public record NextStep(
             failed.add(here);
         }
         return failed;
-    }
-
-    private static List<BitSet> pending(ReloadRun run) {
-        return IntStream.range(0, run.plan().nodes().size())
-                .mapToObj(n -> {
-                    BitSet rest = new BitSet();
-                    rest.set(0, run.plan().mounts().size());
-                    rest.andNot(run.mountsTouchedAt(n));
-                    return rest;
-                })
-                .toList();
     }
 }

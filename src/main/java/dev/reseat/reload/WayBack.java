@@ -6,10 +6,13 @@ import dev.reseat.vault.Assessment.Assessed;
 import dev.reseat.vault.Catalog;
 import dev.reseat.vault.Mount;
 import dev.reseat.vault.MountPath;
+import dev.reseat.vault.MountState;
 import dev.reseat.vault.PluginBuild;
+import dev.reseat.vault.Versions;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +21,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Finds the version to which a mount can return after a reload. Pure.
@@ -35,22 +41,98 @@ public final class WayBack {
 
     /// Returns the mounts that a move has set or changed so far, as they were before it. A move is one errand, however many runs
     /// continue or repair it.
-    static List<PlannedMount> moved(ReloadRun run) {
-        ReloadPlan plan = run.plan();
+    static List<PlannedMount> moved(RunSeries series) {
         Map<MountPath, PlannedMount> moved = new LinkedHashMap<>();
-        plan.choice().earlier().forEach(m -> moved.put(m.path(), m));
-        BitSet set = run.mountsSet(StepState::touched);
-        for (int m = 0; m < plan.mounts().size() && !goesBack(plan.choice()); m++) {
-            PlannedMount mount = plan.mounts().get(m);
-            if (mount.before() != null && mount.changes() && (run.touched(m) || set.get(m))) {
-                moved.putIfAbsent(mount.path(), mount);
+        for (ReloadRun run : series.runs()) {
+            ReloadPlan plan = run.plan();
+            plan.choice().earlier().forEach(m -> moved.putIfAbsent(m.path(), m));
+            if (goesBack(plan.choice())) {
+                break;
+            }
+            BitSet set = run.mountsSet(StepState::touched);
+            for (int m = 0; m < plan.mounts().size(); m++) {
+                PlannedMount mount = plan.mounts().get(m);
+                if (mount.before() != null && mount.changes() && (run.touched(m) || set.get(m))) {
+                    moved.putIfAbsent(mount.path(), mount);
+                }
             }
         }
         return List.copyOf(moved.values());
     }
 
-    private static boolean goesBack(ReloadChoice choice) {
+    static boolean goesBack(ReloadChoice choice) {
         return choice.changesVersions() && !choice.byBatch();
+    }
+
+    /// Returns the mounts that a plan takes back to what they ran before their move.
+    public static Set<MountPath> returning(ReloadPlan plan) {
+        Map<MountPath, PlannedMount> earlier = new HashMap<>();
+        plan.choice().earlier().forEach(m -> earlier.put(m.path(), m));
+        return plan.mounts().stream()
+                .filter(m ->
+                        earlier.containsKey(m.path())
+                                && m.expectation() instanceof Expectation.Changes(var to)
+                                && to.equals(earlier.get(m.path()).before()))
+                .map(PlannedMount::path)
+                .collect(Collectors.toSet());
+    }
+
+    /// Returns true if the catalog has one file for two builds of a mount's plugin, so that the newer has overwritten the older.
+    public static boolean sharesFile(
+            Catalog catalog, PlannedMount mount, PluginBuild one, PluginBuild other) {
+        Function<PluginBuild, Optional<String>> file =
+                build ->
+                        catalog.row(mount.path().type(), mount.plugin(), build.version())
+                                .flatMap(catalog::file);
+        return !one.version().equals(other.version())
+                && !one.sha256().equals(other.sha256())
+                && file.apply(one).isPresent()
+                && file.apply(one).equals(file.apply(other));
+    }
+
+    /// Says which versions of a plan have lost their file to a higher one that runs now. Only a rehearsal tells whether somebody
+    /// has restored it.
+    ///
+    /// @param arrived true to count the version that a mount is set to, although it doesn't run
+    public static List<String> overwrittenFiles(Assessment now, ReloadPlan plan, boolean arrived) {
+        Optional<Catalog> catalog = now.snapshot().catalog().known();
+        if (catalog.isEmpty()) {
+            return List.of();
+        }
+        Map<String, Set<PluginBuild>> running = new HashMap<>();
+        BiConsumer<String, @Nullable PluginBuild> runs =
+                (plugin, build) -> {
+                    // A mount whose reload failed reports no sha256.
+                    if (build != null && !now.snapshot().traits().failed(build)) {
+                        running.computeIfAbsent(plugin, _ -> new HashSet<>()).add(build);
+                    }
+                };
+        now.mounts().stream()
+                .filter(a -> !(a.state() instanceof MountState.Down d && d.everywhere()))
+                .forEach(a -> runs.accept(a.mount().plugin(), a.mount().running()));
+        now.snapshot().external().rows().stream()
+                .filter(r -> r.down().isEmpty())
+                .forEach(r -> runs.accept(r.plugin(), r.running()));
+        Set<String> sentences = new TreeSet<>();
+        for (PlannedMount m : plan.mounts()) {
+            PluginBuild to = ReloadPlan.starts(plan.choice(), m);
+            Set<PluginBuild> others = new HashSet<>(running.getOrDefault(m.plugin(), Set.of()));
+            catalog.get()
+                    .row(m.path().type(), m.plugin(), ReloadPlan.startsBefore(m))
+                    .filter(_ -> arrived)
+                    .ifPresent(row -> others.add(row.build()));
+            for (PluginBuild other : others) {
+                boolean newer =
+                        goesBack(plan.choice())
+                                || Versions.LOWEST_FIRST.compare(other.version(), to.version()) > 0;
+                if (newer && sharesFile(catalog.get(), m, to, other)) {
+                    sentences.add(
+                            "%s %s has overwritten the file of %s."
+                                    .formatted(m.plugin(), other.label(), to.label()));
+                }
+            }
+        }
+        return List.copyOf(sentences);
     }
 
     /// Returns the mounts of a plan that somebody else has set to another version since the earlier runs of its move.
@@ -73,18 +155,24 @@ public final class WayBack {
     }
 
     /// Returns the mounts that can go back after a run: those that its move set or changed, and those that are down since. Empty if the
-    /// run itself went back.
-    static Map<To, Set<MountPath>> after(ReloadRun run, Assessment now) {
+    /// user has gone back already.
+    static Map<To, Set<MountPath>> after(RunSeries series, Assessment now) {
         Map<To, Set<MountPath>> ways = new TreeMap<>(ORDER);
-        ReloadPlan plan = run.plan();
+        // A repair doesn't know how its move has changed the pin.
+        ReloadPlan plan =
+                series.runs().stream()
+                        .map(ReloadRun::plan)
+                        .filter(p -> p.choice().changesVersions())
+                        .findFirst()
+                        .orElse(series.last().plan());
         Optional<Catalog> catalog = now.snapshot().catalog().known();
-        if (catalog.isEmpty() || goesBack(plan.choice())) {
+        if (catalog.isEmpty() || series.wentBack()) {
             return ways;
         }
 
         Map<Start, PluginBuild> replaced = new HashMap<>();
         Map<String, To> pins = new HashMap<>();
-        for (PlannedMount planned : moved(run)) {
+        for (PlannedMount planned : moved(series)) {
             PluginBuild before = planned.before();
             if (before != null && planned.expectation() instanceof Expectation.Changes(var to)) {
                 replaced.put(new Start(planned.plugin(), to.version()), before);
@@ -111,7 +199,7 @@ public final class WayBack {
                         });
             }
         }
-        for (ReloadEvent.DownMount d : run.outside().down()) {
+        for (ReloadEvent.DownMount d : series.last().outside().down()) {
             if (d.mount().namespace().equals(plan.origin().namespace())) {
                 now.mount(d.mount().path())
                         .map(Assessed::mount)

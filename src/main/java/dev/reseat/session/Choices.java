@@ -1,5 +1,7 @@
 package dev.reseat.session;
 
+import dev.reseat.reload.FollowUp;
+import dev.reseat.reload.NextMove;
 import dev.reseat.reload.NextStep;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.PlannedNode;
@@ -24,7 +26,14 @@ public final class Choices {
     }
 
     /// Returns the choice that takes a step after a run.
-    public static ReloadChoice of(NextStep step, Pace pace) {
+    public static ReloadChoice of(FollowUp step, Pace pace) {
+        return switch (step) {
+            case NextStep reload -> ofStep(reload, pace);
+            case NextMove move -> of(move.target());
+        };
+    }
+
+    private static ReloadChoice ofStep(NextStep step, Pace pace) {
         return step.kind() == NextStep.Kind.STEP_DOWN
                 ? of(new ReloadTarget.ActiveNode())
                 : new ReloadChoice(

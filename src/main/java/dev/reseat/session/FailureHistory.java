@@ -4,7 +4,9 @@ import dev.reseat.profile.ClusterIdentity;
 import dev.reseat.reload.Journal;
 import dev.reseat.reload.Journal.Outline;
 import dev.reseat.reload.JournalException;
+import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadResults;
+import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.RunId;
 import dev.reseat.vault.FailedReload;
 import dev.reseat.vault.MountLocation;
@@ -12,6 +14,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,10 +31,16 @@ final class FailureHistory {
     /// Limits the runs older than a day that are read because they may have failed.
     private static final int MOST_OLD = 50;
 
+    /// Limits the runs that are read to find those which another one follows.
+    private static final int MOST_BEFORE = 8;
+
     private final Map<RunId, ReloadResults> results = new HashMap<>();
     private final Map<Site, RecordedFailures> bySite = new HashMap<>();
     private List<Outline> outlines = List.of();
     private String revision = "";
+
+    /// The runs that [#before] returned last.
+    private Map<RunId, ReloadRun> lastBefore = Map.of();
 
     /// A cluster as a connection knows it.
     private record Site(ClusterIdentity identity, String address, String name) {
@@ -58,13 +67,7 @@ final class FailureHistory {
     synchronized RecordedFailures of(Connection on, Journal journal, Set<RunId> going, Instant now)
             throws JournalException {
         Site site = new Site(on.identity(), on.address().value(), on.cluster().name());
-        // A run changes the revision with each event.
-        String newest = going.isEmpty() ? journal.revision() : going.toString();
-        if (!newest.equals(revision)) {
-            outlines = journal.sinceFirstFailure(now.minus(SEARCHED));
-            bySite.clear();
-            revision = newest;
-        }
+        update(journal, going, now);
         RecordedFailures known = bySite.get(site);
         if (known == null) {
             known =
@@ -79,6 +82,48 @@ final class FailureHistory {
             }
         }
         return known;
+    }
+
+    private void update(Journal journal, Set<RunId> going, Instant now) throws JournalException {
+        // A run changes the revision with each event.
+        String newest = going.isEmpty() ? journal.revision() : going.toString();
+        if (!newest.equals(revision)) {
+            outlines = journal.sinceFirstFailure(now.minus(SEARCHED));
+            bySite.clear();
+            revision = newest;
+        }
+    }
+
+    /// As [Runs#before]. Blocks.
+    synchronized List<ReloadRun> before(
+            Connection on, ReloadPlan plan, Journal journal, Set<RunId> going, Instant now)
+            throws JournalException {
+        Site site = new Site(on.identity(), on.address().value(), on.cluster().name());
+        update(journal, going, now);
+        Instant from = plan.origin().madeAt().minus(FailedReload.RECENT);
+        boolean listed = outlines.stream().anyMatch(r -> r.run().equals(plan.id()));
+        List<Outline> earlier =
+                outlines.stream()
+                        .takeWhile(r ->
+                                listed
+                                        ? !r.run().equals(plan.id())
+                                        : r.begunAt().isBefore(plan.origin().madeAt()))
+                        .filter(r -> site.had(r) && r.closed() && r.begunAt().isAfter(from))
+                        .filter(r -> r.namespace().equals(plan.origin().namespace()))
+                        .filter(r -> !r.mounts().isEmpty())
+                        .toList();
+        Map<RunId, ReloadRun> read = new LinkedHashMap<>();
+        for (Outline run :
+                earlier.stream()
+                        .skip(Math.max(0, earlier.size() - MOST_BEFORE))
+                        .dropWhile(r -> !r.mayHaveFailed())
+                        .toList()) {
+            ReloadRun known = lastBefore.get(run.run());
+            (known == null ? journal.read(run.run()).map(Journal.Stored::run) : Optional.of(known))
+                    .ifPresent(r -> read.put(run.run(), r));
+        }
+        lastBefore = read;
+        return List.copyOf(read.values());
     }
 
     private RecordedFailures replay(List<Outline> runs, Journal journal, Instant now) {

@@ -329,14 +329,23 @@ public final class JournaledRuns implements Runs, RunHistory, AutoCloseable {
         if (!opening.exists()) {
             return RecordedFailures.NONE;
         }
-        Set<RunId> going =
-                begun.stream()
-                        .filter(b -> !b.running.ended())
-                        .map(b -> b.progress().run())
-                        .filter(run -> run.verdict().isEmpty())
-                        .map(run -> run.plan().id())
-                        .collect(Collectors.toSet());
-        return failures.of(on, journal(), going, clock.now());
+        return failures.of(on, journal(), going(), clock.now());
+    }
+
+    @Override
+    public List<ReloadRun> before(Connection on, ReloadPlan plan) throws JournalException {
+        return opening.exists()
+                ? failures.before(on, plan, journal(), going(), clock.now())
+                : List.of();
+    }
+
+    private Set<RunId> going() {
+        return begun.stream()
+                .filter(b -> !b.running.ended())
+                .map(b -> b.progress().run())
+                .filter(run -> run.verdict().isEmpty())
+                .map(run -> run.plan().id())
+                .collect(Collectors.toSet());
     }
 
     /// Returns the failures that a later check has to look at: those of the history, and the run's own if it isn't recorded whole.

@@ -1,13 +1,17 @@
 package dev.reseat.session;
 
+import dev.reseat.reload.AttentionNeeded;
 import dev.reseat.reload.CheckAgain;
 import dev.reseat.reload.ConnectionResult;
 import dev.reseat.reload.ConnectionResults;
 import dev.reseat.reload.Damage;
+import dev.reseat.reload.FollowUp;
+import dev.reseat.reload.Leftovers;
 import dev.reseat.reload.NextMove;
 import dev.reseat.reload.NextStep;
-import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.NextStep.Kind;
 import dev.reseat.reload.ReloadRun;
+import dev.reseat.reload.RunSeries;
 import dev.reseat.reload.Verdict;
 import dev.reseat.vault.Probe;
 import java.util.List;
@@ -18,65 +22,92 @@ public sealed interface Recommendation {
     /// Nothing is left to do, or nothing can be done from here.
     record Nothing() implements Recommendation {}
 
-    /// Checks the mounts again, because it isn't known how they are.
+    /// Checks the mounts again, because it isn't known how they are, or because only an act outside Reseat helps.
     record Check() implements Recommendation {}
 
-    record Plan(NextStep step) implements Recommendation {}
+    record Plan(FollowUp step) implements Recommendation {}
 
-    /// Finds the action. The order is: repair, then finish, and go back only if the new version works nowhere.
+    /// Returns true if only a check can tell what is left to do.
     ///
     /// @param known true if it is known how the mounts are now; false for a past run until it is checked again
-    /// @param steps the possible reloads, the most urgent first
-    static Recommendation of(ReloadRun run, boolean known, List<NextStep> steps) {
+    static boolean checksFirst(ReloadRun run, boolean known) {
+        return run.verdict().isPresent()
+                && !refused(run)
+                && CheckAgain.finds(run)
+                && (!known || unsure(run));
+    }
+
+    /// Finds the action. The order is: repair, then finish. It goes back if the new version works nowhere, if a repair has failed
+    /// again, or if none can be sent.
+    ///
+    /// @param steps those that can be sent, the most urgent first
+    /// @param stopped repairs and continuations that can't be sent
+    static Recommendation of(RunSeries series, List<FollowUp> steps, List<FollowUp> stopped) {
+        ReloadRun run = series.last();
+        ConnectionResults connections = ConnectionResults.of(run);
+        boolean down =
+                Damage.of(run).places().stream().anyMatch(p -> !Probe.Down.tainted(p.words()));
+        boolean leftSet = Leftovers.of(run).entries().stream().anyMatch(Leftovers.Entry::pending);
         // whatever refused it has to change first
-        if (run.verdict().filter(v -> v.word() != Verdict.Word.REFUSED).isEmpty()) {
+        if (refused(run) && !down && !leftSet && series.earlier().isEmpty()) {
             return new Nothing();
         }
-        if (CheckAgain.finds(run) && (!known || unsure(run))) {
+        // a reload would only bring back what is down until it can't save either
+        if (stopped.stream().anyMatch(s -> s.kind() == Kind.STEP_DOWN)) {
             return new Check();
         }
-        // repairing a database connection comes before the rest of the plan
-        if (!ConnectionResults.of(run).down().isEmpty()
-                && steps.stream().allMatch(s -> s.kind() == NextStep.Kind.CONTINUE)) {
-            return new Nothing();
+        Optional<FollowUp> reopening = NextStep.reopening(run).map(s -> s);
+        List<FollowUp> reloads =
+                steps.stream()
+                        .filter(s -> s instanceof NextStep && !reopening.equals(Optional.of(s)))
+                        .toList();
+        List<FollowUp> moves = steps.stream().filter(NextMove.class::isInstance).toList();
+        Optional<FollowUp> back = first(reloads, Kind.GO_BACK);
+        boolean givesUp =
+                !onlyTainted(run)
+                        && ((failedEverywhere(run) && !onlyUnsaved(reloads))
+                                || series.failedAgain());
+        Optional<FollowUp> best =
+                back.filter(_ -> givesUp)
+                        .or(() -> first(reloads, Kind.STEP_DOWN, Kind.HEAL, Kind.RETRY));
+        if (!connections.down().isEmpty()) {
+            best =
+                    best.or(() -> first(moves, Kind.GO_BACK))
+                            .or(() -> reopening.filter(steps::contains));
+        } else if (down || !stopped.isEmpty()) {
+            best = best.or(() -> back.filter(_ -> down || leftSet));
+        } else {
+            best =
+                    best.or(() -> first(reloads, Kind.CONTINUE))
+                            .or(() ->
+                                    first(moves, Kind.CONTINUE)
+                                            .filter(_ -> anyConnects(connections)));
         }
-        boolean back = failedEverywhere(run) && !onlyTainted(run);
-        return first(steps, back)
-                .or(() -> first(steps, false))
-                .<Recommendation>map(Plan::new)
-                .orElseGet(Nothing::new);
+        boolean open =
+                !Damage.of(run).none()
+                        || !connections.down().isEmpty()
+                        || !stopped.isEmpty()
+                        || (leftSet && AttentionNeeded.after(run));
+        return best.<Recommendation>map(Plan::new).orElse(open ? new Check() : new Nothing());
     }
 
-    /// Finds the move of database connections to take if no reload is recommended. It goes back if a connection is down, and goes
-    /// on if the new version has connected somewhere.
-    static Optional<NextMove> among(List<NextMove> moves, ConnectionResults results) {
-        boolean down = !results.down().isEmpty();
-        boolean works =
-                results.all().stream()
-                        .anyMatch(r -> r.result().state() == ConnectionResult.State.CONNECTS);
-        return moves.stream()
-                .filter(m ->
-                        down
-                                ? m.kind() == NextStep.Kind.GO_BACK
-                                : works && m.kind() == NextStep.Kind.CONTINUE)
-                .findFirst();
+    private static boolean refused(ReloadRun run) {
+        return run.verdict().orElseThrow().word() == Verdict.Word.REFUSED;
     }
 
-    /// Returns the reload that opens the database connections again which a reload of their engines has left down.
-    static NextStep reopening(ReloadPlan plan, ConnectionResults results) {
-        return new NextStep(
-                NextStep.Kind.RETRY,
-                results.down().stream()
-                        .map(d -> d.result().connection().engine())
-                        .distinct()
-                        .toList(),
-                plan.choice().scope(),
-                plan.choice().nodes().isEmpty() ? List.of() : plan.nodes(),
-                null);
+    private static boolean anyConnects(ConnectionResults results) {
+        return results.all().stream()
+                .anyMatch(r -> r.result().state() == ConnectionResult.State.CONNECTS);
     }
 
-    private static Optional<NextStep> first(List<NextStep> steps, boolean back) {
-        return steps.stream().filter(s -> (s.kind() == NextStep.Kind.GO_BACK) == back).findFirst();
+    /// Returns true if the mounts have started, and only can't save. They can't with the earlier version either.
+    private static boolean onlyUnsaved(List<FollowUp> steps) {
+        return first(steps, Kind.STEP_DOWN).isPresent()
+                && first(steps, Kind.HEAL, Kind.RETRY).isEmpty();
+    }
+
+    private static Optional<FollowUp> first(List<FollowUp> steps, Kind... kinds) {
+        return steps.stream().filter(s -> List.of(kinds).contains(s.kind())).findFirst();
     }
 
     /// Returns true if an answer was lost, or if a node wasn't seen or may only be slow. A second check ends the doubt.

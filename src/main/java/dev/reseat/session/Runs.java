@@ -34,6 +34,9 @@ public interface Runs {
     /// Reads the failed reloads of a connection's cluster from the history. Cheap while no run has changed.
     RecordedFailures failures(Connection on) throws JournalException;
 
+    /// Reads the runs that a plan may follow: the last few before it in its namespace, since one has failed. The oldest comes first.
+    List<ReloadRun> before(Connection on, ReloadPlan plan) throws JournalException;
+
     /// Checks an ended run again.
     ///
     /// @return the events to append

@@ -1,5 +1,6 @@
 package dev.reseat.session;
 
+import dev.reseat.reload.AttentionNeeded;
 import dev.reseat.reload.Check;
 import dev.reseat.reload.JournalException;
 import dev.reseat.reload.Progress;
@@ -9,7 +10,9 @@ import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.RunId;
+import dev.reseat.reload.RunSeries;
 import dev.reseat.reload.SecretValues;
+import dev.reseat.reload.WayBack;
 import dev.reseat.reload.plan.Planner;
 import dev.reseat.reload.rehearsal.PluginChange;
 import dev.reseat.reload.rehearsal.Rehearsal;
@@ -413,6 +416,38 @@ public final class Session {
                             false));
         }
         return Optional.empty();
+    }
+
+    /// Finds the earlier runs that an ended one repairs, continues or undoes. Blocks.
+    public RunSeries series(ReloadRun run) {
+        try {
+            return RunSeries.of(shared.runs().before(connection, run.plan()), run);
+        } catch (JournalException _) {
+            // Each plan says that the history can't be read.
+            return RunSeries.of(run);
+        }
+    }
+
+    /// Lists what can follow a series whose mounts are known as they are now. Plans each step, and sends nothing. Blocks.
+    public NextSteps nextSteps(RunSeries series, Assessment now) {
+        // After a good run, the way back isn't worth a question to each node at each refresh.
+        boolean asks = AttentionNeeded.after(series.last()) || !series.earlier().isEmpty();
+        return NextSteps.of(
+                series,
+                true,
+                now,
+                choice -> {
+                    ReloadPlan draft = draft(now, choice);
+                    // No answer would stop a repair.
+                    return asks && choice.changesVersions()
+                            ? ask(draft, now).map(known -> draft(now, choice, known)).orElse(draft)
+                            : draft;
+                });
+    }
+
+    /// Returns true if a plan returns to a version whose file was overwritten, and a rehearsal can tell whether it is restored.
+    public boolean rehearsesFirst(ReloadPlan plan) {
+        return mayRehearse(plan) && !WayBack.overwrittenFiles(newest(), plan, false).isEmpty();
     }
 
     /// Checks an ended run again. Changes nothing. Blocks.

@@ -126,6 +126,11 @@ public final class FakeRuns implements Runs {
         return failures;
     }
 
+    @Override
+    public List<ReloadRun> before(Connection on, ReloadPlan plan) {
+        return List.of();
+    }
+
     /// Sets what the history knows.
     public FakeRuns remembering(RecordedFailures recorded) {
         failures = recorded;

@@ -4,13 +4,13 @@ import dev.reseat.reload.Check;
 import dev.reseat.reload.NextStep;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.PlannedMount;
-import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.Step;
 import dev.reseat.reload.plan.Planner;
+import dev.reseat.session.Choices;
 import dev.reseat.vault.Assessment;
 import dev.reseat.vault.ClusterSnapshot;
 import dev.reseat.vault.Mount;
@@ -68,17 +68,7 @@ public final class Plans {
 
     /// What the window plans if the user follows a step.
     public static ReloadChoice choice(NextStep step) {
-        return step.kind() == NextStep.Kind.STEP_DOWN
-                ? new ReloadChoice(new ReloadTarget.ActiveNode(), ReloadScope.LOCAL, Pace.CAREFUL)
-                : new ReloadChoice(
-                        new ReloadTarget.OfMounts(step.mounts()),
-                        step.scope(),
-                        step.together() ? Pace.TOGETHER : Pace.CAREFUL,
-                        step.nodes().stream().map(PlannedNode::asked).toList(),
-                        step.version(),
-                        step.byBatch(),
-                        step.pinning(),
-                        step.earlier());
+        return Choices.of(step, Pace.CAREFUL);
     }
 
     /// Reloads auth mounts of the sample cluster on all nodes.

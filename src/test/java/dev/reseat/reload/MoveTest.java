@@ -194,7 +194,9 @@ class MoveTest {
         ReloadRun run = stage.run(cluster(next), next);
         assertEquals(
                 Set.of(to(OLD.version())),
-                WayBack.after(run, Assessment.of(mounts(8, List.of(0, 1, 2, 3, 4, 5, 6, 7))))
+                WayBack.after(
+                                RunSeries.of(run),
+                                Assessment.of(mounts(8, List.of(0, 1, 2, 3, 4, 5, 6, 7))))
                         .keySet());
     }
 
@@ -216,7 +218,7 @@ class MoveTest {
                 Map.of(
                         to(OLD.version()),
                         Set.of(new MountPath("docs-0/"), new MountPath("docs-1/"))),
-                WayBack.after(run, Assessment.of(mounts(3, List.of(0, 1)))));
+                WayBack.after(RunSeries.of(run), Assessment.of(mounts(3, List.of(0, 1)))));
         assertEquals(
                 List.of(
                         new Leftovers.Entry(
@@ -271,6 +273,6 @@ class MoveTest {
                         catalog);
         assertEquals(
                 Map.of(to("v0.23.0+builtin"), Set.of(new MountPath("azure/"))),
-                WayBack.after(run, Assessment.of(after)));
+                WayBack.after(RunSeries.of(run), Assessment.of(after)));
     }
 }

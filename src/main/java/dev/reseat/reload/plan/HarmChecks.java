@@ -16,6 +16,7 @@ import dev.reseat.vault.Assessment;
 import dev.reseat.vault.Catalog;
 import dev.reseat.vault.ClusterSnapshot;
 import dev.reseat.vault.ExternalMounts;
+import dev.reseat.vault.MountPath;
 import dev.reseat.vault.NextStart;
 import dev.reseat.vault.Part;
 import dev.reseat.vault.Plugin;
@@ -28,6 +29,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /// Checks what a reload may break on the way, and if there is a way back.
 record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, Findings findings) {
@@ -295,11 +297,23 @@ record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, Findi
         TreeSet<String> gone = new TreeSet<>();
         TreeSet<String> unversioned = new TreeSet<>();
         TreeSet<String> needed = new TreeSet<>();
+        TreeSet<String> overwritten = new TreeSet<>();
+        Set<String> failed =
+                assessment.failures().standing().stream()
+                        .filter(f -> plan.choice().changesVersions())
+                        .map(f -> f.plugin() + " " + f.tried().version())
+                        .collect(Collectors.toSet());
+        Set<MountPath> returning = WayBack.returning(plan);
         for (PlannedMount m : plan.mounts()) {
             PluginBuild before = m.before();
-            // Nobody wants to go back to a build with which the mount is down.
+            // Nobody wants to go back to a build that is down, has failed or is being given up.
             boolean down = assessment.mount(m.path()).filter(Assessment.Assessed::down).isPresent();
-            if (before != null && m.changes() && !plan.traits().failed(before) && !down) {
+            if (before != null
+                    && m.expectation() instanceof Expectation.Changes(var to)
+                    && !plan.traits().failed(before)
+                    && !down
+                    && !returning.contains(m.path())
+                    && !failed.contains(m.plugin() + " " + before.version())) {
                 String build = m.plugin() + " " + before.label();
                 if (catalog.filter(
                                 c ->
@@ -307,6 +321,8 @@ record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, Findi
                                                 || WayBack.restoresPin(c, plan.choice(), m))
                         .isEmpty()) {
                     (before.version().isEmpty() ? unversioned : gone).add(build);
+                } else if (WayBack.sharesFile(catalog.orElseThrow(), m, before, to)) {
+                    overwritten.add(build);
                 } else if (snapshot().rights().known().isPresent() && !lacks(undoing(m))) {
                     good.add(build);
                 } else if (!missing.contains(undoing(m))) {
@@ -324,6 +340,7 @@ record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, Findi
             found.pass(Code.WAY_BACK, "You can go back to " + Plurals.some(good) + ".");
         }
         noWayBack(gone, "the catalog no longer has the binary that runs now");
+        noWayBack(overwritten, "the other version uses the same file");
         noWayBack(unversioned, "a mount can’t be set back to no version");
     }
 

@@ -1,46 +1,42 @@
 package dev.reseat.ui.reload;
 
+import dev.reseat.reload.ConnectionResults;
 import dev.reseat.reload.Damage;
-import dev.reseat.reload.Expectation;
+import dev.reseat.reload.FollowUp;
+import dev.reseat.reload.NextMove;
 import dev.reseat.reload.NextStep;
 import dev.reseat.reload.NextStep.Kind;
 import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.Plurals;
-import dev.reseat.reload.PodCommands;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadRun;
+import dev.reseat.session.NextSteps;
+import dev.reseat.session.NextSteps.Offer;
+import dev.reseat.session.OutsideAct;
 import dev.reseat.session.Recommendation;
 import dev.reseat.ui.kit.Action;
 import dev.reseat.ui.kit.Card;
 import dev.reseat.ui.kit.Line;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.Tone;
-import dev.reseat.vault.Assessment;
-import dev.reseat.vault.ExternalMounts;
 import dev.reseat.vault.MountLocation;
 import dev.reseat.vault.Namespace;
-import dev.reseat.vault.NextStart;
-import dev.reseat.vault.PluginBuild;
-import dev.reseat.vault.PluginErrorGuide;
-import dev.reseat.vault.PluginErrorGuide.Advice;
-import java.util.Comparator;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/// What the user can do after a run, as cards. Each button leads to a new plan and sends nothing. Pure.
+/// Shows the [NextSteps] of a run as cards. Each button leads to a new plan and sends nothing. Pure.
 final class NextStepCards {
     private final RunSituation now;
     private final RunActions does;
     private final ReloadRun run;
     private final ReloadPlan plan;
     private final Damage damage;
-    private final List<NextStep> steps;
-    private final Recommendation best;
+    private final NextSteps next;
 
     NextStepCards(RunSituation now, RunActions does) {
         this.now = now;
@@ -48,63 +44,119 @@ final class NextStepCards {
         this.run = now.run();
         this.plan = run.plan();
         this.damage = now.view().damage();
-        this.best = now.best(now.steps());
-        // a check can change what is left to do
-        this.steps = best instanceof Recommendation.Check ? List.of() : now.steps();
+        this.next = now.next();
     }
 
     /// Returns what the user can do first, the recommended action at the top.
     List<Card> cards() {
-        return switch (best) {
-            case Recommendation.Check _ -> List.of(check());
-            case Recommendation.Plan(NextStep s) when s.kind() == Kind.GO_BACK ->
-                    List.of(wayBack(), repair(Tone.NEUTRAL, Messages.text("run.instead")));
-            case Recommendation.Plan _, Recommendation.Nothing _ ->
-                    List.of(repair(damage.none() ? Tone.NEUTRAL : Tone.DANGER, ""), wayBack());
-        };
+        Tone tone = damage.none() && !anyConnectionDown() ? Tone.NEUTRAL : Tone.DANGER;
+        if (next.best() instanceof Recommendation.Check) {
+            return now.checksFirst()
+                    ? List.of(check(tone))
+                    : List.of(check(tone), repair(Tone.NEUTRAL, ""), wayBack(), notes());
+        }
+        return next.recommended().filter(o -> o.kind() == Kind.GO_BACK).isPresent()
+                ? List.of(notes(), wayBack(), repair(Tone.NEUTRAL, Messages.text("run.instead")))
+                : List.of(repair(tone, ""), wayBack(), notes());
     }
 
-    private Card check() {
+    private boolean anyConnectionDown() {
+        return now.view().over() && !ConnectionResults.of(run).down().isEmpty();
+    }
+
+    private Card check(Tone tone) {
         String text =
                 Messages.text(now.checking() ? "reload.checkAgain.busy" : "reload.checkAgain");
-        return Card.section("run-best", "")
-                .with(
-                        Line.muted(now.known() ? "" : Messages.text("past.note")),
-                        Line.plain(
-                                "",
-                                Action.recommended("reload-check-again", text, does.checkAgain())));
+        Action check = Action.recommended("reload-check-again", text, does.checkAgain());
+        return next.beforeCheck().isEmpty()
+                ? Card.section("run-best", "")
+                        .with(
+                                Line.muted(now.known() ? "" : Messages.text("past.note")),
+                                Line.plain("", check))
+                : Card.framed("run-best", tone, "").with(numbered(next.beforeCheck(), check));
     }
 
-    /// The steps that bring back what is down or failed.
+    private Card notes() {
+        return Card.section("run-notes", "").with(Line.muted(String.join(" ", next.notes())));
+    }
+
+    /// The steps that bring back what is down or failed. Only the first one has its acts, because those of the others are alike.
     private Card repair(Tone tone, String title) {
         Card card = Card.framed("reload-next", tone, title);
-        List<NextStep> repairs = steps(Kind.HEAL, Kind.STEP_DOWN, Kind.RETRY);
-        for (NextStep s : repairs) {
-            boolean helps = s.kind() != Kind.STEP_DOWN && s.equals(repairs.getFirst());
+        List<Offer> repairs = next.of(Kind.HEAL, Kind.STEP_DOWN, Kind.RETRY);
+        for (Offer o : repairs) {
             card =
-                    helps
-                            ? card.with(outside(s), Line.step("", button(s)))
-                            : card.with(Line.plain("", button(s)));
+                    o.equals(repairs.getFirst()) && !o.before().isEmpty()
+                            ? card.with(numbered(o.before(), button(o)))
+                            : card.with(Line.plain("", button(o)));
         }
         return now.open() ? card.with(elsewhere()) : card;
     }
 
-    private List<NextStep> steps(Kind... kinds) {
-        return steps.stream().filter(s -> List.of(kinds).contains(s.kind())).toList();
+    private Line[] numbered(List<OutsideAct> acts, Action then) {
+        return Stream.concat(acts.stream().map(this::line), Stream.of(Line.step("", then)))
+                .toArray(Line[]::new);
     }
 
-    private Action button(NextStep step) {
+    /// Shows what the user does outside Reseat, with what there is to copy.
+    Line line(OutsideAct act) {
+        Optional<Action> command =
+                Optional.of(act.command())
+                        .filter(c -> !c.isEmpty())
+                        .map(c ->
+                                Action.copy("run-copy-check", c)
+                                        .named(Messages.text("run.pods.check")));
+        Optional<Action> sum =
+                act.program()
+                        .map(build ->
+                                Action.copy("run-copy-sum", build.sha256())
+                                        .named(Messages.text("run.copy.sum", build.shortSha())));
+        Optional<Action> simulated =
+                act.lacking().isEmpty() ? Optional.empty() : does.copying().apply(act.lacking());
+        return Line.step(
+                act.text(),
+                command.or(() -> simulated).or(() -> sum).stream().toArray(Action[]::new));
+    }
+
+    /// Creates the button of a step, in blue if it is the recommended one.
+    Action button(Offer offer) {
+        Runnable plans =
+                switch (offer.step()) {
+                    case NextStep step -> () -> does.follow().accept(step);
+                    case NextMove move -> () -> does.change().accept(move.target());
+                };
+        String words =
+                switch (offer.step()) {
+                    case NextStep step -> words(step);
+                    case NextMove move -> words(move);
+                };
+        return next.recommends(offer)
+                ? Action.recommended(id(offer), words, plans)
+                : Action.plain(id(offer), words, plans);
+    }
+
+    private String id(Offer offer) {
         // mounts that ran different versions go back separately
-        int nth = steps(step.kind()).indexOf(step);
-        String node =
-                step.nodes().isEmpty()
-                        ? nth > 0 ? "-" + nth : ""
-                        : "-" + step.nodes().getFirst().name();
-        String kind = step.kind().name().toLowerCase(Locale.ROOT).replace('_', '-');
-        String id = "reload-next-" + kind + node;
-        return best.equals(new Recommendation.Plan(step))
-                ? Action.recommended(id, words(step), () -> does.follow().accept(step))
-                : Action.plain(id, words(step), () -> does.follow().accept(step));
+        int nth =
+                next.of(offer.kind()).stream()
+                        .filter(o ->
+                                (o.step() instanceof NextMove)
+                                        == (offer.step() instanceof NextMove))
+                        .toList()
+                        .indexOf(offer);
+        String kind = offer.kind().name().toLowerCase(Locale.ROOT).replace('_', '-');
+        return switch (offer.step()) {
+            case NextMove move ->
+                    "run-connections-" + (move.kind() == Kind.GO_BACK ? "back-" + nth : kind);
+            case NextStep step when reopens(step) -> "run-connections-reload";
+            case NextStep step when step.nodes().isEmpty() ->
+                    "reload-next-" + kind + (nth > 0 ? "-" + nth : "");
+            case NextStep step -> "reload-next-" + kind + "-" + step.nodes().getFirst().name();
+        };
+    }
+
+    private boolean reopens(NextStep step) {
+        return NextStep.reopening(run).equals(Optional.of(step));
     }
 
     private Line elsewhere() {
@@ -126,139 +178,10 @@ final class NextStepCards {
         return Line.muted(all.isEmpty() ? "" : words, links);
     }
 
-    private static Optional<PluginBuild> expected(PlannedMount mount) {
-        return switch (mount.expectation()) {
-            case Expectation.Changes(var to) -> Optional.of(to);
-            case Expectation.SameBinary(var same) -> Optional.of(same);
-            case Expectation.Builtin _, Expectation.Unknown _ -> Optional.empty();
-        };
-    }
-
-    /// Finds the name of the file that a mount should start.
-    private Optional<String> file(PlannedMount mount) {
-        return now.cluster()
-                .filter(_ -> now.here())
-                .flatMap(cluster -> cluster.snapshot().catalog().known())
-                .flatMap(c ->
-                        expected(mount)
-                                .flatMap(to ->
-                                        c.row(mount.path().type(), mount.plugin(), to.version()))
-                                .flatMap(c::file));
-    }
-
-    /// What the user does outside Reseat before a reload can help.
-    private Line outside(NextStep step) {
-        List<String> nodes =
-                step.nodes().isEmpty()
-                        ? RunFacts.failedNodes(run)
-                        : step.nodes().stream().map(PlannedNode::name).toList();
-        if (RunFacts.hangs(run)) {
-            return Line.step(Messages.text("run.hangs", RunFacts.named(nodes)));
-        }
-        Optional<PlannedMount> mount = RunFacts.broken(run, damage);
-        Optional<PluginBuild> wanted =
-                mount.flatMap(NextStepCards::expected).filter(build -> !build.sha256().isEmpty());
-        Optional<Action> sum =
-                wanted.map(build ->
-                        Action.copy("run-copy-sum", build.sha256())
-                                .named(Messages.text("run.copy.sum", build.shortSha())));
-        // says only what follows from another failure
-        List<String> messages =
-                RunFacts.messages(run, damage).stream()
-                        .filter(w -> !w.contains("backend is nil"))
-                        .toList();
-        boolean usual = messages.isEmpty() && sum.isPresent() && mount.orElseThrow().changes();
-        Optional<String> file = mount.flatMap(this::file);
-        Optional<Advice> advice =
-                messages.stream()
-                        .flatMap(w ->
-                                PluginErrorGuide.explain(
-                                        w,
-                                        plan.traits().product(),
-                                        plan.nodes().getFirst().asked(),
-                                        file)
-                                        .stream())
-                        .findFirst();
-        if (!usual && advice.isEmpty()) {
-            boolean quoted =
-                    run.placedCells()
-                            .anyMatch(p ->
-                                    p.cell().state().bad() && !p.cell().log().cause().isEmpty());
-            return Line.step(Messages.text(quoted ? "logs.fix" : "run.log", RunFacts.named(nodes)));
-        }
-        Set<String> programs = new LinkedHashSet<>();
-        mount.ifPresent(m -> programs.add(m.plugin() + " " + m.expectation().label()));
-        addOthers(programs, nodes);
-        String copy =
-                Messages.text(
-                        "run.copy",
-                        String.join(", ", programs),
-                        programs.size(),
-                        RunFacts.named(nodes));
-        Optional<PodCommands> pods = PodCommands.of(plan);
-        if (pods.isPresent()
-                && (usual || messages.stream().anyMatch(PluginErrorGuide::lacksProgram))) {
-            String path =
-                    messages.stream()
-                            .flatMap(w -> PluginErrorGuide.program(w).stream())
-                            .findFirst()
-                            .orElse("PLUGIN_DIRECTORY/" + file.orElse("FILE"));
-            String check =
-                    pods.get()
-                            .checksum(
-                                    run.nodes().stream().map(PlannedNode::asked).toList(),
-                                    path,
-                                    wanted.map(PluginBuild::sha256).orElse(""));
-            String needs =
-                    Messages.text("run.pods", String.join(", ", programs), RunFacts.named(nodes));
-            return Line.step(
-                    advice.map(Advice::cause).orElse(needs) + " " + PluginErrorGuide.IN_PODS,
-                    Action.copy("run-copy-check", check).named(Messages.text("run.pods.check")));
-        }
-        return Line.step(
-                advice.map(Advice::sentences).orElse(copy),
-                Optional.of(nodes)
-                        .filter(_ ->
-                                usual || messages.stream().anyMatch(PluginErrorGuide::lacksProgram))
-                        .flatMap(does.copying())
-                        .or(() -> programs.size() == 1 ? sum : Optional.empty())
-                        .stream()
-                        .toArray(Action[]::new));
-    }
-
-    /// Adds the programs of mounts that went down without a request. A node that restarts all its plugins couldn't start these
-    /// either.
-    private void addOthers(Set<String> programs, List<String> nodes) {
-        damage.places().stream()
-                .filter(p -> p.part() != Damage.Part.RELOADED && nodes.contains(p.node()))
-                .map(Damage.Place::mount)
-                .sorted(Comparator.comparing(m -> !m.namespace().equals(home())))
-                .flatMap(m -> now.cluster().flatMap(a -> program(a, m)).stream())
-                .filter(name -> programs.stream().noneMatch(p -> (p + " ").startsWith(name + " ")))
-                .forEach(programs::add);
-    }
-
-    /// Names the program that a mount needs. The version that it is set to is only known in the run's namespace.
-    private Optional<String> program(Assessment cluster, MountLocation mount) {
-        return mount.namespace().equals(home())
-                ? cluster.mount(mount.path())
-                        .map(m ->
-                                m.next() instanceof NextStart.Row r ? r.plugin().fullName() : null)
-                : cluster.snapshot().external().rows().stream()
-                        .filter(r -> r.mount().equals(mount))
-                        .map(ExternalMounts.Row::plugin)
-                        .findFirst();
-    }
-
-    private Namespace home() {
-        return plan.origin().namespace();
-    }
-
     private Card wayBack() {
         Card card = Card.section("run-back", "");
-        for (NextStep s : steps(Kind.GO_BACK)) {
-            boolean recommended = best.equals(new Recommendation.Plan(s));
-            card = recommended ? card.with(Line.plain("", button(s))) : card.with(button(s));
+        for (Offer o : next.of(Kind.GO_BACK)) {
+            card = next.recommends(o) ? card.with(Line.plain("", button(o))) : card.with(button(o));
         }
         return card.empty() || !RunFacts.hangs(run)
                 ? card
@@ -267,12 +190,26 @@ final class NextStepCards {
 
     Card rest() {
         Card card = Card.section("run-rest", Messages.text("run.rest"));
-        for (NextStep s : steps(Kind.CONTINUE)) {
-            String all = Plurals.of(plan.mounts().size(), "mount");
-            String some = Messages.text("run.rest.of", s.mounts().size(), all);
-            card = card.with(Line.plain(s.nodes().isEmpty() ? some : where(s), button(s)));
+        for (Offer o : next.of(Kind.CONTINUE)) {
+            String words = o.step() instanceof NextStep step ? extent(step) : "";
+            card = card.with(Line.plain(words, button(o)));
         }
         return card;
+    }
+
+    /// Counts the mounts that are left. After a repair, they aren't among those of its plan.
+    private String extent(NextStep step) {
+        boolean own =
+                plan.mounts().stream()
+                        .map(PlannedMount::path)
+                        .collect(Collectors.toSet())
+                        .containsAll(step.mounts());
+        return own && step.nodes().isEmpty() && !run.finished()
+                ? Messages.text(
+                        "run.rest.of",
+                        step.mounts().size(),
+                        Plurals.of(plan.mounts().size(), "mount"))
+                : where(step);
     }
 
     private static String where(NextStep step) {
@@ -291,22 +228,38 @@ final class NextStepCards {
     /// Names the version to go back to, with its plugin if others go back too.
     private String version(NextStep step) {
         String version = Objects.requireNonNullElse(step.version(), "");
-        return plugins(steps(Kind.GO_BACK)).size() > 1
+        return plugins(next.of(Kind.GO_BACK).stream().map(Offer::step).toList()).size() > 1
                 ? String.join(", ", plugins(List.of(step))) + " " + version
                 : version;
     }
 
-    private List<String> plugins(List<NextStep> back) {
+    private List<String> plugins(List<FollowUp> back) {
         return back.stream()
-                .flatMap(s -> s.mounts().stream())
+                .flatMap(s -> s instanceof NextStep step ? step.mounts().stream() : Stream.empty())
                 .flatMap(path -> now.cluster().flatMap(a -> a.mount(path)).stream())
                 .map(m -> m.mount().plugin())
                 .distinct()
                 .toList();
     }
 
+    private String words(NextMove move) {
+        return switch (move.kind()) {
+            case GO_BACK ->
+                    Messages.text(
+                            "reload.next.goBack",
+                            plan.changesSettings()
+                                    ? move.target().label()
+                                    : move.target().plugin() + " " + move.target().label());
+            case CONTINUE ->
+                    move.without()
+                            .map(c -> Messages.text("run.connections.without", c.name()))
+                            .orElse(Messages.text("run.continue"));
+            case RETRY, HEAL, STEP_DOWN -> Messages.text("run.connections.retry");
+        };
+    }
+
     private String words(NextStep step) {
-        return switch (step.kind()) {
+        return switch (reopens(step) ? Kind.HEAL : step.kind()) {
             case HEAL -> Messages.text("reload.next.heal", where(step));
             case RETRY -> Messages.text("reload.next.retry", where(step));
             case CONTINUE -> Messages.text("run.continue");

@@ -1,6 +1,5 @@
 package dev.reseat.ui.reload;
 
-import dev.reseat.reload.NextStep;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.PlannedNode;
@@ -181,22 +180,24 @@ public final class PlanOptions {
         return change.isPresent();
     }
 
-    void follow(NextStep step) {
-        meant = Set.copyOf(step.mounts());
-        earlier = step.earlier();
+    /// Shows a choice as options. The user's own pace stays, unless the choice reloads all mounts together.
+    void follow(List<MountPath> mounts, ReloadChoice choice) {
+        meant = Set.copyOf(mounts);
+        earlier = choice.earlier();
         restorePace();
-        if (step.together()) {
+        if (choice.pace() == Pace.TOGETHER) {
             ownPace = OptionalInt.of(pace.get());
             pace.set(PACES.indexOf(Pace.TOGETHER));
         }
         version.set(
-                new VersionOptions.Wanted(null, step.version(), step.byBatch(), step.pinning()));
-        target.set(BY_MOUNTS);
+                new VersionOptions.Wanted(
+                        null, choice.version(), choice.byBatch(), choice.pinning()));
+        target.set(choice.target() instanceof ReloadTarget.OfPlugin ? BY_PLUGIN : BY_MOUNTS);
         scope.set(
-                step.scope() == ReloadScope.GLOBAL
+                choice.scope() == ReloadScope.GLOBAL
                         ? CLUSTER
-                        : step.nodes().size() > 1 ? NODE_BY_NODE : ONE_NODE);
-        nodes.set(step.nodes().stream().map(PlannedNode::asked).toList());
+                        : choice.nodeByNode() ? NODE_BY_NODE : ONE_NODE);
+        nodes.set(choice.nodes());
     }
 
     /// Sets the options of a plan for another cluster whose nodes have the same names.
@@ -204,21 +205,21 @@ public final class PlanOptions {
         ReloadChoice choice = plan.choice();
         Set<String> names =
                 plan.nodes().stream().map(PlannedNode::name).collect(Collectors.toSet());
-        List<PlannedNode> same =
+        List<NodeAddress> same =
                 Scope.inService(here).stream()
                         .filter(n -> !choice.nodes().isEmpty() && names.contains(n.name()))
-                        .map(PlannedNode::of)
+                        .map(Node::asked)
                         .toList();
         follow(
-                new NextStep(
-                        NextStep.Kind.RETRY,
-                        plan.mounts().stream().map(PlannedMount::path).toList(),
+                plan.mounts().stream().map(PlannedMount::path).toList(),
+                new ReloadChoice(
+                        choice.target(),
                         choice.scope(),
+                        Choices.USUAL_PACE,
                         same,
                         choice.version(),
                         choice.byBatch(),
                         choice.pinning()));
-        target.set(choice.target() instanceof ReloadTarget.OfPlugin ? BY_PLUGIN : BY_MOUNTS);
         pace.set(PACES.indexOf(choice.pace()));
     }
 

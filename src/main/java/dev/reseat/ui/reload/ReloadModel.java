@@ -4,12 +4,14 @@ import dev.reseat.profile.Remembered;
 import dev.reseat.reload.Check;
 import dev.reseat.reload.NextStep;
 import dev.reseat.reload.PlannedMount;
+import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.SecretValues;
 import dev.reseat.reload.Verdict;
 import dev.reseat.session.Approval;
+import dev.reseat.session.Choices;
 import dev.reseat.session.Connection;
 import dev.reseat.session.Doubt;
 import dev.reseat.session.Refusal;
@@ -49,6 +51,7 @@ public final class ReloadModel {
     private final WindowSession session;
     private final ReportModel report;
     private final LaterCheck later;
+    private final NextStepsModel nextSteps;
     private final RehearsalModel rehearsal;
     private final LatestOnlyWorker<PlanInput> latest;
     private final FxValue<Optional<PlanInput.Planned>> planned;
@@ -87,6 +90,7 @@ public final class ReloadModel {
                 now -> logs.set(now.filter(c -> c.cluster().logsAllowed()).isPresent()));
         this.report = new ReportModel(host);
         this.later = new LaterCheck(session, threads);
+        this.nextSteps = new NextStepsModel(session, threads);
         this.rehearsal = new RehearsalModel(session, threads, this::plan);
         this.planned = new FxValue<>(Optional.empty(), threads.fx());
 
@@ -372,12 +376,13 @@ public final class ReloadModel {
 
     /// Plans what the user chose to do after a verdict. Sends nothing. Does nothing during a reload.
     public void follow(NextStep step) {
-        if (step.kind() == NextStep.Kind.STEP_DOWN) {
-            change(new ReloadTarget.ActiveNode());
+        ReloadChoice wanted = Choices.of(step, Choices.USUAL_PACE);
+        if (!(wanted.target() instanceof ReloadTarget.OfMounts(var mounts))) {
+            change(wanted.target());
         } else if (!state.get().underWay()) {
             state.set(new ReloadState.Nothing());
-            choice.set(step.mounts());
-            options.follow(step);
+            choice.set(mounts);
+            options.follow(mounts, wanted);
             plan();
         }
     }
@@ -426,6 +431,10 @@ public final class ReloadModel {
 
     Threads threads() {
         return threads;
+    }
+
+    NextStepsModel nextSteps() {
+        return nextSteps;
     }
 
     LaterCheck later() {

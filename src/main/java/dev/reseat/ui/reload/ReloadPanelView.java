@@ -1,6 +1,7 @@
 package dev.reseat.ui.reload;
 
 import dev.reseat.reload.ReloadPlan;
+import dev.reseat.session.NextSteps;
 import dev.reseat.ui.kit.Badge;
 import dev.reseat.ui.kit.EmptyState;
 import dev.reseat.ui.kit.Icon;
@@ -75,6 +76,7 @@ public final class ReloadPanelView extends VBox {
         model.later().busyProperty().addListener((_, _, _) -> showRun());
         // the way back depends on what the mounts are set to since the run
         model.assessmentProperty().subscribe(_ -> showRun());
+        model.nextSteps().listedProperty().subscribe(this::showRun);
     }
 
     private Optional<RunSituation> run() {
@@ -86,13 +88,15 @@ public final class ReloadPanelView extends VBox {
     }
 
     private RunSituation situation(RunView run, boolean past, boolean known) {
+        boolean here = model.reaches(run.run().plan());
         return new RunSituation(
                 run,
                 past,
                 known,
-                model.reaches(run.run().plan()),
+                here,
                 model.later().busyProperty().get(),
-                model.assessmentProperty().get());
+                model.assessmentProperty().get(),
+                here && run.over() ? model.nextSteps().of(run.run(), known) : NextSteps.NONE);
     }
 
     private void showRun() {

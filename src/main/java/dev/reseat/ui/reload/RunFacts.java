@@ -10,14 +10,13 @@ import dev.reseat.reload.ReloadEvent.Cause;
 import dev.reseat.reload.ReloadEvent.CellRef;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadRun;
+import dev.reseat.reload.RunTrouble;
 import dev.reseat.reload.Step;
 import dev.reseat.reload.StepState;
 import dev.reseat.ui.state.RunView;
 import dev.reseat.ui.text.CellBadge;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.NodeFact;
-import dev.reseat.vault.Answer;
-import dev.reseat.vault.MountPath;
 import dev.reseat.vault.PluginBuild;
 import dev.reseat.vault.Probe;
 import java.time.Instant;
@@ -27,10 +26,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /// Summarizes a run in words. Pure.
 public final class RunFacts {
@@ -65,18 +61,7 @@ public final class RunFacts {
 
     /// Returns the first mount of the plan that is down or failed.
     static Optional<PlannedMount> broken(ReloadRun run, Damage damage) {
-        Set<MountPath> down =
-                damage.places().stream()
-                        .filter(p -> p.part() != Damage.Part.NOT_PLANNED)
-                        .map(p -> p.mount().path())
-                        .collect(Collectors.toSet());
-        List<PlannedMount> mounts = run.plan().mounts();
-        return IntStream.range(0, mounts.size())
-                .filter(m ->
-                        down.contains(mounts.get(m).path())
-                                || run.cells().countsOfMount(m).failed() > 0)
-                .mapToObj(mounts::get)
-                .findFirst();
+        return new RunTrouble(run, damage).broken();
     }
 
     /// Returns true if the run can't be why a mount doesn't work: it answers again but can't save, or the run went back and didn't
@@ -93,31 +78,12 @@ public final class RunFacts {
 
     /// Returns true if the reloaded mounts that are down have started their build, and all are silent.
     static boolean hangs(ReloadRun run) {
-        return run.cells().counts().down() > 0
-                && run.placedCells()
-                        .map(ReloadRun.Placed::cell)
-                        .filter(c -> c.state() instanceof CellState.Down)
-                        .allMatch(c -> c.probe() instanceof Probe.Down d && d.silent());
-    }
-
-    static List<String> failedNodes(ReloadRun run) {
-        return IntStream.range(0, run.nodes().size())
-                .filter(n -> run.cells().countsOf(n).failed() > 0)
-                .mapToObj(n -> run.nodes().get(n).name())
-                .toList();
+        return new RunTrouble(run, Damage.of(run)).hangs();
     }
 
     /// The server's words about what is down or failed, each once.
     static List<String> messages(ReloadRun run, Damage damage) {
-        Stream<String> answers =
-                run.steps().stream()
-                        .map(s -> s instanceof StepState.Ended(_, Answer.Failed f) ? f : null)
-                        .filter(Objects::nonNull)
-                        .map(f -> f.items().isEmpty() ? f.words() : f.items().getFirst().cause());
-        return Stream.concat(damage.places().stream().map(Damage.Place::words), answers)
-                .filter(w -> !w.isBlank())
-                .distinct()
-                .toList();
+        return new RunTrouble(run, damage).messages();
     }
 
     /// Names the request that is out, or what is awaited after it: `Reloading auth/corp/ on 5 nodes`.

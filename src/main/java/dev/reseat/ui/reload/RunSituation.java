@@ -2,6 +2,7 @@ package dev.reseat.ui.reload;
 
 import dev.reseat.reload.NextStep;
 import dev.reseat.reload.ReloadRun;
+import dev.reseat.session.NextSteps;
 import dev.reseat.session.Recommendation;
 import dev.reseat.ui.state.RunView;
 import dev.reseat.vault.Assessment;
@@ -13,14 +14,16 @@ import java.util.Optional;
 /// @param past true if it was opened from the history
 /// @param known true if it is known how its mounts are now; false for a past run until it is checked again
 /// @param here true if the window shows the cluster and namespace of the run
-/// @param cluster the cluster as read since; without it there is no way back
+/// @param cluster the cluster as read since; empty until it is read
+/// @param next what the user can do; nothing unless the run is [#open()]
 record RunSituation(
         RunView view,
         boolean past,
         boolean known,
         boolean here,
         boolean checking,
-        Optional<Assessment> cluster) {
+        Optional<Assessment> cluster,
+        NextSteps next) {
     ReloadRun run() {
         return view.run();
     }
@@ -35,13 +38,12 @@ record RunSituation(
         return view.over() && here;
     }
 
-    /// Returns the action whose button is blue.
-    Recommendation best(List<NextStep> steps) {
-        return open() ? Recommendation.of(run(), known, steps) : new Recommendation.Nothing();
+    /// Returns true if nothing but a check is offered.
+    boolean checksFirst() {
+        return next.equals(NextSteps.CHECK_FIRST);
     }
 
-    /// Returns the reloads that can repair or finish the run, the most urgent first.
-    List<NextStep> steps() {
-        return open() ? NextStep.after(run(), cluster) : List.of();
+    Recommendation best(List<NextStep> unused) {
+        return checksFirst() ? next.best() : new Recommendation.Nothing();
     }
 }

@@ -6,11 +6,13 @@ import dev.reseat.fakes.FakeRuns;
 import dev.reseat.fakes.PastRun;
 import dev.reseat.fakes.Plans;
 import dev.reseat.fakes.SampleCluster;
+import dev.reseat.reload.FollowUp;
 import dev.reseat.reload.NextStep;
 import dev.reseat.reload.Progress;
 import dev.reseat.reload.ReloadEvent.Cause;
 import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.ReloadScope;
+import dev.reseat.reload.RunSeries;
 import dev.reseat.session.Recommendation;
 import dev.reseat.ui.state.RunView;
 import dev.reseat.vault.Answer;
@@ -68,7 +70,7 @@ class RecommendationTest {
                 what + ": " + action,
                 () -> {
                     RunSituation now = situation.get();
-                    assertEquals(action, words(now.best(now.steps())));
+                    assertEquals(action, words(now.next().best()));
                 });
     }
 
@@ -80,7 +82,8 @@ class RecommendationTest {
         return switch (action) {
             case Recommendation.Nothing _ -> "nothing";
             case Recommendation.Check _ -> "check again";
-            case Recommendation.Plan p -> p.step().kind() + " on " + p.step().nodes().size();
+            case Recommendation.Plan p ->
+                    p.step().kind() + " on " + ((NextStep) p.step()).nodes().size();
         };
     }
 
@@ -144,12 +147,12 @@ class RecommendationTest {
         FakeRuns runs = FakeRuns.willing();
         runs.start(Plans.stepDown(SampleCluster.reachable()), _ -> {});
         runs.sent(0).done(0).takenOver("bao-0").closed();
-        List<NextStep> steps =
+        List<FollowUp> steps =
                 Stream.of(NextStep.Kind.HEAL, NextStep.Kind.GO_BACK)
-                        .map(k -> new NextStep(k, List.of(), ReloadScope.LOCAL, List.of(), null))
+                        .<FollowUp>map(
+                                k -> new NextStep(k, List.of(), ReloadScope.LOCAL, List.of(), null))
                         .toList();
         assertEquals(
-                "HEAL on 0",
-                words(RunCardsTest.situation(view(runs.run()), false, true, true).best(steps)));
+                "HEAL on 0", words(Recommendation.of(RunSeries.of(runs.run()), steps, List.of())));
     }
 }

@@ -18,7 +18,9 @@ import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadEvent.Cause;
 import dev.reseat.reload.ReloadEvent.DownMount;
 import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.RunSeries;
 import dev.reseat.reload.Verdict;
+import dev.reseat.session.NextSteps;
 import dev.reseat.ui.kit.Action;
 import dev.reseat.ui.kit.Card;
 import dev.reseat.ui.state.RunView;
@@ -88,13 +90,20 @@ class RunCardsTest {
     }
 
     static RunSituation situation(RunView run, boolean past, boolean known, boolean here) {
-        return new RunSituation(
-                run,
-                past,
-                known,
-                here,
-                false,
-                Optional.of(Assessment.of(SampleCluster.reachable())));
+        return situation(run, past, known, here, Assessment.of(SampleCluster.reachable()));
+    }
+
+    private static RunSituation situation(
+            RunView run, boolean past, boolean known, boolean here, Assessment now) {
+        NextSteps next =
+                here
+                        ? NextSteps.of(
+                                RunSeries.of(run.run()),
+                                known,
+                                now,
+                                choice -> Plans.of(now.snapshot(), choice))
+                        : NextSteps.NONE;
+        return new RunSituation(run, past, known, here, false, Optional.of(now), next);
     }
 
     private List<Card> cards(RunSituation now) {
@@ -220,15 +229,7 @@ class RunCardsTest {
                                                 elsewhere("scans/", "scanner")),
                                         List.of())));
 
-        List<Card> cards =
-                cards(
-                        new RunSituation(
-                                view(),
-                                false,
-                                true,
-                                true,
-                                false,
-                                Optional.of(Assessment.of(moving))));
+        List<Card> cards = cards(situation(view(), false, true, true, Assessment.of(moving)));
 
         assertTrue(
                 text(cards)

@@ -1,0 +1,65 @@
+package dev.reseat.reload;
+
+import dev.reseat.vault.Answer;
+import dev.reseat.vault.MountPath;
+import dev.reseat.vault.Probe;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// Finds what has failed in a run, where, and with which words. Pure.
+public record RunTrouble(ReloadRun run, Damage damage) {
+    /// Returns the first mount of the plan that is down or failed.
+    public Optional<PlannedMount> broken() {
+        Set<MountPath> down =
+                damage.places().stream()
+                        .filter(p -> p.part() != Damage.Part.NOT_PLANNED)
+                        .map(p -> p.mount().path())
+                        .collect(Collectors.toSet());
+        List<PlannedMount> mounts = run.plan().mounts();
+        return IntStream.range(0, mounts.size())
+                .filter(m ->
+                        down.contains(mounts.get(m).path())
+                                || run.cells().countsOfMount(m).failed() > 0)
+                .mapToObj(mounts::get)
+                .findFirst();
+    }
+
+    /// Returns true if the reloaded mounts that are down have started their build, and all are silent.
+    public boolean hangs() {
+        return run.cells().counts().down() > 0
+                && run.placedCells()
+                        .map(ReloadRun.Placed::cell)
+                        .filter(c -> c.state() instanceof CellState.Down)
+                        .allMatch(c -> c.probe() instanceof Probe.Down d && d.silent());
+    }
+
+    public List<String> failedNodes() {
+        return IntStream.range(0, run.nodes().size())
+                .filter(n -> run.cells().countsOf(n).failed() > 0)
+                .mapToObj(n -> run.nodes().get(n).name())
+                .toList();
+    }
+
+    /// Returns the server's words about what is down or failed, each once.
+    public List<String> messages() {
+        Stream<String> answers =
+                run.steps().stream()
+                        .map(s -> s instanceof StepState.Ended(_, Answer.Failed f) ? f : null)
+                        .filter(Objects::nonNull)
+                        .map(f -> f.items().isEmpty() ? f.words() : f.items().getFirst().cause());
+        return Stream.concat(damage.places().stream().map(Damage.Place::words), answers)
+                .filter(w -> !w.isBlank())
+                .distinct()
+                .toList();
+    }
+
+    /// Returns the messages without those that only follow from another failure.
+    public List<String> causes() {
+        return messages().stream().filter(w -> !w.contains("backend is nil")).toList();
+    }
+}

@@ -1,0 +1,94 @@
+package dev.reseat.session;
+
+import dev.reseat.reload.FollowUp;
+import dev.reseat.reload.NextStep.Kind;
+import dev.reseat.reload.ReloadChoice;
+import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.RunSeries;
+import dev.reseat.vault.Assessment;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/// The one list of what the user can do after a run, for the window and the commands. Each step was planned, and no check stops it.
+///
+/// @param offers the recommended one first, then the most urgent
+/// @param beforeCheck what the user does outside Reseat if a check is recommended, because no step helps
+/// @param notes sentences that say why a step is recommended or missing
+public record NextSteps(
+        Recommendation best, List<Offer> offers, List<OutsideAct> beforeCheck, List<String> notes) {
+    public static final NextSteps NONE = only(new Recommendation.Nothing());
+
+    /// Offers nothing but a check, because that can change what is left to do.
+    public static final NextSteps CHECK_FIRST = only(new Recommendation.Check());
+
+    /// A step that can be sent.
+    ///
+    /// @param before what the user does outside Reseat first, in this order
+    public record Offer(FollowUp step, List<OutsideAct> before) {
+        public Offer {
+            before = List.copyOf(before);
+        }
+
+        public Kind kind() {
+            return step.kind();
+        }
+    }
+
+    public NextSteps {
+        offers = List.copyOf(offers);
+        beforeCheck = List.copyOf(beforeCheck);
+        notes = List.copyOf(notes);
+    }
+
+    private static NextSteps only(Recommendation best) {
+        return new NextSteps(best, List.of(), List.of(), List.of());
+    }
+
+    /// Makes the list for the last run of a series. Takes as long as its plans do.
+    ///
+    /// @param known true if it is known how the mounts are now; false for a past run until it is checked again
+    /// @param now the cluster as read since
+    public static NextSteps of(
+            RunSeries series,
+            boolean known,
+            Assessment now,
+            Function<ReloadChoice, ReloadPlan> planner) {
+        return series.last().verdict().isEmpty()
+                ? NONE
+                : Recommendation.checksFirst(series.last(), known)
+                        ? CHECK_FIRST
+                        : new StepTrials(series, now, planner).list();
+    }
+
+    /// Returns the recommended step. Empty if that is a check, or if nothing is left to do.
+    public Optional<Offer> recommended() {
+        return offers.stream().filter(this::recommends).findFirst();
+    }
+
+    public boolean recommends(Offer offer) {
+        return best instanceof Recommendation.Plan(FollowUp step) && step.equals(offer.step());
+    }
+
+    /// Returns the best step beside the recommended one: a repair beside the way back, and otherwise the way back.
+    public Optional<Offer> alternative() {
+        boolean back = recommended().filter(o -> o.kind() == Kind.GO_BACK).isPresent();
+        List<Offer> others = offers.stream().filter(o -> !recommends(o)).toList();
+        return others.stream()
+                .filter(o -> (o.kind() == Kind.GO_BACK) != back)
+                .findFirst()
+                .or(() -> others.stream().findFirst());
+    }
+
+    /// Returns the steps that are neither recommended nor the alternative.
+    public List<Offer> rest() {
+        Optional<Offer> second = alternative();
+        return offers.stream()
+                .filter(o -> !recommends(o) && !second.equals(Optional.of(o)))
+                .toList();
+    }
+
+    public List<Offer> of(Kind... kinds) {
+        return offers.stream().filter(o -> List.of(kinds).contains(o.kind())).toList();
+    }
+}

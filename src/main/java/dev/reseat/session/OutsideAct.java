@@ -1,0 +1,41 @@
+package dev.reseat.session;
+
+import dev.reseat.vault.PluginBuild;
+import java.util.List;
+import java.util.Optional;
+
+/// Work that the user does outside Reseat.
+///
+/// @param text sentences for the user
+/// @param lacking the nodes that need a program; empty if the act is about something else
+/// @param program the build to copy, if it is a single one with a sha256
+/// @param command a shell command that helps; may be empty
+public record OutsideAct(
+        Kind kind,
+        String text,
+        List<String> lacking,
+        Optional<PluginBuild> program,
+        String command) {
+    public enum Kind {
+        REMOVE_CAUSE,
+        /// Makes sure that a step does no harm.
+        CHECK_FILES,
+        RESTART_SERVER,
+        /// Completes a disable or move of a mount.
+        FINISH_DISABLE,
+        /// Removes what keeps a step from being sent, such as a missing right.
+        REMOVE_OBSTACLE
+    }
+
+    public OutsideAct {
+        lacking = List.copyOf(lacking);
+    }
+
+    OutsideAct(Kind kind, String text, String command) {
+        this(kind, text, List.of(), Optional.empty(), command);
+    }
+
+    OutsideAct(Kind kind, String text) {
+        this(kind, text, "");
+    }
+}

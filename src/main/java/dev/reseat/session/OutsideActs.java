@@ -1,0 +1,224 @@
+package dev.reseat.session;
+
+import dev.reseat.reload.ConnectionResult;
+import dev.reseat.reload.ConnectionResults.AtNode;
+import dev.reseat.reload.Damage;
+import dev.reseat.reload.Expectation;
+import dev.reseat.reload.NextStep;
+import dev.reseat.reload.PlannedMount;
+import dev.reseat.reload.PlannedNode;
+import dev.reseat.reload.Plurals;
+import dev.reseat.reload.PodCommands;
+import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.ReloadRun;
+import dev.reseat.reload.RunTrouble;
+import dev.reseat.session.OutsideAct.Kind;
+import dev.reseat.vault.Assessment;
+import dev.reseat.vault.ExternalMounts;
+import dev.reseat.vault.MountLocation;
+import dev.reseat.vault.MountPath;
+import dev.reseat.vault.Namespace;
+import dev.reseat.vault.NextStart;
+import dev.reseat.vault.PluginBuild;
+import dev.reseat.vault.PluginErrorGuide;
+import dev.reseat.vault.PluginErrorGuide.Advice;
+import dev.reseat.vault.Probe;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/// Says what the user has to do outside Reseat after a run. Pure.
+final class OutsideActs {
+    /// More nodes are only counted.
+    private static final int NAMED = 3;
+
+    private final ReloadRun run;
+    private final ReloadPlan plan;
+    private final Namespace home;
+    private final Damage damage;
+    private final RunTrouble trouble;
+    private final Assessment now;
+
+    OutsideActs(ReloadRun run, Assessment now) {
+        this.run = run;
+        this.plan = run.plan();
+        this.home = plan.origin().namespace();
+        this.damage = Damage.of(run);
+        this.trouble = new RunTrouble(run, damage);
+        this.now = now;
+    }
+
+    /// Names the cure of mounts that can't save, if no other node can take over.
+    OutsideAct restart(List<MountPath> mounts) {
+        return new OutsideAct(
+                Kind.RESTART_SERVER,
+                "Restart the server, so that %s can save again. No other node can take over."
+                        .formatted(Plurals.some(mounts.stream().map(MountPath::value).toList())));
+    }
+
+    Optional<OutsideAct> tainted() {
+        List<String> mounts =
+                damage.places().stream()
+                        .filter(p -> Probe.Down.tainted(p.words()))
+                        .map(p -> p.mount().seenFrom(home))
+                        .distinct()
+                        .toList();
+        return mounts.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        new OutsideAct(
+                                Kind.FINISH_DISABLE,
+                                "Find out why the disable or move of %s hasn’t finished, and finish it. No reload cures that."
+                                        .formatted(Plurals.some(mounts))));
+    }
+
+    /// Names what keeps database connections from opening.
+    OutsideAct before(List<AtNode> down) {
+        ConnectionResult worst = down.getFirst().result();
+        String nodes = named(down.stream().map(AtNode::node).distinct().toList());
+        return new OutsideAct(
+                Kind.REMOVE_CAUSE,
+                worst.state() == ConnectionResult.State.CANNOT_CONNECT
+                        ? "%s starts, but can’t connect. Check that the database is up, and read the server’s message."
+                                .formatted(worst.program())
+                        : "%s can’t start %s. %s"
+                                .formatted(
+                                        nodes,
+                                        worst.program(),
+                                        PluginErrorGuide.explain(
+                                                        worst.words(), plan.traits().product())
+                                                .map(Advice::sentences)
+                                                .orElse(lookInLog(nodes))));
+    }
+
+    /// Names what has to change before a reload can help.
+    OutsideAct before(NextStep repair) {
+        List<String> nodes =
+                !repair.nodes().isEmpty()
+                        ? repair.nodes().stream().map(PlannedNode::name).toList()
+                        : trouble.failedNodes().isEmpty()
+                                ? plan.nodes().stream().map(PlannedNode::name).toList()
+                                : trouble.failedNodes();
+        if (trouble.hangs()) {
+            return new OutsideAct(
+                    Kind.REMOVE_CAUSE,
+                    "Look in the server log of %s for what the plugin waits for."
+                            .formatted(named(nodes)));
+        }
+        Optional<PlannedMount> mount = trouble.broken();
+        Optional<PluginBuild> wanted =
+                mount.flatMap(OutsideActs::expected).filter(build -> !build.sha256().isEmpty());
+        List<String> messages = trouble.causes();
+        boolean usual = messages.isEmpty() && wanted.isPresent() && mount.orElseThrow().changes();
+        Optional<String> file = mount.flatMap(this::file);
+        Optional<Advice> advice =
+                messages.stream()
+                        .flatMap(w ->
+                                PluginErrorGuide.explain(
+                                        w,
+                                        plan.traits().product(),
+                                        plan.nodes().getFirst().asked(),
+                                        file)
+                                        .stream())
+                        .findFirst();
+        if (!usual && advice.isEmpty()) {
+            boolean quoted =
+                    run.placedCells()
+                            .anyMatch(p ->
+                                    p.cell().state().bad() && !p.cell().log().cause().isEmpty());
+            return new OutsideAct(
+                    Kind.REMOVE_CAUSE,
+                    quoted
+                            ? "Fix the cause that the log of %s names.".formatted(named(nodes))
+                            : lookInLog(named(nodes)));
+        }
+        Set<String> programs = new LinkedHashSet<>();
+        mount.ifPresent(m -> programs.add(m.plugin() + " " + m.expectation().label()));
+        addOthers(programs, nodes);
+        String names = String.join(", ", programs);
+        boolean lacks = usual || messages.stream().anyMatch(PluginErrorGuide::lacksProgram);
+        Optional<PodCommands> pods = PodCommands.of(plan);
+        if (pods.isPresent() && lacks) {
+            String path =
+                    messages.stream()
+                            .flatMap(w -> PluginErrorGuide.program(w).stream())
+                            .findFirst()
+                            .orElse("PLUGIN_DIRECTORY/" + file.orElse("FILE"));
+            return new OutsideAct(
+                    Kind.REMOVE_CAUSE,
+                    advice.map(Advice::cause)
+                                    .orElse("%s didn’t start on %s.".formatted(names, named(nodes)))
+                            + " "
+                            + PluginErrorGuide.IN_PODS,
+                    pods.get()
+                            .checksum(
+                                    run.nodes().stream().map(PlannedNode::asked).toList(),
+                                    path,
+                                    wanted.map(PluginBuild::sha256).orElse("")));
+        }
+        String copy =
+                "Copy the %s %s to the plugin directory of %s."
+                        .formatted(
+                                names, programs.size() == 1 ? "program" : "programs", named(nodes));
+        return new OutsideAct(
+                Kind.REMOVE_CAUSE,
+                advice.map(Advice::sentences).orElse(copy),
+                lacks ? nodes : List.of(),
+                wanted.filter(_ -> programs.size() == 1),
+                "");
+    }
+
+    private static String lookInLog(String nodes) {
+        return "Look for the cause in the server log of %s.".formatted(nodes);
+    }
+
+    private static String named(List<String> nodes) {
+        return nodes.size() <= NAMED ? String.join(", ", nodes) : Plurals.of(nodes.size(), "node");
+    }
+
+    private static Optional<PluginBuild> expected(PlannedMount mount) {
+        return switch (mount.expectation()) {
+            case Expectation.Changes(var to) -> Optional.of(to);
+            case Expectation.SameBinary(var same) -> Optional.of(same);
+            case Expectation.Builtin _, Expectation.Unknown _ -> Optional.empty();
+        };
+    }
+
+    /// Finds the name of the file that a mount should start.
+    private Optional<String> file(PlannedMount mount) {
+        return now.snapshot()
+                .catalog()
+                .known()
+                .flatMap(c ->
+                        expected(mount)
+                                .flatMap(to ->
+                                        c.row(mount.path().type(), mount.plugin(), to.version()))
+                                .flatMap(c::file));
+    }
+
+    /// Adds the programs of mounts that went down without a request. A node that restarts all its plugins couldn't start these
+    /// either.
+    private void addOthers(Set<String> programs, List<String> nodes) {
+        damage.places().stream()
+                .filter(p -> p.part() != Damage.Part.RELOADED && nodes.contains(p.node()))
+                .map(Damage.Place::mount)
+                .sorted(Comparator.comparing(m -> !m.namespace().equals(home)))
+                .flatMap(m -> program(m).stream())
+                .filter(name -> programs.stream().noneMatch(p -> (p + " ").startsWith(name + " ")))
+                .forEach(programs::add);
+    }
+
+    /// Names the program that a mount needs. The version that it is set to is only known in the run's namespace.
+    private Optional<String> program(MountLocation mount) {
+        return mount.namespace().equals(home)
+                ? now.mount(mount.path())
+                        .map(m ->
+                                m.next() instanceof NextStart.Row r ? r.plugin().fullName() : null)
+                : now.snapshot().external().rows().stream()
+                        .filter(r -> r.mount().equals(mount))
+                        .map(ExternalMounts.Row::plugin)
+                        .findFirst();
+    }
+}

@@ -1,0 +1,159 @@
+package dev.reseat.session;
+
+import dev.reseat.reload.AttentionNeeded;
+import dev.reseat.reload.Check;
+import dev.reseat.reload.ConnectionResults;
+import dev.reseat.reload.Damage;
+import dev.reseat.reload.FollowUp;
+import dev.reseat.reload.NextMove;
+import dev.reseat.reload.NextStep;
+import dev.reseat.reload.NextStep.Kind;
+import dev.reseat.reload.ReloadChoice;
+import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.ReloadRun;
+import dev.reseat.reload.RunSeries;
+import dev.reseat.reload.RunTrouble;
+import dev.reseat.reload.WayBack;
+import dev.reseat.session.NextSteps.Offer;
+import dev.reseat.vault.Assessment;
+import dev.reseat.vault.PluginErrorGuide;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/// Plans each step that could follow a run, and keeps those that can be sent. Use it once.
+final class StepTrials {
+    private final RunSeries series;
+    private final ReloadRun run;
+    private final Assessment now;
+    private final Function<ReloadChoice, ReloadPlan> planner;
+    private final ConnectionResults connections;
+    private final OutsideActs acts;
+    private final List<Offer> offers = new ArrayList<>();
+    private final List<FollowUp> stopped = new ArrayList<>();
+
+    /// The acts that make up for stopped steps.
+    private final Set<OutsideAct> instead = new LinkedHashSet<>();
+
+    private final Set<String> notes = new LinkedHashSet<>();
+
+    StepTrials(RunSeries series, Assessment now, Function<ReloadChoice, ReloadPlan> planner) {
+        this.series = series;
+        this.run = series.last();
+        this.now = now;
+        this.planner = planner;
+        this.connections = ConnectionResults.of(run);
+        this.acts = new OutsideActs(run, now);
+    }
+
+    /// Lists the steps that make sense after a run, whether or not they can be sent.
+    static List<FollowUp> possible(RunSeries series, Assessment now) {
+        return Stream.<FollowUp>concat(
+                        NextStep.after(series, now).stream(),
+                        NextMove.after(series.last(), now.snapshot().catalog().known()).stream())
+                .toList();
+    }
+
+    NextSteps list() {
+        Stream.concat(possible(series, now).stream(), NextStep.reopening(run).stream())
+                .distinct()
+                .forEach(this::tryOut);
+        acts.tainted().ifPresent(instead::add);
+        Recommendation best =
+                Recommendation.of(series, offers.stream().map(Offer::step).toList(), stopped);
+        boolean checks = best instanceof Recommendation.Check;
+        if (best instanceof Recommendation.Plan(FollowUp step)
+                && step.kind() == Kind.GO_BACK
+                && series.failedAgain()) {
+            notes.add("It has failed again in the same way.");
+        }
+        if (!checks) {
+            instead.forEach(act -> notes.add(act.text()));
+        }
+        offers.sort(Comparator.comparing(o -> !best.equals(new Recommendation.Plan(o.step()))));
+        return new NextSteps(
+                best, offers, checks ? List.copyOf(instead) : List.of(), List.copyOf(notes));
+    }
+
+    private void tryOut(FollowUp step) {
+        ReloadPlan plan = planner.apply(Choices.of(step, Choices.USUAL_PACE));
+        List<Check> stops = plan.checks().stream().filter(c -> stops(c, step.kind())).toList();
+        List<String> reasons =
+                Stream.concat(
+                                plan.leftOut().stream()
+                                        .limit(plan.mounts().isEmpty() ? 1 : 0)
+                                        .map(l -> l.path() + ": " + l.why()),
+                                stops.stream()
+                                        .filter(c -> c.code() != Check.Code.NO_MOUNTS)
+                                        .map(Check::text))
+                        .toList();
+        if (step.kind() == Kind.GO_BACK) {
+            List<String> overwritten = WayBack.overwrittenFiles(now, plan, newProgramArrived());
+            if (!plan.sendable() || !reasons.isEmpty() || !overwritten.isEmpty()) {
+                // After a good run, nobody misses the way back.
+                if (AttentionNeeded.after(run)) {
+                    Stream.concat(overwritten.stream(), reasons.stream())
+                            .findFirst()
+                            .ifPresent(why -> notes.add("Going back isn’t possible now. " + why));
+                }
+                return;
+            }
+        }
+        if (plan.sendable() && stops.isEmpty()) {
+            offers.add(new Offer(step, before(step, plan)));
+            return;
+        }
+        stopped.add(step);
+        if (step instanceof NextStep stuck
+                && stops.stream().anyMatch(c -> c.code() == Check.Code.NO_SUCCESSOR)) {
+            instead.add(acts.restart(stuck.mounts()));
+        } else if (step.kind() != Kind.CONTINUE || offers.stream().noneMatch(StepTrials::repairs)) {
+            reasons.forEach(
+                    why -> instead.add(new OutsideAct(OutsideAct.Kind.REMOVE_OBSTACLE, why)));
+        }
+    }
+
+    /// Returns false if the server has said that the file doesn't hold the program which the series should start.
+    private boolean newProgramArrived() {
+        return new RunTrouble(run, Damage.of(run))
+                .causes().stream().noneMatch(PluginErrorGuide::lacksProgram);
+    }
+
+    /// A repair is meant for nodes that can't start the program yet, so its act comes first. Any other step would harm mounts there.
+    private static boolean stops(Check check, Kind step) {
+        return check.level() == Check.Level.STOP
+                || check.denied()
+                || check.code() == Check.Code.SUCCESSOR_CANNOT_START
+                || (check.fails() && step != Kind.HEAL && step != Kind.RETRY);
+    }
+
+    private static boolean repairs(Offer offer) {
+        return offer.kind() == Kind.HEAL || offer.kind() == Kind.RETRY;
+    }
+
+    private List<OutsideAct> before(FollowUp step, ReloadPlan plan) {
+        return switch (step.kind()) {
+            case GO_BACK, CONTINUE -> List.of();
+            case STEP_DOWN ->
+                    plan.checks().stream()
+                            .filter(c -> c.code() == Check.Code.SUCCESSOR_NEEDS_FILES)
+                            .map(c ->
+                                    new OutsideAct(
+                                            OutsideAct.Kind.CHECK_FILES, c.text(), c.command()))
+                            .toList();
+            case HEAL, RETRY -> {
+                if (step instanceof NextStep reload
+                        && NextStep.reopening(run).filter(reload::equals).isEmpty()) {
+                    yield List.of(acts.before(reload));
+                }
+                yield connections.down().isEmpty()
+                        ? List.of()
+                        : List.of(acts.before(connections.down()));
+            }
+        };
+    }
+}
