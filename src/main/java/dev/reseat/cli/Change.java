@@ -126,7 +126,7 @@ final class Change {
                     "This run was on %s at %s, in the namespace %s. Connect as it did."
                             .formatted(
                                     origin.connection(),
-                                    origin.address(),
+                                    Journal.Where.of(run.plan()).placeBesideName(),
                                     origin.namespace().label());
             throw new Failure(
                     new Refusal(Refusal.Code.OTHER_CLUSTER, why),

@@ -23,7 +23,6 @@ import dev.reseat.vault.Cluster;
 import dev.reseat.vault.Namespace;
 import dev.reseat.vault.Node;
 import dev.reseat.vault.NodeAddress;
-import dev.reseat.vault.Tunnel;
 import dev.reseat.vault.signin.Environment;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -280,9 +279,7 @@ final class Invocation implements AutoCloseable {
                                 environment(on).label(),
                                 on.cluster().readOnly() ? ", read-only" : "",
                                 now.snapshot().traits().label(),
-                                on.kubernetes()
-                                        .map(Tunnel.Kubernetes::label)
-                                        .orElse(on.address().value()),
+                                on.where().placeBesideName(),
                                 RunText.namespace(namespace)));
         return now;
     }

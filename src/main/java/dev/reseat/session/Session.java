@@ -2,6 +2,7 @@ package dev.reseat.session;
 
 import dev.reseat.reload.AttentionNeeded;
 import dev.reseat.reload.Check;
+import dev.reseat.reload.Journal;
 import dev.reseat.reload.JournalException;
 import dev.reseat.reload.Progress;
 import dev.reseat.reload.ReloadChoice;
@@ -283,7 +284,7 @@ public final class Session {
             return refusal(
                     Refusal.Code.OTHER_CLUSTER,
                     "Nothing was sent, because this plan is for %s. Make a new plan on this connection."
-                            .formatted(plan.origin().address()));
+                            .formatted(Journal.Where.of(plan).place()));
         }
         if (shared.starts().rehearsing()) {
             return refusal(Refusal.Code.REHEARSAL_RUNS, "Wait for the rehearsal to finish.");
