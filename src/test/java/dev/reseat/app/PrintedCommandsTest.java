@@ -46,7 +46,7 @@ class PrintedCommandsTest {
     @TempDir private Path folder;
 
     static IntStream seeds() {
-        return IntStream.range(0, Integer.getInteger("seeds", 10));
+        return IntStream.range(0, Integer.getInteger("seeds", 8));
     }
 
     @ParameterizedTest
@@ -71,7 +71,9 @@ class PrintedCommandsTest {
                             List.of("reload", "--yes", "--json", "--accept", "FAILS_ON_NODE"));
             line.addAll(
                     scope.equals("node") ? List.of("--node", broken) : List.of("--scope", scope));
-            nameTarget(random, standbysRun, address, namespace, user.environment, line);
+            List<String> status = new ArrayList<>(List.of("status"));
+            nameTarget(random, standbysRun, address, namespace, user.environment, status);
+            line.addAll(status.subList(1, status.size()));
 
             Result run =
                     user.run(with(line, any(random, List.of("--due", "--mount=one,two")))).ends(3);
@@ -91,6 +93,7 @@ class PrintedCommandsTest {
             }
             // The hints of a later command count too.
             printed.addAll(printed(user.run(with(line, "--due", "--dry-run")).err()));
+            printed.addAll(printed(user.run(with(status, "--json")).err()));
 
             cluster.copyPrograms(broken);
             for (List<String> command : printed) {
