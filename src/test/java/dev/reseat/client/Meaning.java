@@ -259,7 +259,9 @@ final class Meaning {
     private String nodes(Part<List<Node>> part) throws RequestFailedException {
         String lacks =
                 part instanceof Part.Partial<List<Node>> p
-                        ? ", lacks " + ((VaultFailure.Denied) p.why()).right()
+                        ? p.why() instanceof VaultFailure.Denied d
+                                ? ", lacks " + d.right()
+                                : ", maybe more"
                         : "";
         return nodes(value(part)) + lacks;
     }
