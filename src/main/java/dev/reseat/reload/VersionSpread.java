@@ -1,6 +1,7 @@
 package dev.reseat.reload;
 
 import dev.reseat.vault.Cluster;
+import dev.reseat.vault.NodeRole;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -21,7 +22,7 @@ record VersionSpread(Cluster cluster, ReloadPlan plan, RunClock clock) {
         List<PlannedNode> standbys =
                 step.nodes().stream()
                         .map(plan.nodes()::get)
-                        .filter(n -> n.unseen() == null && !n.asked().equals(set.get().asked()))
+                        .filter(n -> n.unseen() == null && n.role() != NodeRole.ACTIVE)
                         .toList();
         Duration begun = clock.elapsed();
         // The change also reaches nodes that aren't asked.
