@@ -11,6 +11,7 @@ import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.RunName;
+import dev.reseat.reload.ScopeWords;
 import dev.reseat.reload.Step;
 import dev.reseat.session.Scope;
 import dev.reseat.vault.PluginBuild;
@@ -38,8 +39,9 @@ final class PlanText {
                     plan.nodes().stream().map(PlannedNode::name).collect(Collectors.joining(", "));
             out.say(
                     "Scope: "
-                            + scope.label(plan.nodes().size())
-                            + (scope == Scope.GLOBAL ? "" : ": " + nodes));
+                            + (scope == Scope.GLOBAL
+                                    ? ScopeWords.of(plan)
+                                    : scope.label() + ": " + nodes));
         }
         list(out, "Mounts", plan.mounts(), m -> List.of(m.path().value(), m.plugin(), change(m)));
         list(

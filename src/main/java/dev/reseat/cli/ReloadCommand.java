@@ -331,7 +331,7 @@ final class ReloadCommand extends Subcommand {
                     Failure.Code.SCOPE_NOT_OFFERED,
                     "%s isn’t possible: %s %s"
                             .formatted(
-                                    chosen.label(0),
+                                    chosen.label(),
                                     objection.get(),
                                     // An explicit this-node could mean a standby.
                                     Scope.NODE_BY_NODE.offeredBy(snapshot.traits())

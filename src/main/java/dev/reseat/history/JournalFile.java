@@ -297,7 +297,7 @@ final class JournalFile implements AutoCloseable {
         if (scope == null) {
             return "";
         } else if (scope.equalsIgnoreCase(ReloadScope.GLOBAL.name())) {
-            return ScopeWords.global(0);
+            return ScopeWords.GLOBAL;
         }
         String node = row.getString(18);
         return row.getInt(17) > 1

@@ -225,6 +225,24 @@ public record Check(
                 || code == Code.FILE_UNCHECKED;
     }
 
+    /// Returns true if this plan makes harm likelier or worse. The level alone doesn't tell: some warnings hold for every plan on a
+    /// connection, and scripts rely on the levels.
+    public boolean risk() {
+        return switch (code) {
+            case RIGHTS_UNREAD,
+                    TOKEN_UNREAD,
+                    HISTORY_UNREAD,
+                    NODES_UNREAD,
+                    NODES_PARTLY_READ,
+                    ASKED_ELSEWHERE,
+                    MIXED_SERVER_VERSIONS,
+                    RELOAD_SPREADS ->
+                    false;
+            case NEEDS_FILE, WAY_BACK_NEEDS_RIGHT -> true;
+            default -> level == Level.WARNING;
+        };
+    }
+
     /// Returns true if a version is known to fail, or has failed lately.
     public boolean alarming() {
         return fails || (code == Code.FAILED_BEFORE && level == Level.WARNING);

@@ -93,11 +93,10 @@ public enum Scope {
         return this == GLOBAL ? ReloadScope.GLOBAL : ReloadScope.LOCAL;
     }
 
-    /// Formats `This node`, `Global (all 5 nodes)` or `Node by node`.
-    public String label(int nodes) {
+    public String label() {
         return switch (this) {
             case THIS_NODE -> ScopeWords.THIS_NODE;
-            case GLOBAL -> ScopeWords.global(nodes);
+            case GLOBAL -> ScopeWords.GLOBAL;
             case NODE_BY_NODE -> ScopeWords.NODE_BY_NODE;
         };
     }

@@ -168,8 +168,8 @@ final class MarkedSession {
                                     .map(a -> a.mount().path())
                                     .toList());
         });
+        stage.press("reload-details");
         stage.press("plan-logs-switch");
-        stage.press("reload-steps-and-requests");
         stage.press("reload-review");
         stage.await(
                 "the request is shown",

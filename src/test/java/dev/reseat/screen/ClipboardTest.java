@@ -75,7 +75,7 @@ class ClipboardTest {
     void aRequestIsPastedWithoutTheToken() {
         Toolkit.run(() -> shown.model().choice().set(Set.of(MountPath.auth("corp"))));
         // by key, because the link may be scrolled out of sight
-        Node steps = shown.node("#reload-steps-and-requests");
+        Node steps = shown.node("#reload-details");
         Toolkit.run(() -> steps.requestFocus());
         hands.keys(KeyCode.SPACE);
         for (String form : List.of("curl", "vault", "bao", "http", "json")) {

@@ -54,7 +54,13 @@ final class CheckList {
     void add(Check check) {
         switch (check.level()) {
             case PASS -> passed.add(check);
-            case NOTE -> notes.add(check);
+            case NOTE -> {
+                switch (check.code()) {
+                    case WAY_BACK_NEEDS_RIGHT -> warn(Risk.NO_WAY_BACK, check);
+                    case NEEDS_FILE -> warn(Risk.NODE_RESTARTS, check);
+                    default -> notes.add(check);
+                }
+            }
             case WARNING -> warn(check.fails() ? Risk.FAILS : Risk.UNSEEN, check);
             case STOP -> stops.add(check);
         }

@@ -19,6 +19,7 @@ public final class PairPane extends Pane {
     private final boolean wraps;
     private List<PairPane> peers = List.of(this);
     private boolean aligned;
+    private boolean atRight;
 
     /// Puts the second text at the right edge.
     public PairPane(Labeled left, Region right) {
@@ -47,6 +48,12 @@ public final class PairPane extends Pane {
         peers = rows;
         aligned = true;
         requestLayout();
+    }
+
+    /// Keeps the second text at the right edge also when it goes below.
+    public PairPane keepRight() {
+        atRight = true;
+        return this;
     }
 
     private double least() {
@@ -123,7 +130,8 @@ public final class PairPane extends Pane {
             double height = left.prefHeight(inner);
             left.resizeRelocate(x, y, inner, height);
             double width = Math.min(inner, snapSizeX(right.prefWidth(-1)));
-            right.resizeRelocate(x, y + height, width, right.prefHeight(inner));
+            right.resizeRelocate(
+                    atRight ? x + inner - width : x, y + height, width, right.prefHeight(inner));
         }
     }
 }

@@ -7,6 +7,7 @@ import javafx.scene.control.ToggleButton;
 import javafx.scene.control.ToggleGroup;
 import javafx.scene.input.KeyCode;
 import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
 
 /// A row of toggle buttons of which one is on, bound to its index. The arrow keys move between them.
 public final class Segmented extends HBox {
@@ -55,6 +56,15 @@ public final class Segmented extends HBox {
 
     private boolean usable(int number) {
         return buttons.get(number).isManaged() && !buttons.get(number).isDisabled();
+    }
+
+    /// Spreads the segments over the whole row, and tells screen readers which choice they belong to.
+    public void fill(String name) {
+        for (ToggleButton button : buttons) {
+            button.setMaxSize(Double.MAX_VALUE, Double.MAX_VALUE);
+            button.accessibleTextProperty().bind(button.textProperty().map(t -> name + ": " + t));
+            setHgrow(button, Priority.ALWAYS);
+        }
     }
 
     public void enable(int number, boolean enabled) {

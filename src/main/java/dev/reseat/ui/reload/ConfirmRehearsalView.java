@@ -1,9 +1,11 @@
 package dev.reseat.ui.reload;
 
+import dev.reseat.reload.Plurals;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.rehearsal.PluginChange;
 import dev.reseat.session.Connection;
 import dev.reseat.ui.kit.EnvironmentBadge;
+import dev.reseat.ui.kit.FittedScroll;
 import dev.reseat.ui.kit.Overlay;
 import dev.reseat.ui.kit.PanelWidgets;
 import dev.reseat.ui.text.Messages;
@@ -20,7 +22,7 @@ public final class ConfirmRehearsalView extends Overlay {
     private final ReloadModel model;
     private final Label title = PanelWidgets.words("", "overlay-title");
     private final EnvironmentBadge environment = new EnvironmentBadge();
-    private final KubernetesLine place = new KubernetesLine();
+    private final PlanPlace place = new PlanPlace();
     private final Label about = PanelWidgets.words("");
     private final NameField name = new NameField("rehearsal-confirm-name");
     private final Button send;
@@ -46,8 +48,7 @@ public final class ConfirmRehearsalView extends Overlay {
         ask(
                 new VBox(
                         PanelWidgets.row("overlay-heading", title, environment),
-                        place,
-                        about,
+                        new FittedScroll(PanelWidgets.column("overlay-body", place, about)),
                         name,
                         PanelWidgets.row("reload-buttons", PanelWidgets.space(), cancel, send)));
         rehearsal
@@ -65,7 +66,8 @@ public final class ConfirmRehearsalView extends Overlay {
         title.setText(Messages.text("reload.rehearse.confirm.title", what));
         about.setText(Messages.text("reload.rehearse.about", what));
         connection.ifPresent(c -> environment.show(c.environment()));
-        place.show(connection);
+        place.show(plan, connection);
+        place.fact("reload.confirm.plugins", Plurals.some(PlanWords.plugins(plan)));
         name.askFor(connection);
         name.input().clear();
         allow();

@@ -1,32 +1,45 @@
 package dev.reseat.ui.reload;
 
+import dev.reseat.reload.Plurals;
 import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.ScopeWords;
 import dev.reseat.session.Connection;
 import dev.reseat.ui.kit.CardStack;
 import dev.reseat.ui.kit.EnvironmentBadge;
+import dev.reseat.ui.kit.FittedScroll;
 import dev.reseat.ui.kit.Overlay;
 import dev.reseat.ui.kit.PanelWidgets;
 import dev.reseat.ui.kit.SteadyCaret;
 import dev.reseat.ui.kit.Visibility;
 import dev.reseat.ui.text.Messages;
+import java.util.List;
 import java.util.Optional;
+import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
-import javafx.scene.control.ScrollPane;
 import javafx.scene.control.TextField;
+import javafx.scene.layout.GridPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
 /// The dialog that confirms a reload. On a production connection, the user must type its name.
 public final class ConfirmView extends Overlay {
+    private static final int ROWS = 8;
+
+    /// The width for two fields, in times of the font size.
+    private static final int WIDE = 50;
+
     private final ReloadModel model;
     private final Label title = PanelWidgets.words("", "overlay-title");
     private final EnvironmentBadge environment = new EnvironmentBadge();
-    private final KubernetesLine place = new KubernetesLine();
-    private final CardStack body = new CardStack("reload-part", () -> {});
+    private final CardStack objections = new CardStack("reload-part", () -> {});
+    private final PlanPlace place = new PlanPlace();
+    private final MountList rows = new MountList("reload-confirm-mounts");
+    private final Label more = PlanOptionsView.note("reload-confirm-more");
+    private final CardStack risks = new CardStack("reload-part", () -> {});
     private final NameField guard = new NameField("reload-confirm-name");
     private final TextField typed = guard.input();
     private final CheckBox unseen = new CheckBox();
@@ -45,15 +58,10 @@ public final class ConfirmView extends Overlay {
         HBox.setHgrow(title, Priority.ALWAYS);
         title.setMaxWidth(Double.MAX_VALUE);
         HBox heading = PanelWidgets.row("overlay-heading", title, environment);
-        ScrollPane scroll = PanelWidgets.scroll(body);
-        scroll.getStyleClass().add("overlay-scroll");
-        // later, because a layout ignores sizes that change during it
-        body.heightProperty()
-                .subscribe(h ->
-                        model.threads()
-                                .fx()
-                                .execute(() -> scroll.setPrefViewportHeight(h.doubleValue())));
-
+        FittedScroll scroll =
+                new FittedScroll(
+                        PanelWidgets.column("overlay-body", objections, place, rows, more, risks));
+        scroll.setId("reload-confirm-scroll");
         typed.textProperty().addListener((_, _, _) -> allow());
         typed.setOnAction(_ -> {
             // Enter must not send what is known to fail.
@@ -73,7 +81,19 @@ public final class ConfirmView extends Overlay {
         unseen.setWrapText(true);
         unseen.selectedProperty().bindBidirectional(model.unseenAcceptedProperty());
         model.unseenAcceptedProperty().addListener((_, _, _) -> allow());
-        VBox card = new VBox(heading, place, scroll, unseen, noted, guard, buttons);
+        GridPane fields = new GridPane(14, 10);
+        fields.addColumn(0, noted, guard);
+        for (VBox field : List.of(noted, guard)) {
+            field.setAlignment(Pos.BOTTOM_LEFT);
+            GridPane.setHgrow(field, Priority.ALWAYS);
+        }
+        // A low window widens the dialog. Side by side, the fields leave room for the risks.
+        fields.widthProperty()
+                .subscribe(width -> {
+                    boolean wide = width.doubleValue() > WIDE * send.getFont().getSize();
+                    GridPane.setConstraints(guard, wide ? 1 : 0, wide ? 0 : 1);
+                });
+        VBox card = new VBox(heading, scroll, unseen, fields, buttons);
         ask(card);
         model.stateProperty().subscribe((ReloadState now) -> show(now));
     }
@@ -88,7 +108,6 @@ public final class ConfirmView extends Overlay {
     }
 
     private void allow() {
-
         send.setText(model.heldProperty().get() ? Messages.text("reload.confirm.held") : action);
         send.setDisable(!model.confirmedBy(typed.getText()));
     }
@@ -107,15 +126,24 @@ public final class ConfirmView extends Overlay {
 
     private void show(ReloadPlan plan, boolean outdated) {
         Optional<Connection> connection = model.connectionProperty().get();
-        title.setText(Messages.text("reload.confirm.title", PlanWords.action(plan)));
+        title.setText(Messages.text("reload.confirm.title", PlanWords.question(plan)));
         connection.ifPresent(c -> environment.show(c.environment()));
-        place.show(connection);
-        body.show(PlanCards.confirmation(plan, outdated));
+        objections.show(PlanCards.objections(plan, outdated));
+        place.show(plan, connection);
+        List<String> plugins = PlanWords.plugins(plan);
+        place.fact("reload.confirm.plugins", plugins.size() > 1 ? Plurals.some(plugins) : "");
+        place.fact("reload.confirm.scope", plugins.isEmpty() ? "" : ScopeWords.of(plan));
+        place.fact("reload.confirm.order", PlanWords.unusual(plan) ? PlanWords.how(plan) : "");
+        List<MountList.Item> all = PlanRows.changed(plan);
+        rows.show(all.stream().limit(ROWS).toList());
+        Visibility.show(rows, !all.isEmpty());
+        more.setText(all.size() > ROWS ? Messages.text("reload.more", all.size() - ROWS) : "");
+        risks.show(PlanCards.confirmation(plan));
         unseen.setText(PlanWords.unseen(plan));
         Visibility.show(unseen, !plan.unseen().isEmpty());
         guard.askFor(connection.filter(_ -> model.needsName(plan)));
         harmless = !plan.alarming();
-        action = harmless ? PlanWords.action(plan) : PlanWords.anyway(plan);
+        action = harmless ? PlanWords.confirm(plan) : Messages.text("reload.action.anyway");
         PanelWidgets.emphasize(send, harmless ? "primary" : "danger-button");
         allow();
     }

@@ -24,7 +24,7 @@ final class LogCards {
 
     /// @param turn receives the new position of the switch
     static Card inPlan(ReloadPlan plan, boolean on, Consumer<Boolean> turn) {
-        Card card = Card.section("plan-logs", "");
+        Card card = Card.section("plan-logs", Messages.text("logs.plan"));
         boolean reloads = plan.steps().stream().anyMatch(Step.Reload.class::isInstance);
         return reloads ? card.with(toggle("plan", Messages.text("logs.on"), on, turn)) : card;
     }
@@ -50,7 +50,7 @@ final class LogCards {
 
     private static Line toggle(String place, String whileOn, boolean on, Consumer<Boolean> turn) {
         return Line.muted(
-                on ? whileOn : Messages.text("logs.off"),
+                on ? whileOn + " " + Messages.text("logs.risk") : Messages.text("logs.off"),
                 Action.link(
                         place + "-logs-switch",
                         Messages.text(on ? "logs.turnOff" : "logs.turnOn"),

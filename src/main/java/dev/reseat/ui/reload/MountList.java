@@ -1,21 +1,12 @@
 package dev.reseat.ui.reload;
 
-import dev.reseat.reload.PlannedConnection;
-import dev.reseat.reload.PlannedMount;
-import dev.reseat.reload.ReloadPlan;
-import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.ReloadTarget.Connections.Config;
 import dev.reseat.ui.kit.PairPane;
 import dev.reseat.ui.kit.PanelWidgets;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.Tone;
-import dev.reseat.vault.MountPath;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.function.BiConsumer;
-import java.util.stream.Collectors;
 import javafx.collections.FXCollections;
 import javafx.css.PseudoClass;
 import javafx.geometry.Orientation;
@@ -48,17 +39,6 @@ final class MountList extends ListView<MountList.Item> {
         Item(String path, String words, Tone tone) {
             this(path, "", words, tone, null, true);
         }
-
-        private Item(
-                String path, PlanWords.Change change, @Nullable Config movable, boolean included) {
-            this(
-                    path,
-                    change.before(),
-                    change.after(),
-                    change.newer() ? Tone.SUCCESS : Tone.NEUTRAL,
-                    movable,
-                    included);
-        }
     }
 
     MountList(String id) {
@@ -82,10 +62,6 @@ final class MountList extends ListView<MountList.Item> {
                 });
     }
 
-    void show(ReloadPlan plan) {
-        show(items(plan));
-    }
-
     void show(List<Item> items) {
         if (items.size() != getItems().size()) {
             setItems(FXCollections.observableArrayList(items));
@@ -97,40 +73,6 @@ final class MountList extends ListView<MountList.Item> {
                 getItems().set(i, items.get(i));
             }
         }
-    }
-
-    private static List<Item> items(ReloadPlan plan) {
-        List<Item> items = new ArrayList<>();
-        if (plan.choice().target() instanceof ReloadTarget.Connections move) {
-            plan.connections()
-                    .forEach(c ->
-                            items.add(
-                                    new Item(
-                                            c.config().toString(),
-                                            PlanWords.change(c),
-                                            c.config(),
-                                            true)));
-            PlanWords.Change none =
-                    new PlanWords.Change(Messages.text("reload.connections.leftOut"), "", false);
-            move.leftOut().forEach(c -> items.add(new Item(c.toString(), none, c, false)));
-            items.sort(Comparator.comparing(Item::path));
-            return items;
-        }
-        Map<MountPath, List<PlannedConnection>> below =
-                plan.connections().stream()
-                        .collect(Collectors.groupingBy(c -> c.config().engine()));
-        for (PlannedMount m : plan.mounts()) {
-            items.add(new Item(m.path().value(), PlanWords.change(m), null, true));
-            below.getOrDefault(m.path(), List.of())
-                    .forEach(c ->
-                            items.add(
-                                    new Item(
-                                            c.config().toString(),
-                                            PlanWords.change(c),
-                                            null,
-                                            true)));
-        }
-        return items;
     }
 
     @Override
@@ -157,7 +99,7 @@ final class MountList extends ListView<MountList.Item> {
         private final Label path = PanelWidgets.words("", "code");
         private final Text before = new Text();
         private final Text after = new Text();
-        private final PairPane pair = new PairPane(path, new TextFlow(before, after));
+        private final PairPane pair = new PairPane(path, new TextFlow(before, after)).keepRight();
 
         private final CheckBox box = new CheckBox();
 

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Says what the user should know about a plan, as cards. Pure.
@@ -29,9 +30,18 @@ public final class PlanCards {
     ///
     /// @param said notes that the dialog shows elsewhere
     public static List<Card> all(ReloadPlan plan, List<Check> said) {
-        return Stream.concat(
-                        Stream.concat(stops(plan).stream(), risks(plan, List.of()).stream()),
-                        Stream.of(passed(plan, said)))
+        List<Check> warnings =
+                plan.checks().stream().filter(c -> c.level() == Check.Level.WARNING).toList();
+        List<Check> rest =
+                plan.checks().stream()
+                        .filter(c ->
+                                !warnings.contains(c) && !said.contains(c) && c.command().isEmpty())
+                        .toList();
+        return Stream.of(
+                        stops(plan).stream(),
+                        risks("reload-risks", plan, warnings).stream(),
+                        Stream.of(checks("", rest)))
+                .flatMap(cards -> cards)
                 .filter(c -> !c.empty())
                 .toList();
     }
@@ -78,81 +88,68 @@ public final class PlanCards {
                 .with(Line.plain(trouble));
     }
 
-    /// Returns the warnings, the gravest first.
+    /// Returns what this plan makes likelier or worse, the gravest first.
     ///
     /// @param said checks that another card shows
     static Optional<Card> risks(ReloadPlan plan, List<Check> said) {
-        return risks("reload-risks", plan, said);
+        return risks("reload-risks", plan, risky(plan, said));
     }
 
-    private static Optional<Card> risks(String id, ReloadPlan plan, List<Check> said) {
-        List<Check> risks =
-                plan.checks().stream()
-                        .filter(c -> c.level() == Check.Level.WARNING && !c.alarming())
-                        .filter(c -> !said.contains(c))
-                        .toList();
-        if (risks.isEmpty() || plan.steps().isEmpty()) {
-            return Optional.empty();
-        }
-        String title = Messages.text("reload.risks", risks.size());
-        Line[] lines = lines(risks, c -> new Line(Line.Mark.WARNING, c.text(), copy(id, c)));
-        return Optional.of(Card.framed(id, Tone.ATTENTION, title).with(lines));
+    static List<Check> risky(ReloadPlan plan, List<Check> said) {
+        return plan.checks().stream()
+                .filter(c -> c.risk() && !c.alarming() && !said.contains(c))
+                .toList();
     }
 
-    private static Action[] copy(String id, Check check) {
-        return check.command().isEmpty()
-                ? new Action[0]
-                : new Action[] {
-                    Action.copy(id + "-copy", check.command())
-                            .named(Messages.text("reload.check.copy"))
-                };
+    private static Optional<Card> risks(String id, ReloadPlan plan, List<Check> risks) {
+        return risks.isEmpty() || plan.steps().isEmpty()
+                ? Optional.empty()
+                : Optional.of(Card.framed(id, Tone.ATTENTION, "").with(warnings(id, risks)));
     }
 
-    /// Returns what the user can do beforehand, and the versions to go back to.
-    static List<Card> beside(ReloadPlan plan) {
-        List<Card> cards = new ArrayList<>();
-        for (Check c : plan.checks()) {
-            if (c.level() == Check.Level.NOTE && !c.command().isEmpty()) {
-                String id = "reload-todo-" + cards.size();
-                cards.add(
-                        Card.framed(id, Tone.NEUTRAL, "").with(Line.plain(c.text(), copy(id, c))));
-            }
-        }
-        List<Check> back = plan.checks().stream().filter(Check::leadsBack).toList();
-        if (!back.isEmpty()) {
-            cards.add(Card.section("reload-back", "").with(lines(back, PlanCards::good)));
-        }
-        return cards;
-    }
-
-    private static Line good(Check check) {
-        return new Line(Line.Mark.GOOD, check.text());
+    /// Offers the commands of all checks with one link, after the last check that has any.
+    private static Line[] warnings(String id, List<Check> checks) {
+        List<Check> helped = checks.stream().filter(c -> !c.command().isEmpty()).toList();
+        String commands = helped.stream().map(Check::command).collect(Collectors.joining("\n"));
+        Action copy = Action.copy(id + "-copy", commands).named(Messages.text("reload.check.copy"));
+        return checks.stream()
+                .map(c ->
+                        helped.isEmpty() || !c.equals(helped.getLast())
+                                ? new Line(Line.Mark.WARNING, c.text())
+                                : new Line(Line.Mark.WARNING, c.text(), copy))
+                .toArray(Line[]::new);
     }
 
     /// Returns the checks that need no decision.
     ///
     /// @param said checks that another card shows
     static Card passed(ReloadPlan plan, List<Check> said) {
-        List<Check> rest =
-                plan.checks().stream()
-                        .filter(c -> !c.leadsBack() && !said.contains(c) && c.command().isEmpty())
-                        .toList();
+        return checks(
+                Messages.text("reload.checks"),
+                plan.checks().stream().filter(c -> !c.risk() && !said.contains(c)).toList());
+    }
+
+    private static Card checks(String title, List<Check> checks) {
         Stream<Line> passed =
-                rest.stream().filter(c -> c.level() == Check.Level.PASS).map(PlanCards::good);
+                checks.stream()
+                        .filter(c -> c.level() == Check.Level.PASS)
+                        .map(c -> new Line(Line.Mark.GOOD, c.text()));
         Stream<Line> notes =
-                rest.stream()
-                        .filter(c -> c.level() == Check.Level.NOTE)
+                checks.stream()
+                        .filter(c ->
+                                c.level() == Check.Level.NOTE || c.level() == Check.Level.WARNING)
                         .map(c -> Line.muted(c.text()));
-        return Card.section("reload-passed", "")
+        return Card.section("reload-passed", title)
                 .with(Stream.concat(passed, notes).toArray(Line[]::new));
     }
 
-    /// Counts the lines of [#passed]: `4 checks passed, 1 note`.
-    static String count(Card passed) {
-        int all = passed.lines().size();
+    /// Sums up the fold from the lines of [#passed]: `4 checks passed · 1 note`.
+    static String summary(ReloadPlan plan, Card passed) {
         long good = passed.lines().stream().filter(l -> l.mark() == Line.Mark.GOOD).count();
-        long notes = all - good;
-        return Messages.text("reload.passed", good, notes, Math.min(good, notes));
+        long notes = passed.lines().size() - good;
+        String count = Messages.text("reload.passed", good, notes, Math.min(good, notes));
+        int out = plan.leftOut().size();
+        return out == 0 ? count : Messages.text("reload.passed.leftOut", out, count);
     }
 
     /// Returns the selected mounts that aren't reloaded, by their reasons.
@@ -161,7 +158,7 @@ public final class PlanCards {
         for (LeftOut left : plan.leftOut()) {
             paths.computeIfAbsent(left.why(), _ -> new ArrayList<>()).add(left.path().value());
         }
-        Card card = Card.section("reload-left-out", "");
+        Card card = Card.section("reload-left-out", Messages.text("reload.leftOut.why"));
         for (var reason : paths.entrySet()) {
             card =
                     card.with(Line.muted(reason.getKey()))
@@ -173,6 +170,7 @@ public final class PlanCards {
     static List<Card> steps(ReloadPlan plan) {
         Card steps =
                 Card.section("reload-steps", Messages.text("reload.steps"))
+                        .with(Line.muted(plan.stepsDown() ? "" : PlanWords.how(plan)))
                         .with(lines(plan.steps(), s -> step(plan, s)));
         Namespace home = plan.origin().namespace();
         Card others =
@@ -185,10 +183,10 @@ public final class PlanCards {
         return Line.plain(PlanWords.step(plan, step)).beside(PlanWords.hits(plan, step));
     }
 
-    /// Returns what the user confirms.
+    /// Returns what speaks against confirming.
     ///
     /// @param outdated true if the cluster has changed since
-    static List<Card> confirmation(ReloadPlan plan, boolean outdated) {
+    static List<Card> objections(ReloadPlan plan, boolean outdated) {
         List<Card> cards = new ArrayList<>();
         if (outdated) {
             cards.add(
@@ -203,28 +201,29 @@ public final class PlanCards {
                     Card.framed("reload-confirm-fails", Tone.DANGER, "")
                             .with(lines(fails, c -> new Line(Line.Mark.BAD, c.text()))));
         }
-        String how = PlanWords.how(plan);
-        if (!how.isEmpty()) {
-            String wait = plan.stepsDown() ? "" : " " + PlanWords.clients(plan);
-            Card card = Card.section("reload-confirm-how", "");
-            if (!plan.mounts().isEmpty()) {
-                card = card.with(Line.plain(PlanWords.scope(plan)));
-            }
-            cards.add(card.with(Line.plain(how + wait)));
-        }
-        risks("reload-confirm-risks", plan, List.of()).ifPresent(cards::add);
-        List<Check> notes =
-                plan.lasting().stream().filter(c -> c.level() == Check.Level.NOTE).toList();
-        if (!notes.isEmpty()) {
-            cards.add(lasting("reload-confirm-lasting", notes));
-        }
         return cards;
+    }
+
+    /// Returns the risks for the confirmation, and in gray what else the user agrees to.
+    static List<Card> confirmation(ReloadPlan plan) {
+        List<Check> standing =
+                plan.checks().stream()
+                        .filter(c -> !c.risk() && (c.lasts() || c.level() == Check.Level.WARNING))
+                        .toList();
+        Card notes =
+                Card.section("reload-confirm-notes", "")
+                        .with(lines(standing, c -> Line.muted(c.text())))
+                        .with(Line.muted(plan.mounts().isEmpty() ? "" : PlanWords.clients(plan)));
+        return Stream.concat(
+                        risks("reload-confirm-risks", plan, risky(plan, List.of())).stream(),
+                        Stream.of(notes))
+                .filter(c -> !c.empty())
+                .toList();
     }
 
     /// Returns what other nodes still need, however well the reload goes.
     static Card lasting(String id, List<Check> checks) {
-        return Card.section(id, "")
-                .with(lines(checks, c -> new Line(Line.Mark.WARNING, c.text(), copy(id, c))));
+        return Card.section(id, "").with(warnings(id, checks));
     }
 
     private static <T> Line[] lines(List<T> all, Function<T, Line> line) {

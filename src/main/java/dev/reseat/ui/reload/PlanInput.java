@@ -38,12 +38,10 @@ record PlanInput(long number, Assessment assessment, Wanted wanted, Session sess
     /// The plan for a request.
     ///
     /// @param wholePlugin the plugin whose mounts are exactly the selected ones
-    /// @param globalNodes the number of nodes that the global scope reaches; 0 if the server has none
     record Planned(
             long number,
             Optional<ReloadTarget.OfPlugin> wholePlugin,
             Optional<VersionOptions> versions,
-            int globalNodes,
             ReloadPlan plan) {}
 
     Planned answer() {
@@ -59,21 +57,7 @@ record PlanInput(long number, Assessment assessment, Wanted wanted, Session sess
                         : mounts;
 
         ReloadPlan plan = session.draft(assessment, choice(target, version));
-        return new Planned(number, whole, versions, globalNodes(plan), plan);
-    }
-
-    /// Asks the planner, because not every node runs plugins.
-    private int globalNodes(ReloadPlan plan) {
-        if (plan.choice().scope() == ReloadScope.GLOBAL) {
-            return plan.nodes().size();
-        }
-        if (!plan.traits().offersGlobal() || plan.mounts().isEmpty()) {
-            return 0;
-        }
-        ReloadTarget one = new ReloadTarget.OfMounts(List.of(plan.mounts().getFirst().path()));
-        return session.draft(assessment, new ReloadChoice(one, ReloadScope.GLOBAL, wanted.pace()))
-                .nodes()
-                .size();
+        return new Planned(number, whole, versions, plan);
     }
 
     private ReloadChoice choice(ReloadTarget target, VersionOptions.Wanted version) {

@@ -1,5 +1,7 @@
 package dev.reseat.ui.reload;
 
+import dev.reseat.reload.Pace;
+import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.ScopeWords;
@@ -12,130 +14,124 @@ import dev.reseat.ui.text.Messages;
 import dev.reseat.vault.Node;
 import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.ServerTraits.Standbys;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
-import javafx.scene.control.Hyperlink;
+import java.util.stream.IntStream;
+import javafx.beans.binding.Bindings;
+import javafx.scene.control.ChoiceBox;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
+import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
-/// Shows what a plan reloads, its scope and its version. What can't be chosen stays in sight, disabled and with its reason. A
-/// sentence says the order, and unfolds the pace.
+/// The rows What, Scope, Node, Version and Pace of a plan. What can't be chosen stays in sight, disabled and with its reason.
 final class PlanOptionsView extends VBox {
     private final ReloadModel model;
     private final VersionOptionsView version;
-    private final Hyperlink change = PanelWidgets.link("reload-change", "", this::turn);
-    private final Label sentence = PanelWidgets.words("");
     private final Segmented target;
     private final Label targetNote = note("reload-target-note");
     private final Segmented scope;
     private final Label scopeNote = note("reload-scope-note");
     private final SteadyChoice<NodeAddress> node = new SteadyChoice<>("reload-node", this::choose);
-    private final Label onlyNode = PanelWidgets.words("");
-    private final HBox nodeRow;
-    private final VBox order;
-    private final HBox how;
-    private final VBox pacePart;
-    private boolean unfolded;
+    private final VBox nodeRow = choiceRow("reload.scope.node", node.control());
+    private final SteadyChoice<Integer> pace;
+    private final Label paceNote = note("reload-pace-note");
+    private final VBox rows;
+    private final Label stepDown = PanelWidgets.words("");
 
     PlanOptionsView(ReloadModel model, VersionOptionsView version) {
         this.model = model;
         this.version = version;
-        getStyleClass().add("reload-part");
         PlanOptions options = model.options();
         target =
                 new Segmented(
                         "reload-target", List.of("mounts", "plugin"), options.targetProperty());
-        target.label(texts("reload.what.mounts", "reload.what.plugin"));
+        target.label(
+                List.of(Messages.text("reload.what.mounts"), Messages.text("reload.what.plugin")));
         scope =
                 new Segmented(
                         "reload-scope",
                         List.of("local", "global", "each"),
                         options.scopeProperty());
-        Segmented pace =
-                new Segmented(
-                        "reload-pace",
-                        List.of("careful", "one", "together"),
-                        options.paceProperty());
-        pace.label(texts("reload.oneFirst", "reload.oneAtATime", "reload.together"));
-        pace.setMaxWidth(USE_PREF_SIZE);
-        node.control().setAccessibleText(Messages.text("reload.node"));
-        HBox.setHgrow(node.control(), Priority.ALWAYS);
-        onlyNode.setId("reload-only-node");
-        nodeRow = row("reload.scope.node", node.control(), onlyNode);
-        order =
+        scope.label(PlanOptions.SCOPES.stream().map(Scope::label).toList());
+        pace = new SteadyChoice<>("reload-pace", options.paceProperty()::set);
+        rows =
                 PanelWidgets.column(
-                        "plan-order",
-                        row("reload.what", target, targetNote),
+                        "plan-rows",
+                        row("reload.what", target),
+                        targetNote,
                         row("reload.scope", scope),
                         scopeNote,
-                        nodeRow);
-        sentence.setId("reload-how");
-        sentence.setMaxWidth(Double.MAX_VALUE);
-        HBox.setHgrow(sentence, Priority.ALWAYS);
-        how = PanelWidgets.row("reload-line", sentence, change);
-        pacePart =
-                PanelWidgets.column(
-                        "reload-part",
-                        PanelWidgets.section(Messages.text("reload.how.pace")),
-                        pace);
-        getChildren().setAll(order, version, how, pacePart);
+                        nodeRow,
+                        version,
+                        choiceRow("reload.pace", pace.control()),
+                        paceNote);
+        stepDown.setId("reload-how");
+        Visibility.whileSaying(stepDown);
+        getChildren().setAll(rows, stepDown);
     }
 
-    /// Creates a row of controls behind their name.
-    static HBox row(String nameKey, javafx.scene.Node... controls) {
+    /// Creates a row of controls behind their name. The first one fills it.
+    private static HBox row(String nameKey, Region... controls) {
         Label name = PanelWidgets.label(Messages.text(nameKey), "plan-name", "muted");
         name.setLabelFor(controls[0]);
+        if (controls[0] instanceof Segmented segments) {
+            segments.fill(name.getText());
+        }
+        HBox.setHgrow(controls[0], Priority.ALWAYS);
         HBox row = PanelWidgets.row("plan-row", name);
         row.getChildren().addAll(controls);
         return row;
     }
 
+    /// Creates a row for a choice. A value that the choice has to cut is repeated in full below.
+    static VBox choiceRow(String nameKey, ChoiceBox<?> choice, Region... more) {
+        HBox row = row(nameKey, choice);
+        row.getChildren().addAll(more);
+        choice.setAccessibleText(Messages.text(nameKey));
+        Label whole = note(choice.getId() + "-whole");
+        choice.skinProperty()
+                .subscribe(() -> {
+                    if (choice.lookup(".label") instanceof Label value) {
+                        whole.textProperty()
+                                .bind(
+                                        Bindings.when(value.textTruncatedProperty())
+                                                .then(value.textProperty())
+                                                .otherwise(""));
+                    }
+                });
+        return PanelWidgets.column("plan-rows", row, whole);
+    }
+
     /// Creates a line for a reason, which takes no room while there is none.
     static Label note(String id) {
-        Label note = PanelWidgets.muted("");
+        Label note = PanelWidgets.words("", "muted", "plan-note");
         note.setId(id);
         Visibility.whileSaying(note);
         return note;
     }
 
-    private static List<String> texts(String... keys) {
-        return Stream.of(keys).map(k -> Messages.text(k)).toList();
-    }
-
-    private void turn() {
-        unfolded = !unfolded;
-        showPace();
-    }
-
-    boolean isOpen() {
-        return pacePart.isVisible();
-    }
-
-    private void showPace() {
-        Visibility.show(pacePart, unfolded && change.isVisible());
-        change.setText(Messages.text(unfolded ? "reload.how.done" : "reload.how.change"));
-    }
-
     void show(ReloadPlan plan) {
         boolean byName = plan.choice().target() instanceof ReloadTarget.OfPlugin;
-        boolean reloads = byName || !plan.mounts().isEmpty();
-        Visibility.show(order, reloads);
-        if (reloads) {
-            showTarget(plan, byName);
+        // Another version may start a mount that the plan has to leave out.
+        boolean chosen =
+                byName
+                        || !plan.mounts().isEmpty()
+                        || (model.versions().isPresent() && !plan.leftOut().isEmpty());
+        Visibility.show(rows, chosen);
+        if (chosen) {
+            showTarget(byName);
             showScopes(plan);
             showNodes(plan);
+            version.show(plan, model.versions(), noVersions(plan));
+            showPace(plan, byName);
         }
-        version.show(model.versions(), reloads ? noVersions(plan) : "");
-        sentence.setText(PlanWords.how(plan));
-        Visibility.show(how, !sentence.getText().isEmpty());
-        Visibility.show(change, how.isVisible() && !byName && plan.mounts().size() > 1);
-        showPace();
-        Visibility.show(this, reloads || version.isVisible() || how.isVisible());
+        stepDown.setText(plan.stepsDown() ? PlanWords.how(plan) : "");
+        Visibility.show(this, chosen || plan.stepsDown());
     }
 
     private String noVersions(ReloadPlan plan) {
@@ -150,20 +146,38 @@ final class PlanOptionsView extends VBox {
         return Messages.text(read ? "reload.version.several" : "reload.version.unread");
     }
 
-    private void showTarget(ReloadPlan plan, boolean byName) {
+    private void showTarget(boolean byName) {
         boolean moves =
                 !VersionOptions.possible(model.versions(), model.options().versionProperty().get())
                         .equals(VersionOptions.Wanted.AS_SET);
         boolean whole = model.wholePlugin().isPresent();
         target.enable(PlanOptions.BY_PLUGIN, whole && !moves);
         target.select(byName ? PlanOptions.BY_PLUGIN : PlanOptions.BY_MOUNTS);
-        if (byName) {
-            targetNote.setText(Messages.text("reload.what.byName", PlanWords.what(plan)));
-        } else if (moves) {
-            targetNote.setText(Messages.text("reload.what.moves"));
-        } else {
-            targetNote.setText(Messages.text(whole ? "reload.what.byPath" : "reload.what.part"));
-        }
+        targetNote.setText(
+                !whole
+                        ? Messages.text("reload.what.part")
+                        : moves ? Messages.text("reload.what.moves") : "");
+    }
+
+    /// Offers only the paces that make a difference, and tells the price of an unusual one.
+    private void showPace(ReloadPlan plan, boolean byName) {
+        boolean fixed = byName || plan.mounts().size() < 2;
+        int chosen = model.options().paceProperty().get();
+        List<String> keys =
+                fixed
+                        ? List.of(byName ? "reload.together" : "reload.oneAtATime")
+                        : plan.mounts().stream().anyMatch(PlannedMount::external)
+                                ? List.of("reload.oneFirst", "reload.oneAtATime", "reload.together")
+                                // Builtins get no canary.
+                                : List.of("reload.together", "reload.oneAtATime");
+        pace.show(
+                IntStream.range(0, keys.size())
+                        .mapToObj(i -> new SteadyChoice.Item<>(i, Messages.text(keys.get(i))))
+                        .toList(),
+                chosen < keys.size() ? chosen : 0);
+        pace.control().setDisable(fixed);
+        paceNote.setText(
+                fixed || plan.choice().pace() == Pace.CAREFUL ? "" : PlanWords.order(plan));
     }
 
     private void showScopes(ReloadPlan plan) {
@@ -173,7 +187,6 @@ final class PlanOptionsView extends VBox {
             scope.enable(PlanOptions.SCOPES.indexOf(each), objection.isEmpty());
             objection.ifPresent(reasons::add);
         }
-        scope.label(PlanOptions.SCOPES.stream().map(s -> s.label(model.globalNodes())).toList());
         scope.select(PlanOptions.SCOPES.indexOf(Scope.of(plan.choice())));
         scopeNote.setText(String.join(" ", reasons));
     }
@@ -184,22 +197,19 @@ final class PlanOptionsView extends VBox {
         model.options().nodesProperty().set(active ? List.of() : List.of(chosen));
     }
 
-    /// Names the node of a local reload. Only nodes that run plugins of their own can be chosen.
+    /// Offers the nodes for a local reload, if standbys run plugins of their own.
     private void showNodes(ReloadPlan plan) {
         boolean local = Scope.of(plan.choice()) == Scope.THIS_NODE && !plan.nodes().isEmpty();
-        Visibility.show(nodeRow, local);
-        if (!local) {
-            return;
+        List<SteadyChoice.Item<NodeAddress>> items = new ArrayList<>();
+        if (local && plan.traits().standbys() == Standbys.ANSWER_FOR_THEMSELVES) {
+            NodeAddress asked = plan.nodes().getFirst().asked();
+            nodes().forEach(n -> items.add(item(n)));
+            if (items.stream().noneMatch(i -> i.value().equals(asked))) {
+                items.add(new SteadyChoice.Item<>(asked, ScopeWords.node(plan)));
+            }
+            node.show(items, asked);
         }
-        List<Node> nodes = nodes();
-        NodeAddress asked = plan.nodes().getFirst().asked();
-        boolean several =
-                plan.traits().standbys() == Standbys.ANSWER_FOR_THEMSELVES && nodes.size() > 1;
-        Visibility.show(node.control(), several);
-        Visibility.show(
-                onlyNode, !several || nodes.stream().noneMatch(n -> n.asked().equals(asked)));
-        onlyNode.setText(ScopeWords.node(plan));
-        node.show(nodes.stream().map(PlanOptionsView::item).toList(), asked);
+        Visibility.show(nodeRow, items.size() > 1);
     }
 
     private static SteadyChoice.Item<NodeAddress> item(Node node) {

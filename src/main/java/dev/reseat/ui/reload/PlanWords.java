@@ -1,6 +1,7 @@
 package dev.reseat.ui.reload;
 
 import dev.reseat.reload.Expectation;
+import dev.reseat.reload.Pace;
 import dev.reseat.reload.PlannedConnection;
 import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.PlannedNode;
@@ -12,10 +13,10 @@ import dev.reseat.reload.ScopeWords;
 import dev.reseat.reload.Step;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.vault.PluginBuild;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Describes a plan in words. Pure.
 public final class PlanWords {
@@ -45,23 +46,54 @@ public final class PlanWords {
                 Plurals.of(asked(plan).size(), "node"));
     }
 
-    /// Names the plan: `Reload 3 mounts`.
+    /// Names the plan: `Reload 3 mounts of ledger`.
     public static String title(ReloadPlan plan) {
-        return switch (plan.choice().target()) {
-            case ReloadTarget.ActiveNode _, ReloadTarget.Connections _ -> action(plan);
-            case ReloadTarget.CatalogEntry e -> Messages.text("reload.title.remove", e.label());
-            case ReloadTarget.OfMounts _, ReloadTarget.OfPlugin _, ReloadTarget.Rehearsal _ ->
-                    plan.mounts().isEmpty()
-                            ? Messages.text("reload.title")
-                            : Messages.text(
-                                    "reload.panel.title",
-                                    Plurals.of(plan.mounts().size(), "mount"));
-        };
+        if (plan.choice().target() instanceof ReloadTarget.CatalogEntry e) {
+            return Messages.text("reload.title.remove", e.label());
+        }
+        if (plan.stepsDown() || plan.changesSettings()) {
+            return action(plan);
+        }
+        List<String> plugins = plugins(plan);
+        return plugins.isEmpty()
+                ? Messages.text("reload.title")
+                : Messages.text(
+                        "reload.panel.title",
+                        plan.mounts().size(),
+                        plugins.size(),
+                        plugins.getFirst());
     }
 
-    /// Says what the plan does although a node can't start a new version: `Reload anyway on 5 nodes`.
-    static String anyway(ReloadPlan plan) {
-        return Messages.text("reload.action.anyway", Plurals.of(asked(plan).size(), "node"));
+    static List<String> plugins(ReloadPlan plan) {
+        return plan.mounts().stream().map(PlannedMount::plugin).distinct().toList();
+    }
+
+    /// Names plugin and version for the confirmation: `Move ledger to v1.1.0`.
+    static String question(ReloadPlan plan) {
+        List<String> plugins = plugins(plan);
+        if (plugins.size() != 1) {
+            return plugins.isEmpty() ? action(plan) : title(plan);
+        }
+        String version = plan.choice().version();
+        if (version != null) {
+            return Messages.text("reload.action.connections", plugins.getFirst(), version);
+        }
+        List<PluginBuild> builds =
+                plan.mounts().stream()
+                        .map(m -> ReloadPlan.starts(plan.choice(), m))
+                        .distinct()
+                        .toList();
+        String shared =
+                builds.size() > 1 || builds.getFirst().builtin() ? "" : builds.getFirst().version();
+        return Messages.text("reload.action", (plugins.getFirst() + " " + shared).strip());
+    }
+
+    /// Labels the button of the confirmation, which has named the rest: `Move 3 mounts`.
+    static String confirm(ReloadPlan plan) {
+        String key = plan.choice().version() == null ? "reload.action" : "reload.confirm.move";
+        return plan.mounts().isEmpty()
+                ? action(plan)
+                : Messages.text(key, Plurals.of(plan.mounts().size(), "mount"));
     }
 
     static String run(ReloadPlan plan, boolean over) {
@@ -255,70 +287,74 @@ public final class PlanWords {
         };
     }
 
-    /// Says at which nodes and in which order a plan reloads. Empty if it reloads nothing.
+    /// Says in which order a plan sets versions and reloads. Empty if there is only one thing to do.
     static String how(ReloadPlan plan) {
         if (plan.stepsDown()) {
             return Messages.text("reload.how.stepDown", what(plan));
         }
-        List<String> nodes = asked(plan);
-        List<Step.Reload> reloads =
-                plan.steps().stream()
-                        .filter(s -> s instanceof Step.Reload)
-                        .map(s -> (Step.Reload) s)
-                        .toList();
+        List<Step.Reload> reloads = steps(plan, Step.Reload.class);
         if (reloads.isEmpty()) {
             return "";
         }
+        List<String> nodes = asked(plan);
         boolean each = nodes.size() > 1 && plan.choice().nodeByNode();
-        Step.Reload first = reloads.getFirst();
-        List<String> sentences = new ArrayList<>();
-        settings(plan).ifPresent(sentences::add);
-        sentences.add(
-                nodes.size() > 1 && !each
-                        ? Messages.text("reload.how.all", nodes.size())
-                        : Messages.text(
-                                each ? "reload.how.each" : "reload.how.one",
-                                plan.nodes().size() == 1
-                                        ? ScopeWords.node(plan)
-                                        : nodes.getFirst()));
-        sentences.add(
-                order(
-                        plan,
-                        reloads.stream().filter(r -> r.asked().equals(first.asked())).toList(),
-                        each ? 1 : nodes.size()));
-        if (reloads.size() > 1 && (each || first.role() != Step.Role.CANARY)) {
-            sentences.add(Messages.text("reload.how.stops"));
-        }
-        sentences.removeIf(String::isEmpty);
-        return String.join(" ", sentences);
+        boolean stops =
+                reloads.size() > 1 && (each || reloads.getFirst().role() != Step.Role.CANARY);
+        return Stream.of(
+                        settings(plan),
+                        each ? Messages.text("reload.how.each", nodes.getFirst()) : "",
+                        order(plan),
+                        stops ? Messages.text("reload.how.stops") : "")
+                .filter(s -> !s.isEmpty())
+                .collect(Collectors.joining(" "));
     }
 
-    private static Optional<String> settings(ReloadPlan plan) {
-        List<Step.SetVersion> set =
-                plan.steps().stream()
-                        .filter(s -> s instanceof Step.SetVersion)
-                        .map(s -> (Step.SetVersion) s)
-                        .toList();
+    /// Returns true if the confirmation should say [#how], because the rows alone would mislead.
+    static boolean unusual(ReloadPlan plan) {
+        return pins(plan)
+                || plan.choice().nodeByNode()
+                || plan.choice().pace() != Pace.CAREFUL
+                || !(plan.choice().target() instanceof ReloadTarget.OfMounts);
+    }
+
+    /// Returns true if the plan changes a pin, which reaches beyond its mounts.
+    static boolean pins(ReloadPlan plan) {
+        return steps(plan, Step.SetVersion.class).stream().anyMatch(Step.SetVersion::pin);
+    }
+
+    private static <T extends Step> List<T> steps(ReloadPlan plan, Class<T> kind) {
+        return plan.steps().stream().filter(kind::isInstance).map(kind::cast).toList();
+    }
+
+    /// Says which versions or pins the plan sets. Empty if it sets none.
+    static String settings(ReloadPlan plan) {
+        List<Step.SetVersion> set = steps(plan, Step.SetVersion.class);
         if (set.isEmpty()) {
-            return Optional.empty();
+            return "";
         }
         Step.SetVersion first = set.getFirst();
         PlannedMount mount = plan.mounts().get(first.mount());
         if (first.pin()) {
-            return Optional.of(
-                    first.version().isEmpty()
-                            ? Messages.text("reload.how.unpin", mount.plugin())
-                            : Messages.text("reload.how.pin", mount.plugin(), first.version()));
+            return first.version().isEmpty()
+                    ? Messages.text("reload.how.unpin", mount.plugin())
+                    : Messages.text("reload.how.pin", mount.plugin(), first.version());
         }
         String what = set.size() == 1 ? mount.path().value() : Plurals.of(set.size(), "mount");
-        return Optional.of(
-                plan.choice().byBatch() && plan.mounts().size() > 1
-                        ? Messages.text("reload.how.move", first.version())
-                        : Messages.text("reload.how.version", what, first.version()));
+        return plan.choice().byBatch() && plan.mounts().size() > 1
+                ? Messages.text("reload.how.move", first.version())
+                : Messages.text("reload.how.version", what, first.version());
     }
 
-    private static String order(ReloadPlan plan, List<Step.Reload> reloads, int nodes) {
-        Step.Reload first = reloads.getFirst();
+    /// Says how the mounts are divided into the requests to one node.
+    static String order(ReloadPlan plan) {
+        List<Step.Reload> all = steps(plan, Step.Reload.class);
+        if (all.isEmpty()) {
+            return "";
+        }
+        Step.Reload first = all.getFirst();
+        List<Step.Reload> reloads =
+                all.stream().filter(r -> r.asked().equals(first.asked())).toList();
+        int nodes = plan.choice().nodeByNode() ? 1 : asked(plan).size();
         int mounts = plan.mounts().size();
         if (first.role() == Step.Role.BY_NAME) {
             return Messages.text("reload.how.byName");

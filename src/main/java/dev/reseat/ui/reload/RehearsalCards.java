@@ -46,7 +46,7 @@ final class RehearsalCards {
         this.check = check;
     }
 
-    /// The button that finds out if the versions start. The first card has it; without a card it is in the footer.
+    /// The button that finds out if the versions start.
     Optional<Action> button() {
         if (known.busy() || !(known.offered() || plan.fails())) {
             return Optional.empty();
@@ -94,9 +94,6 @@ final class RehearsalCards {
                                     : card(cards, Tone.SUCCESS, c.text()));
         }
         known.rehearsed().filter(r -> !r.running()).ifPresent(r -> troubles(r.result(), cards));
-        if (!cards.isEmpty()) {
-            button().ifPresent(b -> cards.set(0, cards.getFirst().with(b)));
-        }
         return cards;
     }
 
@@ -133,14 +130,7 @@ final class RehearsalCards {
 
     /// Adds one card for all nodes where a version fails with the same words. Returns true if there is any.
     private boolean failures(List<Card> cards) {
-        Map<List<String>, List<String>> nodes = new LinkedHashMap<>();
-        for (Trial trial : known.trials()) {
-            if (trial.outcome() instanceof Fails f) {
-                nodes.computeIfAbsent(
-                                List.of(trial.change().label(), f.words()), _ -> new ArrayList<>())
-                        .add(trial.node().name());
-            }
-        }
+        Map<List<String>, List<String>> nodes = failedNodes();
         nodes.entrySet().stream()
                 .limit(MOST)
                 .forEach(e -> cards.add(failure(cards, e.getKey(), e.getValue())));
@@ -157,14 +147,42 @@ final class RehearsalCards {
         return !nodes.isEmpty();
     }
 
+    /// Groups the nodes by the version that fails there, and by their words.
+    private Map<List<String>, List<String>> failedNodes() {
+        Map<List<String>, List<String>> nodes = new LinkedHashMap<>();
+        for (Trial trial : known.trials()) {
+            if (trial.outcome() instanceof Fails f) {
+                nodes.computeIfAbsent(
+                                List.of(trial.change().label(), f.words()), _ -> new ArrayList<>())
+                        .add(trial.node().name());
+            }
+        }
+        return nodes;
+    }
+
+    /// Quotes the failures in full, and offers the path of a missing program.
+    Card messages() {
+        Card card = Card.section("reload-rehearsal-words", Messages.text("reload.rehearse.words"));
+        for (var failed : failedNodes().entrySet().stream().limit(MOST).toList()) {
+            String words = failed.getKey().getLast();
+            String id = "reload-rehearsal-copy-" + card.lines().size();
+            Action[] copy =
+                    PluginErrorGuide.program(words).stream()
+                            .map(path ->
+                                    Action.copy(id, path)
+                                            .named(Messages.text("reload.rehearse.path")))
+                            .toArray(Action[]::new);
+            card =
+                    card.with(
+                            Line.muted(Plurals.some(failed.getValue()) + ":", copy),
+                            new Line(Line.Mark.QUOTE, words.strip()));
+        }
+        return card;
+    }
+
     /// @param failed the version and the node's words
     private Card failure(List<Card> before, List<String> failed, List<String> nodes) {
         String words = failed.getLast();
-        String id = "reload-rehearsal-copy-" + before.size();
-        Action[] copy =
-                PluginErrorGuide.program(words).stream()
-                        .map(path -> Action.copy(id, path))
-                        .toArray(Action[]::new);
         Action[] simulated =
                 Optional.of(nodes)
                         .filter(_ -> PluginErrorGuide.lacksProgram(words))
@@ -179,10 +197,7 @@ final class RehearsalCards {
                         Tone.DANGER,
                         Messages.text(
                                 "reload.rehearse.fails", failed.getFirst(), Plurals.some(nodes)))
-                .with(
-                        Line.plain(why, copy),
-                        Line.plain("", simulated),
-                        Line.folded(Messages.text("reload.rehearse.words"), words.strip()));
+                .with(Line.plain(why), Line.plain("", simulated));
     }
 
     private static void troubles(RehearsalResult ended, List<Card> cards) {

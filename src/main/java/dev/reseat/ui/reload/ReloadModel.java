@@ -464,10 +464,6 @@ public final class ReloadModel {
         return offered.flatMap(PlanInput.Planned::wholePlugin);
     }
 
-    int globalNodes() {
-        return offered.map(PlanInput.Planned::globalNodes).orElse(0);
-    }
-
     /// Returns why a scope can't be chosen on this cluster. Empty if it can.
     Optional<String> objection(Scope scope) {
         Optional<ClusterSnapshot> shown = snapshots.shownProperty().get().map(Assessment::snapshot);

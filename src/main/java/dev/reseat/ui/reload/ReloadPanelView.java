@@ -29,7 +29,7 @@ public final class ReloadPanelView extends VBox {
     private static final BadgeText RUNNING =
             new BadgeText(CellStatus.RELOADING.word(), CellStatus.RELOADING.tone(), "");
 
-    private final Label title = new Label();
+    private final Label title = PanelWidgets.words("");
     private final Badge badge = new Badge();
     private final Badge risks = new Badge();
     private final StackPane body = new StackPane();

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The exact requests of a plan, one at a time, with a menu to copy them in several formats.
 public final class RequestView extends VBox {
-    private static final int COLUMNS = 44;
+    private static final int COLUMNS = 40;
     private static final int MOST_ROWS = 14;
 
     private final TextArea text = new TextArea();
@@ -76,6 +76,7 @@ public final class RequestView extends VBox {
 
     private void menu(boolean windows) {
         copy.setId("reload-copy");
+        copy.setAccessibleText(copy.getText());
         copy.setMinWidth(USE_PREF_SIZE);
         // Windows users may also have bash, from Git or WSL.
         if (windows) {
@@ -124,7 +125,7 @@ public final class RequestView extends VBox {
     /// Returns enough rows for a typical request. Long ones scroll.
     private static int rows(String request) {
         int rows = request.lines().mapToInt(line -> 1 + line.length() / COLUMNS).sum();
-        return Math.clamp(rows, 6, MOST_ROWS);
+        return Math.clamp(rows + 1, 6, MOST_ROWS);
     }
 
     private void show() {

@@ -1,6 +1,7 @@
 package dev.reseat.ui.reload;
 
 import dev.reseat.reload.ReloadChoice.Pinning;
+import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.ui.kit.PanelWidgets;
 import dev.reseat.ui.kit.SteadyChoice;
@@ -13,18 +14,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
-import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
-import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
 /// Lets the user choose the version that the selected mounts move to, or register a new one.
 final class VersionOptionsView extends VBox {
     private final PlanOptions options;
     private final SteadyChoice<Wanted> choice = new SteadyChoice<>("reload-version", _ -> choose());
-    private final Hyperlink link;
+    private final Button create;
     private final Label note = PlanOptionsView.note("reload-version-note");
     private final CheckBox pin = new CheckBox();
     private Optional<VersionOptions> offered = Optional.empty();
@@ -33,19 +32,24 @@ final class VersionOptionsView extends VBox {
     VersionOptionsView(
             PlanOptions options, BiConsumer<ReloadTarget.OfPlugin, Consumer<String>> register) {
         this.options = options;
-        getStyleClass().add("plan-order");
-        choice.control().setAccessibleText(Messages.text("reload.version"));
+        getStyleClass().add("plan-rows");
         pin.setId("reload-version-pin");
         pin.setMnemonicParsing(false);
+        pin.setWrapText(true);
         pin.setOnAction(_ -> choose());
         Runnable add =
                 () ->
                         offered.map(VersionOptions::plugin)
                                 .ifPresent(p -> register.accept(p, v -> options.moveTo(p, v)));
-        link = PanelWidgets.link("reload-version-new", Messages.text("reload.version.new"), add);
-        HBox.setHgrow(choice.control(), Priority.ALWAYS);
+        create =
+                PanelWidgets.button("reload-version-new", Messages.text("reload.version.new"), add);
+        create.setAccessibleText(Messages.text("reload.version.new.say"));
+        create.setMinWidth(USE_PREF_SIZE);
         getChildren()
-                .setAll(PlanOptionsView.row("reload.version", choice.control(), link), note, pin);
+                .setAll(
+                        PlanOptionsView.choiceRow("reload.version", choice.control(), create),
+                        pin,
+                        note);
     }
 
     private void choose() {
@@ -62,13 +66,12 @@ final class VersionOptionsView extends VBox {
     }
 
     /// @param now the versions for the selected mounts; empty if there is no choice
-    /// @param whyNot the reason to show if there is no choice; empty to show nothing then
-    void show(Optional<VersionOptions> now, String whyNot) {
+    /// @param whyNot the reason to show if there is no choice
+    void show(ReloadPlan plan, Optional<VersionOptions> now, String whyNot) {
         offered = now;
-        Visibility.show(this, now.isPresent() || !whyNot.isEmpty());
-        Visibility.show(link, now.isPresent());
+        Visibility.show(create, now.isPresent());
         choice.control().setDisable(now.isEmpty());
-        note.setText(now.isEmpty() ? whyNot : "");
+        note.setText(PlanWords.pins(plan) ? PlanWords.settings(plan) : now.isEmpty() ? whyNot : "");
         if (now.isEmpty()) {
             offer(List.of(Wanted.AS_SET), Wanted.AS_SET);
             Visibility.show(pin, false);

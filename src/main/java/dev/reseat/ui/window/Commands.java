@@ -154,7 +154,7 @@ final class Commands {
         BooleanSupplier any = () -> !model.choice().mounts().isEmpty();
         add("palette.chooseNone", Icon.CLOSE, connected(any, model.choice()::clear));
         for (Scope scope : Scope.values()) {
-            String title = Messages.text("reload.scope.is", scope.label(0));
+            String title = Messages.text("reload.scope.is", scope.label());
             add("scope." + scope.name(), Icon.NODES, title, inside(w -> set(w, scope, title)));
         }
     }

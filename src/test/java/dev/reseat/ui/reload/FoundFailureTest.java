@@ -137,8 +137,7 @@ class FoundFailureTest {
                 });
         assertTrue(seen.getFirst().startsWith("v0.9.2 doesn’t start on bao-4"), seen::toString);
         assertEquals(
-                List.of("reload-confirm-cancel", "Reload anyway on 5 nodes", "false"),
-                seen.subList(1, 4));
+                List.of("reload-confirm-cancel", "Reload anyway", "false"), seen.subList(1, 4));
     }
 
     @Test

@@ -1,6 +1,7 @@
 package dev.reseat.ui.reload;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.Example;
@@ -109,7 +110,6 @@ class PlanCardsTest {
     void risksAreNamedTheGravestFirst() {
         ReloadPlan plan = Plans.of(troubled(), choice(null, "chosen", "pki"));
         Card risks = PlanCards.risks(plan, List.of()).orElseThrow();
-        assertEquals("9 risks", risks.title());
         List<String> texts = texts(risks);
         assertEquals(
                 List.of(
@@ -119,7 +119,11 @@ class PlanCardsTest {
         assertTrue(
                 texts.contains("1 mount you didn’t select may restart too: neighbor/."),
                 texts::toString);
-        assertEquals(texts, texts(PlanCards.confirmation(plan, false).getLast()));
+        assertEquals(texts, texts(PlanCards.confirmation(plan).getFirst()));
+        String standing = "Nodes run different versions: 2.7.2, 2.7.1.";
+        assertFalse(texts.contains(standing), "true of every plan here");
+        assertTrue(texts(PlanCards.passed(plan, List.of())).contains(standing));
+        assertTrue(texts(PlanCards.confirmation(plan).getLast()).contains(standing));
     }
 
     @Test
@@ -160,7 +164,7 @@ class PlanCardsTest {
         ReloadPlan plan =
                 Plans.of(SampleCluster.reachable(), choice("v0.9.1", "auth/corp-ci", "auth/corp"));
         assertEquals(
-                "Sets 2 mounts to v0.9.1 first. On all 5 nodes. auth/corp-ci/ goes first; if it works"
+                "Sets 2 mounts to v0.9.1 first. auth/corp-ci/ goes first; if it works"
                         + " everywhere, the other one follows.",
                 PlanWords.how(plan));
     }
@@ -201,15 +205,15 @@ class PlanCardsTest {
     void aFailedRehearsalLeadsWithTheCureAndWithTryingAgain() {
         RehearsalResult result = missingOnBao4();
         ReloadPlan plan = informed(result);
-        List<Card> cards =
-                new RehearsalCards(plan, known(plan, result), () -> {}, _ -> Optional.empty())
-                        .all();
+        RehearsalCards rehearsal =
+                new RehearsalCards(plan, known(plan, result), () -> {}, _ -> Optional.empty());
+        List<Card> cards = rehearsal.all();
         Card first = cards.getFirst();
         assertEquals("v0.9.2 doesn’t start on bao-4.", first.title());
         assertEquals(
                 "/opt/plugins/corp-sso-0.9.2",
-                first.lines().getFirst().actions().getFirst().about());
-        Action again = first.actions().getFirst();
+                rehearsal.messages().lines().getFirst().actions().getFirst().about());
+        Action again = rehearsal.button().orElseThrow();
         assertEquals("Rehearse again", again.text());
         assertEquals(Action.Kind.RECOMMENDED, again.kind());
         assertEquals(
@@ -235,10 +239,11 @@ class PlanCardsTest {
     @Test
     void notesAreCountedAlsoIfNoCheckPassed() {
         Card notes = Card.section("", "").with(Line.muted("One."), Line.muted("Two."));
-        assertEquals("2 notes", PlanCards.count(notes));
+        assertEquals("2 notes", PlanCards.summary(plan("auth/corp"), notes));
         assertEquals(
                 "1 check passed · 2 notes",
-                PlanCards.count(notes.with(new Line(Line.Mark.GOOD, "It may."))));
+                PlanCards.summary(
+                        plan("auth/corp"), notes.with(new Line(Line.Mark.GOOD, "It may."))));
     }
 
     @Test

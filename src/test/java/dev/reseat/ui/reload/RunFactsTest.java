@@ -48,7 +48,7 @@ class RunFactsTest {
                         ReloadScope.GLOBAL,
                         PluginType.AUTH,
                         "corp-sso");
-        assertEquals("On bao-0. By plugin name, in one request.", PlanWords.how(plan));
+        assertEquals("By plugin name, in one request.", PlanWords.how(plan));
     }
 
     @Test

@@ -92,7 +92,7 @@ class ContextPicturesTest {
         Consumer<SampleWindow> kubernetes = w -> w.press("#connect-way-kubernetes");
         Consumer<SampleWindow> review = w -> w.review(SampleWindow.THREE);
         Consumer<SampleWindow> history = w -> w.go(Screen.EVIDENCE);
-        String whole = "Kubernetes " + PROD + " / secrets / bao";
+        String whole = PROD + " / secrets / bao";
         return Stream.of(
                 picture(
                         "context-history",

@@ -77,7 +77,7 @@ class FailedReloadPicturesTest {
                         FailedReloadPicturesTest::failed,
                         w -> w.choose(BOTH),
                         "This version has failed before",
-                        "Reload anyway on 1 node…"),
+                        "Reload anyway…"),
                 small(
                         "failed-plan",
                         FailedReloadPicturesTest::failed,
@@ -88,6 +88,6 @@ class FailedReloadPicturesTest {
                         FailedReloadPicturesTest::failed,
                         w -> w.review(BOTH),
                         "docs v2.0.0 failed on",
-                        "Reload anyway on 1 node"));
+                        "Reload anyway"));
     }
 }

@@ -58,15 +58,16 @@ class LogPicturesTest {
     @TestFactory
     Stream<DynamicTest> logs() {
         return Stream.of(
-                picture("logs-plan", w -> w.choose(SAME), "a failover can stall", "Read logs"),
+                picture("logs-plan", w -> w.choose(SAME).press("#reload-details"), "Read logs"),
                 picture(
                         "logs-plan-on",
                         w -> {
-                            w.choose(SAME).press("#plan-logs-switch");
+                            w.choose(SAME).press("#reload-details").press("#plan-logs-switch");
                             assertTrue(w.cluster.logsAllowed());
                         },
+                        "a failover can stall",
                         "Turn off"),
-                picture("logs-offer", LogPicturesTest::unverified, "a failover can stall"),
+                picture("logs-offer", LogPicturesTest::unverified, "Read logs"),
                 small(
                         "logs-offer-taken",
                         w -> {

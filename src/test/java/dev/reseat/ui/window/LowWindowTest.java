@@ -66,7 +66,7 @@ class LowWindowTest {
 
     private static void reload(SampleWindow w) {
         w.show(SampleCluster.reachable()).choose(THREE).arrange();
-        assertUsable(w.press("#reload-change"), "#reload-review");
+        assertUsable(w.press("#reload-details"), "#reload-review");
         assertUsable(w.review(THREE), "#reload-confirm-send");
         w.parts.reload().send("bao.eu.example.com");
         w.runs.sent(0);

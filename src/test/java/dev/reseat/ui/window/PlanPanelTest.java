@@ -75,7 +75,7 @@ class PlanPanelTest {
             assertEquals(button.getMinX(), mounts.getMinX(), 0.5, "the same edges");
             assertEquals(button.getMaxX(), mounts.getMaxX(), 0.5, "the same edges");
             if (percent == 100) {
-                assertSeenAtOnce(scene, "#reload-mounts", "#reload-how", "#reload-risks-title");
+                assertSeenAtOnce(scene, "#reload-mounts", "#reload-risk-count");
             }
         });
     }
@@ -124,7 +124,6 @@ class PlanPanelTest {
             assertSeenAtOnce(
                     scene, "#reload-scope-global", "#reload-version", "#reload-risk-count");
             assertTrue(scene.lookup("#reload-risk-count").isVisible());
-            assertTrue(scene.lookup("#reload-practise").isVisible(), "because of the risks");
         });
     }
 
@@ -136,7 +135,7 @@ class PlanPanelTest {
             window.shown(1280, 800);
             window.choose(SampleWindow.THREE).arrange();
             String path = window.plan().mounts().getFirst().path() + "config";
-            window.press("#reload-test-read")
+            window.press("#reload-details")
                     .write("#reload-test-path", path)
                     .press("#reload-test-try");
             assertEquals(
@@ -153,11 +152,11 @@ class PlanPanelTest {
             SampleWindow window = SampleWindow.staging(SampleCluster.full());
             Scene scene = Pictures.scene(window.parts.window(), Theme.LIGHT, 900, 640);
             window.choose(SampleWindow.THREE).arrange();
-            window.press("#reload-change").press("#reload-checks").laidOut();
+            window.press("#reload-details").laidOut();
             ScrollPane scroll = (ScrollPane) scene.lookup("#reload-scroll");
             scroll.setVvalue(1);
-            window.press("#reload-pace-one").laidOut();
-            assertEquals(1, scroll.getVvalue(), "the user is still choosing");
+            window.press("#reload-scope-each").laidOut();
+            assertTrue(scroll.getVvalue() > 0.5, "the user is still choosing");
             window.choose(SampleWindow.THREE.subList(0, 2)).laidOut();
             assertEquals(0, scroll.getVvalue());
         });
@@ -201,9 +200,9 @@ class PlanPanelTest {
             window.runs.rehearsing(Trials.of(window.plan(), _ -> new Missing(Trials.MISSING)));
             scene.lookup("#reload-rehearse").requestFocus();
             window.press("#reload-rehearse");
-            Node result = scene.getFocusOwner();
-            assertEquals("reload-rehearsal-0", result.getId());
+            Node result = scene.lookup("#reload-rehearsal-0");
             assertTrue(result.getAccessibleText().startsWith("v0.9.2 doesn’t start on bao-0"));
+            assertSame(result, scene.getFocusOwner());
             Button again = (Button) scene.lookup("#reload-rehearse");
             assertEquals("Rehearse again", again.getText());
             ((ReloadPanelView) scene.lookup("#reload-panel")).focusButton();

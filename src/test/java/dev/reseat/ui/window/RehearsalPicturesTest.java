@@ -60,8 +60,11 @@ class RehearsalPicturesTest {
                 small(
                         "rehearsal-refused",
                         () -> allowed(Example.BAO_2_6),
-                        w -> w.choose(THREE),
-                        "1 check passed · 5 notes"),
+                        w -> {
+                            w.choose(THREE).arrange();
+                            w.press("#reload-details");
+                        },
+                        "You can’t rehearse"),
                 small(
                         "rehearsal-begun",
                         RehearsalPicturesTest::allowed,
@@ -87,7 +90,7 @@ class RehearsalPicturesTest {
                         "rehearsal-failed",
                         RehearsalPicturesTest::allowed,
                         RehearsalPicturesTest::fail,
-                        "Reload anyway on 5 nodes…"),
+                        "Reload anyway…"),
                 small(
                         "rehearsal-failed-long-paths",
                         () ->
@@ -112,7 +115,7 @@ class RehearsalPicturesTest {
                         "rehearsal-failed-confirmed",
                         RehearsalPicturesTest::allowed,
                         w -> fail(w).parts.reload().review(),
-                        "Reload anyway on 5 nodes"),
+                        "Reload anyway"),
                 small(
                         "rehearsal-starts",
                         RehearsalPicturesTest::allowed,

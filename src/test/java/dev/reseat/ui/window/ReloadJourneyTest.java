@@ -155,7 +155,7 @@ class ReloadJourneyTest {
         assertTrue(stage().startsWith("partial: "), "it stays until it is closed");
         robot.clickOn("#board-stage-done");
         until(() -> !robot.shows("#board-stage"));
-        assertEquals("Reload 2 mounts", robot.text("#reload-title"));
+        assertEquals("Reload 2 mounts of corp-sso", robot.text("#reload-title"));
     }
 
     @Test

@@ -52,7 +52,7 @@ class ReloadPicturesTest {
                 Stream.of("kv", "pki-int", "legacy-nomad", "sys").map(MountPath::secret).toList();
         return Stream.of(
                 small("plan", w -> w.choose(THREE), "Reload 3 mounts on 5 nodes…"),
-                small("plan-options", ReloadPicturesTest::options, "All together"),
+                small("plan-options", ReloadPicturesTest::options, "One first, then the rest"),
                 picture(
                         "plan-options",
                         ReloadPicturesTest::options,
@@ -75,7 +75,7 @@ class ReloadPicturesTest {
                                         SampleCluster.reachable().withTraits(Example.BAO_2_4)),
                         w -> w.choose(THREE),
                         "or its mounts go down when the active node changes"),
-                picture("plan-builtins", w -> w.choose(builtins), "2 mounts skipped"),
+                picture("plan-builtins", w -> w.choose(builtins), "2 left out"),
                 picture(
                         "plan-stops",
                         () -> SampleWindow.staging(SampleCluster.reachable()),
@@ -96,7 +96,7 @@ class ReloadPicturesTest {
 
     private static void options(SampleWindow window) {
         window.choose(THREE).arrange();
-        window.press("#reload-change");
+        window.press("#reload-details");
     }
 
     @TestFactory
@@ -114,7 +114,7 @@ class ReloadPicturesTest {
                         "confirm-staging",
                         () -> SampleWindow.staging(SampleCluster.reachable()),
                         w -> w.review(THREE),
-                        "auth/corp-partners/ goes first; if it works everywhere, the other 2 follow."),
+                        "Reload corp-sso v0.9.2?"),
                 small(
                         "leave",
                         w -> {

@@ -97,7 +97,7 @@ class ScopeJourneyTest {
                                                     instanceof ReloadTarget.OfPlugin);
             QuickRobot.fire("#reload-review");
             until(() -> robot.shows("#reload-confirm-send"));
-            assertTrue(said("#reload-confirm-how").contains("Scope: " + label), label);
+            assertTrue(robot.text("#reload-confirm-scope").startsWith(label), label);
             robot.interact(() -> parts.reload().unseenAcceptedProperty().set(true));
             QuickRobot.fire("#reload-confirm-send");
             until(() -> runs.started().size() > before && robot.shows("#reload-run-scope"));
@@ -115,10 +115,6 @@ class ScopeJourneyTest {
             until(() -> parts.reload().stateProperty().get() instanceof ReloadState.Ended);
             select(parts, SampleWindow.THREE);
         }
-    }
-
-    private String said(String id) {
-        return Toolkit.on(() -> robot.lookup(id).query().getAccessibleText());
     }
 
     private void refuses(Scope scope, String reason) {
@@ -157,7 +153,7 @@ class ScopeJourneyTest {
         select(open(Example.BAO_2_7), SampleWindow.THREE.subList(0, 2));
         assertTrue(robot.lookup("#reload-target-plugin").query().isDisabled());
         assertEquals(
-                "For Plugin, select exactly the mounts of one plugin.",
+                "To reload by plugin, select exactly its mounts.",
                 robot.text("#reload-target-note"));
     }
 
@@ -181,8 +177,8 @@ class ScopeJourneyTest {
     @Test
     void whatSkipsTheCanaryEndsWithClear() {
         WindowParts parts = open(Example.BAO_2_7);
-        QuickRobot.fire("#reload-change");
-        QuickRobot.fire("#reload-pace-together");
+        ChoiceBox<?> pace = robot.lookup("#reload-pace").queryAs(ChoiceBox.class);
+        robot.interact(() -> pace.getSelectionModel().selectLast());
         planned(parts, p -> p.choice().pace() == Pace.TOGETHER);
         reloadByName(parts);
         QuickRobot.fire("#reload-clear");
@@ -249,7 +245,7 @@ class ScopeJourneyTest {
     @Test
     void aRefreshKeepsWhatIsSelectedInTheRequest() {
         WindowParts parts = open(Example.BAO_2_7);
-        QuickRobot.fire("#reload-steps-and-requests");
+        QuickRobot.fire("#reload-details");
         until(() -> robot.shows("#reload-request-text"));
         TextArea request = robot.lookup("#reload-request-text").queryAs(TextArea.class);
         robot.interact(() -> request.selectRange(0, 4));

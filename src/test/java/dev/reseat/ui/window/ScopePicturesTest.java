@@ -25,7 +25,7 @@ class ScopePicturesTest {
         return Stream.of(
                         on("community", Example.VAULT_1_20, "Scope", "on the active node only."),
                         on("enterprise", Example.ENTERPRISE, "Global", "a standby by itself."),
-                        on("openbao", Example.BAO_2_7, "Global (all 5 nodes)", "Version"))
+                        on("openbao", Example.BAO_2_7, "Node by node", "Version"))
                 .flatMap(tests -> tests);
     }
 }

@@ -207,7 +207,7 @@ class TabOrderTest {
         window.at("#reload-confirm-name").robot.write("bao.eu.example.com");
         List<Stop> stops = assertSameWayBack(window.scene);
         assertEquals(
-                "#reload-confirm-name #reload-confirm-cancel #reload-confirm-send #reload-confirm-risks #reload-confirm-note",
+                "#reload-confirm-name #reload-confirm-cancel #reload-confirm-send #reload-confirm-mounts #reload-confirm-risks #reload-confirm-note",
                 TabWalk.names(stops));
         assertRings(window.scene, stops);
     }
