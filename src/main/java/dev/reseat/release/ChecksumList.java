@@ -37,6 +37,10 @@ final class ChecksumList {
                     .map(form -> Pattern.compile(form, Pattern.CASE_INSENSITIVE))
                     .toList();
 
+    /// Names of the lists that count unasked, beside a file.
+    private static final Pattern USUAL_NAME =
+            Pattern.compile("(?i)sha-?(?:256|512)|sha\\d*sum|checksum");
+
     private static final Pattern NAME =
             Pattern.compile(
                     "(?i)sha\\d*sum|checksum|(?<![a-z])(?:sha-?\\d+|md5|b[23]|blake\\w*|sums?|hash(?:es)?|digests?)(?:sums?)?(?![a-z\\d])");
@@ -140,7 +144,9 @@ final class ChecksumList {
         try (DirectoryStream<Path> folder =
                 Files.newDirectoryStream(
                         file.toAbsolutePath().resolveSibling("."),
-                        other -> named(other) && Files.isRegularFile(other))) {
+                        other ->
+                                USUAL_NAME.matcher(FileNames.of(other)).find()
+                                        && Files.isRegularFile(other))) {
             folder.forEach(other -> read(other).ifPresent(all::add));
         } catch (IOException | DirectoryIteratorException _) {
             return List.of();

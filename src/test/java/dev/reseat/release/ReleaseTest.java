@@ -168,7 +168,7 @@ class ReleaseTest {
         "corp-sso_1.2.0_linux_arm64.zip.sha512, '%s'",
         "SHA512SUMS, '%s  %s'",
         "CHECKSUM, 'SHA512 (%2$s) = %1$s'",
-        "hashes.txt, 'Algorithm  Hash  Path%n---------  ----  ----%nSHA512     %S   C:\\Users\\Ada L\\%s'",
+        "sha512.txt, 'Algorithm  Hash  Path%n---------  ----  ----%nSHA512     %S   C:\\Users\\Ada L\\%s'",
     })
     void sha512ConfirmsOrRefuses(String name, String form) throws Exception {
         Item right = file(name, String.format(Locale.ROOT, form, sha512(ZIP), ZIP_NAME));
@@ -178,6 +178,15 @@ class ReleaseTest {
         Item wrong = file(name, String.format(Locale.ROOT, form, "a".repeat(128), ZIP_NAME));
         assertRefused(Code.OTHER_SUM, name, ARCHIVE, wrong);
         assertRefused(Code.OTHER_SUM, name, ARCHIVE);
+    }
+
+    @Test
+    void aWrongTableOfPowerShellIsRefusedIfGivenAndIgnoredUnderAnUnusualNameBeside()
+            throws Exception {
+        Item table =
+                file("hashes.txt", "SHA256     " + OTHER_SUM + "   C:\\Users\\Ada\\" + ZIP_NAME);
+        assertRefused(Code.OTHER_SUM, "hashes.txt", ARCHIVE, table);
+        assertEquals(List.of(Finding.Code.SUM_UNCHECKED), codes(program(ARCHIVE)));
     }
 
     @Test
