@@ -1,5 +1,6 @@
 package dev.reseat.cli;
 
+import dev.reseat.vault.PluginType;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
@@ -23,6 +24,11 @@ class Words implements Iterable<String> {
     static <E extends Enum<E>> Optional<E> parse(String kind, @Nullable String typed, E[] constants)
             throws Failure {
         List<String> words = new Words(constants).all;
+        if ("kms".equalsIgnoreCase(typed) && constants instanceof PluginType[]) {
+            throw new Failure(
+                    Failure.Code.UNKNOWN_NAME,
+                    "No API registers or reloads a plugin of the type kms: copy the file to every node, change its plugin block in the configuration, and restart the nodes one by one, standbys first.");
+        }
         if (typed != null && !words.contains(typed)) {
             throw Failure.unknown(kind, typed, words);
         }

@@ -73,11 +73,18 @@ final class CureVerdict {
                                 r.held() ? VerdictSentences.HELD : ""));
             }
             case Answer.Failed f -> {
+                boolean registers =
+                        plan.choice().target() instanceof ReloadTarget.CatalogEntry entry
+                                && !entry.removes();
                 String cure =
                         PluginErrorGuide.explain(
                                         f.words(),
                                         plan.traits().product(),
-                                        plan.nodes().getFirst().asked())
+                                        plan.nodes().getFirst().asked(),
+                                        Optional.empty(),
+                                        registers
+                                                ? PluginErrorGuide.Request.REGISTRATION
+                                                : PluginErrorGuide.Request.OTHER)
                                 .map(PluginErrorGuide.Advice::sentences)
                                 .orElse("");
                 yield Optional.of(new Verdict(FAILED, not + ": " + f.words() + ".", cure));

@@ -2,6 +2,7 @@ package dev.reseat.vault;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -9,7 +10,9 @@ import java.util.regex.Pattern;
 public final class PluginErrorGuide {
     private static final Pattern PROGRAM =
             Pattern.compile(
-                    "(?:fork/exec|open|read|lstat|path:) +(/[^\\s:]+)", Pattern.CASE_INSENSITIVE);
+                    "(?:fork/exec|open|read|lstat|path:?) +\"?(/[^\\s:\"]+)",
+                    Pattern.CASE_INSENSITIVE);
+    private static final Pattern UID = Pattern.compile("my uid (\\d+)");
 
     /// Tells how to change a program in Kubernetes.
     public static final String IN_PODS =
@@ -26,13 +29,41 @@ public final class PluginErrorGuide {
     }
 
     /// @param text a regular expression
-    /// @param cure `{path}` stands for the path of the plugin's program, `{cli}` for the server's own program, `{pods}` for
-    ///     how to change a file in Kubernetes
-    private record Known(Pattern text, String cause, String cure) {
+    /// @param cure `{path}` stands for the path of the plugin's program, `{cli}` for the server's own program, `{uid}` for its user, `{pods}` for
+    ///     how to change a file in Kubernetes, `{again}` for repeating the request
+    /// @param after the requests for which it holds
+    private record Known(Pattern text, String cause, String cure, Set<Request> after) {
         Known(String text, String cause, String cure) {
-            this(Pattern.compile(text, Pattern.CASE_INSENSITIVE), cause, cure);
+            this(
+                    Pattern.compile(text, Pattern.CASE_INSENSITIVE),
+                    cause,
+                    cure,
+                    Set.of(Request.values()));
+        }
+
+        Known only(Request... requests) {
+            return new Known(text, cause, cure, Set.of(requests));
         }
     }
+
+    /// The request that failed. The same words can have another cause in each.
+    public enum Request {
+        RELOAD("reload"),
+        REGISTRATION("register it"),
+        REHEARSAL("rehearse"),
+        /// Starts no plugin, such as a step-down or the removal of a catalog entry.
+        OTHER("try");
+
+        private final String verb;
+
+        Request(String verb) {
+            this.verb = verb;
+        }
+    }
+
+    private static final String PROCESS_ENDED =
+            "error reading from server|(dial|read|write) unix \\S*plugin|(connection|plugin) is shut ?down"
+                    + "|(transport|client connection) is closing";
 
     /// The most telling texts come first, because the first match counts. Each has its source above it.
     private static final List<Known> ALL =
@@ -42,11 +73,17 @@ public final class PluginErrorGuide {
                             "route entry (or namespace )?is tainted",
                             "Somebody began to disable or move this mount, and that hasn’t finished. No reload cures it.",
                             "The server’s log says what stopped it. Fix that, then repeat that disable or move. A disable deletes the mount’s data."),
-                    // fork(2), signal(7)
+                    // signal(7)
                     new Known(
-                            "fork/exec \\S+ cannot allocate memory|signal: killed|out of memory",
+                            "signal: killed",
+                            "Something killed the program, most often because the node has too little memory.",
+                            "Look for the cause in that node’s kernel log (dmesg). If memory ran out, free some or raise the limit of the"
+                                    + " server’s service or container. Then {again} again."),
+                    // fork(2)
+                    new Known(
+                            "fork/exec \\S+ cannot allocate memory|out of memory",
                             "The node has too little memory for the program.",
-                            "Free some there, or raise the limit of the server’s service or container. Then reload again."),
+                            "Free some there, or raise the limit of the server’s service or container. Then {again} again."),
                     // support.hashicorp.com 115012787688, hashicorp/vault#19856
                     new Known(
                             "cannot allocate memory|mlock|lock memory",
@@ -84,7 +121,7 @@ public final class PluginErrorGuide {
                     new Known(
                             "text file busy",
                             "Somebody was still writing the file.",
-                            "Wait until the copy is complete and reload again. Copying to another name and renaming"
+                            "Wait until the copy is complete and {again} again. Copying to another name and renaming"
                                     + " avoids this."),
                     // seen on OpenBao 2.6.1 and 2.7.2, also as status 403
                     new Known(
@@ -100,8 +137,19 @@ public final class PluginErrorGuide {
                     // hashicorp/vault, vault/plugincatalog/plugin_catalog.go
                     new Known(
                             "cannot execute files outside of configured plugin directory",
-                            "The file is a link that leads out of the plugin directory.",
-                            "Put the program itself there instead of a link."),
+                            "A link is in the way: the file, plugin_directory itself, or a folder above it.",
+                            "Compare plugin_directory with what realpath prints for it on that node. If they differ, set it to the real path"
+                                    + " and restart the server. Otherwise, put the program itself there instead of a link."),
+                    // seen on Vault 2.0.1 with VAULT_ENABLE_FILE_PERMISSIONS_CHECK
+                    new Known(
+                            "is not owned by my uid",
+                            "The server checks who owns its plugins, and this path belongs to another user.",
+                            "On that node, give it to the server’s user: sudo chown {uid} {path}.{pods}"),
+                    // hashicorp/vault, helper/osutil
+                    new Known(
+                            "has insecure permissions",
+                            "The server checks the rights of its plugins, and others may write to this path.",
+                            "On that node: chmod go-w {path}.{pods}"),
                     // seen on OpenBao 2.6.2 and 2.7.2
                     new Known(
                             "(checksum: open|lstat) \\S+ no such file",
@@ -111,7 +159,7 @@ public final class PluginErrorGuide {
                     new Known(
                             "stale (NFS )?file handle|input/output error",
                             "That node can’t read the drive with the program.",
-                            "Mount the drive again or repair it, then reload again."),
+                            "Mount the drive again or repair it, then {again} again."),
                     // execve(2)
                     new Known(
                             "fork/exec \\S+ no such file or directory",
@@ -175,8 +223,8 @@ public final class PluginErrorGuide {
                     new Known(
                             "unrecognized remote plugin message|plugin exited before we could connect",
                             "The program started and ended before it spoke to the server.",
-                            "Read the server’s log on that node. \"token unwrap\" means a wrong api_addr; else start"
-                                    + " {path} by hand as the server’s user and read its first line."),
+                            "On that node, run ldd on {path}: a library may be missing. If the server locks its memory, also run"
+                                    + " sudo setcap cap_ipc_lock=+ep on it. Otherwise, start it by hand as the server’s user and read its first line."),
                     // hashicorp/vault, builtin/plugin/backend.go
                     new Known(
                             "mismatch on mounted backend and plugin backend|unknown service",
@@ -189,9 +237,10 @@ public final class PluginErrorGuide {
                             "Compare the sha256sum of {path} with the release that you meant to install."),
                     // hashicorp/vault, vault/plugin_catalog.go
                     new Known(
-                            "plugin connection not found for client",
-                            "The process that several mounts share ended just then.",
-                            "Reload the mount again."),
+                                    "plugin connection not found for client",
+                                    "The process that several mounts share ended just then.",
+                                    "Reload the mount again.")
+                            .only(Request.RELOAD),
                     // hashicorp/vault, vault/plugin_catalog.go
                     new Known(
                             "plugin directory is not configured",
@@ -215,16 +264,22 @@ public final class PluginErrorGuide {
                             "Read the server’s log there for the cause."),
                     // seen on Vault 2.0.1
                     new Known(
-                            "node is not the leader",
-                            "The node lost its lead during the reload.",
-                            "Check again: what the node that leads now runs is what counts."),
+                                    "node is not the leader",
+                                    "The node lost its lead during the reload.",
+                                    "Check again: what the node that leads now runs is what counts.")
+                            .only(Request.RELOAD),
                     // seen on OpenBao 2.7.2; jfrog/vault-plugin-secrets-artifactory#220; net/rpc,
                     // grpc-go
                     new Known(
-                            "error reading from server|(dial|read|write) unix \\S*plugin|(connection|plugin) is shut ?down"
-                                    + "|(transport|client connection) is closing",
-                            "The plugin’s process has ended, often because of another reload of the same plugin.",
-                            "Reload the mount again. If that doesn’t help, the server’s log has the reason."),
+                                    PROCESS_ENDED,
+                                    "The plugin’s process has ended, often because of another reload of the same plugin.",
+                                    "Reload the mount again. If that doesn’t help, the server’s log has the reason.")
+                            .only(Request.RELOAD),
+                    new Known(
+                                    PROCESS_ENDED,
+                                    "The plugin’s process ended while it started.",
+                                    "Read the server’s log on that node for the reason.")
+                            .only(Request.REGISTRATION, Request.REHEARSAL),
                     // crypto/x509; the plugin's own words about a server that it needs
                     new Known(
                             "x509: |certificate signed by unknown authority",
@@ -234,19 +289,26 @@ public final class PluginErrorGuide {
                     // net; the plugin's own words about a server that it needs
                     new Known(
                             "dial \\w+ \\S+ (connect: |lookup .*no such host|i/o timeout)|dial tcp: lookup"
-                                    + "|connection reset by peer",
+                                    + "|connection reset by peer|\"https?://\\S+\": context deadline exceeded",
                             "The plugin can’t reach a server that it needs.",
                             "Check from that node that the address in the message answers."),
                     // seen on OpenBao 2.6.1
                     new Known(
-                            "context deadline exceeded",
-                            "The reload took longer than the server allows (90 s).",
-                            "Reload fewer mounts at once."),
+                                    "context deadline exceeded",
+                                    "A time limit ran out: the server’s for the whole reload (90 s), or one of the plugin’s own.",
+                                    "Reload fewer mounts at once. If it was one, look in the server’s log for what the plugin waits for.")
+                            .only(Request.RELOAD),
+                    new Known(
+                                    "context deadline exceeded",
+                                    "The program didn’t start in time.",
+                                    "Start {path} by hand on that node as the server’s user, and see what it waits for.")
+                            .only(Request.REGISTRATION, Request.REHEARSAL),
                     // seen on OpenBao 2.6.1 and 2.7.2
                     new Known(
-                            "context canceled",
-                            "The connection was cut while the plugin restarted.",
-                            "Reload the mount again."));
+                                    "context canceled",
+                                    "The plugin’s start was canceled, usually because the connection was cut.",
+                                    "Reload the mount again.")
+                            .only(Request.RELOAD));
 
     private PluginErrorGuide() {}
 
@@ -265,7 +327,7 @@ public final class PluginErrorGuide {
     ///
     /// @param product the server that said it, whose commands the cure names
     public static Optional<Advice> explain(String words, Product product) {
-        return explain(words, product, false, Optional.empty());
+        return explain(words, product, false, Optional.empty(), Request.RELOAD);
     }
 
     /// Explains the words of a node, with a cure that fits where it runs.
@@ -278,20 +340,34 @@ public final class PluginErrorGuide {
     /// @param file its name in the catalog, for words that name no path
     public static Optional<Advice> explain(
             String words, Product product, NodeAddress node, Optional<String> file) {
-        return explain(words, product, Tunnel.Kubernetes.podAt(node).isPresent(), file);
+        return explain(words, product, node, file, Request.RELOAD);
+    }
+
+    /// Explains a node's answer to a request.
+    public static Optional<Advice> explain(
+            String words,
+            Product product,
+            NodeAddress node,
+            Optional<String> file,
+            Request request) {
+        return explain(words, product, Tunnel.Kubernetes.podAt(node).isPresent(), file, request);
     }
 
     private static Optional<Advice> explain(
-            String words, Product product, boolean inPod, Optional<String> file) {
+            String words, Product product, boolean inPod, Optional<String> file, Request request) {
         String path = program(words).or(() -> file).orElse("the program");
+        Matcher uid = UID.matcher(words);
+        String user = uid.find() ? uid.group(1) : "USER";
         return ALL.stream()
-                .filter(k -> k.text().matcher(words).find())
+                .filter(k -> k.after().contains(request) && k.text().matcher(words).find())
                 .findFirst()
                 .map(k ->
                         new Advice(
                                 k.cause(),
                                 k.cure()
                                         .replace("{pods}", inPod ? " " + IN_PODS : "")
+                                        .replace("{again}", request.verb)
+                                        .replace("{uid}", user)
                                         .replace("{path}", path)
                                         .replace("{cli}", product.program())));
     }

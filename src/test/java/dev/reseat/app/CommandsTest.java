@@ -94,6 +94,11 @@ class CommandsTest {
     }
 
     @Test
+    void aKmsPluginIsUpgradedInTheConfiguration() {
+        user().run("reload --plugin pkcs11 --type kms").ends(2).says("in the configuration");
+    }
+
+    @Test
     void aSealedNodeAndMountsThatAreDownNeedAttention() {
         assertTrue(
                 at(Flavour.OPENBAO_2_7_2, BadDay.STANDBY_SEALED)

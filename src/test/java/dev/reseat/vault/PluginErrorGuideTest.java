@@ -1,12 +1,16 @@
 package dev.reseat.vault;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.vault.PluginErrorGuide.Request;
+import java.util.Locale;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PluginErrorGuideTest {
     @ParameterizedTest
@@ -109,5 +113,50 @@ class PluginErrorGuideTest {
     @Test
     void nothingIsInventedForUnknownWords() {
         assertEquals(Optional.empty(), PluginErrorGuide.explain("no database", Product.OPENBAO));
+    }
+
+    private static String after(Request request, String words) {
+        return PluginErrorGuide.explain(
+                        words,
+                        Product.OPENBAO,
+                        new NodeAddress("https://vault-0:8200"),
+                        Optional.empty(),
+                        request)
+                .map(PluginErrorGuide.Advice::sentences)
+                .orElse("");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    RELOAD | Unrecognized remote plugin message: | run ldd
+                    RELOAD | plugin exited before we could connect | setcap cap_ipc_lock=+ep
+                    REGISTRATION | cannot execute files outside of configured plugin directory | plugin_directory itself
+                    REGISTRATION | path "/opt/plugins/corp" is not owned by my uid 100 | sudo chown 100 /opt/plugins/corp.
+                    REGISTRATION | path "/opt/plugins" has insecure permissions 777. Vault expects | chmod go-w /opt/plugins.
+                    REGISTRATION | context deadline exceeded | didn’t start in time
+                    RELOAD | context deadline exceeded | Reload fewer mounts
+                    RELOAD | Get "https://idp/keys": context deadline exceeded | can’t reach a server
+                    REHEARSAL | fork/exec /opt/plugins/corp: text file busy | rehearse again
+                    """)
+    void theAdviceFitsTheWordsAndTheRequest(Request request, String words, String advice) {
+        assertTrue(after(request, words).contains(advice), after(request, words));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "context deadline exceeded",
+                "context canceled",
+                "transport is closing",
+                "text file busy",
+                "signal: killed",
+                "node is not the leader"
+            })
+    void aFailedRegistrationNeverAdvisesAReload(String words) {
+        String advice = after(Request.REGISTRATION, words);
+        assertFalse(advice.toLowerCase(Locale.ROOT).contains("reload"), advice);
     }
 }

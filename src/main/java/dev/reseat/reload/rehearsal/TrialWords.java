@@ -35,11 +35,19 @@ public final class TrialWords {
     private static final Pattern FILE =
             Pattern.compile(
                     "checksum|exec format|text file busy|permission denied|no such file|GLIBC|shared librar"
-                            + "|command path|plugin directory|in the catalog",
+                            + "|command path|plugin directory|in the catalog|not owned by|insecure permissions",
                     Pattern.CASE_INSENSITIVE);
 
     private static final String NO_ENVIRONMENT =
             " It was tried without environment variables, because the catalog doesn’t reveal them.";
+
+    private static final Pattern ENDED =
+            Pattern.compile(
+                    "unrecognized remote plugin message|plugin exited|signal: ",
+                    Pattern.CASE_INSENSITIVE);
+
+    private static final String PROCESS_LEFT =
+            " Each failed rehearsal can leave an idle process of this program there, which no API shows.";
 
     private static final int QUOTED = 200;
 
@@ -153,7 +161,11 @@ public final class TrialWords {
                 case Awaited _ -> {}
                 case Starts _ -> starts.add(t);
                 case Fails f ->
-                        add(fails, explained(f.words(), traits.product(), t.node().asked()), t);
+                        add(
+                                fails,
+                                explained(f.words(), traits.product(), t.node().asked())
+                                        + (mayLeaveProcess(f.words()) ? PROCESS_LEFT : ""),
+                                t);
                 case CannotTell(String why) -> add(unknown, why, t);
             }
         }
@@ -209,11 +221,21 @@ public final class TrialWords {
         return FILE.matcher(words).find();
     }
 
+    /// Returns true if the program may have started, and failed only while it made its backend.
+    private static boolean mayLeaveProcess(String words) {
+        return !aboutFile(words) && !ENDED.matcher(words).find();
+    }
+
     /// Explains a server's words, or quotes their beginning.
     public static String explained(String words, Product product, NodeAddress node) {
         String flat = words.strip().replaceAll("\\s+", " ");
         String quoted = flat.length() > QUOTED ? flat.substring(0, QUOTED) + "…" : flat;
-        return PluginErrorGuide.explain(words, product, node)
+        return PluginErrorGuide.explain(
+                                words,
+                                product,
+                                node,
+                                Optional.empty(),
+                                PluginErrorGuide.Request.REHEARSAL)
                         .map(PluginErrorGuide.Advice::sentences)
                         .orElse("The server says: " + quoted)
                 + (aboutFile(words) ? "" : NO_ENVIRONMENT);
