@@ -7,11 +7,11 @@ import java.util.Set;
 
 /// Finds the nodes that keep a run from being green: its requests reached them, and they haven't shown that the mounts work
 /// since. Pure.
-final class Unconfirmed {
+public final class Unconfirmed {
     private Unconfirmed() {}
 
     /// Returns their names.
-    static List<String> nodes(ReloadRun run) {
+    public static List<String> nodes(ReloadRun run) {
         Set<String> names = new LinkedHashSet<>();
         for (int n = 0; n < run.nodes().size(); n++) {
             int node = n;

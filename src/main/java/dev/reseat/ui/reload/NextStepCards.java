@@ -1,16 +1,14 @@
 package dev.reseat.ui.reload;
 
-import dev.reseat.reload.ConnectionResults;
-import dev.reseat.reload.Damage;
 import dev.reseat.reload.FollowUp;
 import dev.reseat.reload.NextMove;
 import dev.reseat.reload.NextStep;
 import dev.reseat.reload.NextStep.Kind;
-import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.Plurals;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadRun;
+import dev.reseat.reload.RunTrouble;
 import dev.reseat.session.NextSteps;
 import dev.reseat.session.NextSteps.Offer;
 import dev.reseat.session.OutsideAct;
@@ -19,23 +17,24 @@ import dev.reseat.ui.kit.Action;
 import dev.reseat.ui.kit.Card;
 import dev.reseat.ui.kit.Line;
 import dev.reseat.ui.text.Messages;
-import dev.reseat.ui.text.Tone;
 import dev.reseat.vault.MountLocation;
 import dev.reseat.vault.Namespace;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Shows the [NextSteps] of a run as cards. Each button leads to a new plan and sends nothing. Pure.
 final class NextStepCards {
+    /// Limits the namespaces in sight. The others are under *Details*.
+    private static final int NAMESPACES = 3;
+
     private final RunSituation now;
     private final RunActions does;
     private final ReloadRun run;
     private final ReloadPlan plan;
-    private final Damage damage;
     private final NextSteps next;
 
     NextStepCards(RunSituation now, RunActions does) {
@@ -43,59 +42,70 @@ final class NextStepCards {
         this.does = does;
         this.run = now.run();
         this.plan = run.plan();
-        this.damage = now.view().damage();
         this.next = now.next();
     }
 
-    /// Returns what the user can do first, the recommended action at the top.
+    /// Returns the recommended action, and the best other one.
     List<Card> cards() {
-        Tone tone = damage.none() && !anyConnectionDown() ? Tone.NEUTRAL : Tone.DANGER;
+        Card card =
+                Card.section("reload-next", "").with(Line.plain(String.join(" ", next.notes())));
         if (next.best() instanceof Recommendation.Check) {
-            return now.checksFirst()
-                    ? List.of(check(tone))
-                    : List.of(check(tone), repair(Tone.NEUTRAL, ""), wayBack(), notes());
+            String text =
+                    Messages.text(now.checking() ? "reload.checkAgain.busy" : "reload.checkAgain");
+            Action check = Action.recommended("reload-check-again", text, does.checkAgain());
+            card = card.with(Line.muted(now.known() ? "" : Messages.text("past.note")));
+            card = card.with(lines(next.beforeCheck(), check));
         }
-        return next.recommended().filter(o -> o.kind() == Kind.GO_BACK).isPresent()
-                ? List.of(notes(), wayBack(), repair(Tone.NEUTRAL, Messages.text("run.instead")))
-                : List.of(repair(tone, ""), wayBack(), notes());
-    }
-
-    private boolean anyConnectionDown() {
-        return now.view().over() && !ConnectionResults.of(run).down().isEmpty();
-    }
-
-    private Card check(Tone tone) {
-        String text =
-                Messages.text(now.checking() ? "reload.checkAgain.busy" : "reload.checkAgain");
-        Action check = Action.recommended("reload-check-again", text, does.checkAgain());
-        return next.beforeCheck().isEmpty()
-                ? Card.section("run-best", "")
-                        .with(
-                                Line.muted(now.known() ? "" : Messages.text("past.note")),
-                                Line.plain("", check))
-                : Card.framed("run-best", tone, "").with(numbered(next.beforeCheck(), check));
-    }
-
-    private Card notes() {
-        return Card.section("run-notes", "").with(Line.muted(String.join(" ", next.notes())));
-    }
-
-    /// The steps that bring back what is down or failed. Only the first one has its acts, because those of the others are alike.
-    private Card repair(Tone tone, String title) {
-        Card card = Card.framed("reload-next", tone, title);
-        List<Offer> repairs = next.of(Kind.HEAL, Kind.STEP_DOWN, Kind.RETRY);
-        for (Offer o : repairs) {
-            card =
-                    o.equals(repairs.getFirst()) && !o.before().isEmpty()
-                            ? card.with(numbered(o.before(), button(o)))
-                            : card.with(Line.plain("", button(o)));
+        Optional<Offer> best = next.recommended();
+        card = best.isEmpty() ? card : card.with(lines(best.get().before(), button(best.get())));
+        List<Card> cards = new ArrayList<>(List.of(card));
+        for (Offer offer : next.offers()) {
+            if (!next.recommends(offer) && !folded().contains(offer)) {
+                cards.add(other("run-other-" + cards.size(), "", offer));
+            }
         }
-        return now.open() ? card.with(elsewhere()) : card;
+        boolean waits =
+                !next.offers().isEmpty() && new RunTrouble(run, now.view().damage()).hangs();
+        cards.add(
+                Card.section("run-wait", "")
+                        .with(Line.muted(waits ? Messages.text("run.hangs.wait") : "")));
+        cards.add(namespaces("run-namespaces", 0, NAMESPACES));
+        return cards;
     }
 
-    private Line[] numbered(List<OutsideAct> acts, Action then) {
-        return Stream.concat(acts.stream().map(this::line), Stream.of(Line.step("", then)))
-                .toArray(Line[]::new);
+    /// Mounts that ran different versions go back separately, and one of those buttons alone would pass for all.
+    List<Offer> folded() {
+        return next.rest().stream().filter(offer -> offer.kind() != Kind.GO_BACK).toList();
+    }
+
+    /// Returns the other ways on, for *Details*.
+    List<Card> rest() {
+        List<Card> cards = new ArrayList<>();
+        for (Offer offer : folded()) {
+            String title = cards.isEmpty() ? Messages.text("run.rest") : "";
+            cards.add(other("run-rest-" + cards.size(), title, offer));
+        }
+        cards.add(namespaces("run-more-namespaces", NAMESPACES, Integer.MAX_VALUE));
+        return cards;
+    }
+
+    /// Leaves out the acts that stand above the blue button already.
+    private Card other(String id, String title, Offer offer) {
+        List<OutsideAct> said = next.recommended().map(Offer::before).orElse(next.beforeCheck());
+        List<OutsideAct> acts = said.containsAll(offer.before()) ? List.of() : offer.before();
+        return Card.section(id, title)
+                .with(
+                        Line.muted(
+                                acts.isEmpty() || !title.isEmpty()
+                                        ? ""
+                                        : Messages.text("run.instead")))
+                .with(lines(acts, button(offer)));
+    }
+
+    /// Numbers the acts and the button, because their order matters.
+    private Line[] lines(List<OutsideAct> acts, Action then) {
+        Line button = acts.isEmpty() ? Line.plain("", then) : Line.step("", then);
+        return Stream.concat(acts.stream().map(this::line), Stream.of(button)).toArray(Line[]::new);
     }
 
     /// Shows what the user does outside Reseat, with what there is to copy.
@@ -159,57 +169,28 @@ final class NextStepCards {
         return NextStep.reopening(run).equals(Optional.of(step));
     }
 
-    private Line elsewhere() {
+    /// Leads to other namespaces in which mounts are down.
+    private Card namespaces(String id, int skipped, int most) {
         List<Namespace> all =
-                damage.mounts().stream()
+                now.view().damage().mounts().stream()
                         .map(MountLocation::namespace)
-                        .filter(n -> !n.equals(plan.origin().namespace()))
+                        .filter(n -> now.open() && !n.equals(plan.origin().namespace()))
                         .toList();
         List<Namespace> others = all.stream().distinct().toList();
-        Action[] links =
+        Action[] buttons =
                 others.stream()
+                        .skip(skipped)
+                        .limit(most)
                         .map(n ->
-                                Action.link(
+                                Action.plain(
                                         "run-namespace-" + n.path().replace('/', '-'),
                                         n.label(),
                                         () -> does.go().accept(n)))
                         .toArray(Action[]::new);
         String words = Messages.text("run.namespaces", all.size(), others.size());
-        return Line.muted(all.isEmpty() ? "" : words, links);
-    }
-
-    private Card wayBack() {
-        Card card = Card.section("run-back", "");
-        for (Offer o : next.of(Kind.GO_BACK)) {
-            card = next.recommends(o) ? card.with(Line.plain("", button(o))) : card.with(button(o));
-        }
-        return card.empty() || !RunFacts.hangs(run)
-                ? card
-                : card.with(Line.muted(Messages.text("run.hangs.wait")));
-    }
-
-    Card rest() {
-        Card card = Card.section("run-rest", Messages.text("run.rest"));
-        for (Offer o : next.of(Kind.CONTINUE)) {
-            String words = o.step() instanceof NextStep step ? extent(step) : "";
-            card = card.with(Line.plain(words, button(o)));
-        }
-        return card;
-    }
-
-    /// Counts the mounts that are left. After a repair, they aren't among those of its plan.
-    private String extent(NextStep step) {
-        boolean own =
-                plan.mounts().stream()
-                        .map(PlannedMount::path)
-                        .collect(Collectors.toSet())
-                        .containsAll(step.mounts());
-        return own && step.nodes().isEmpty() && !run.finished()
-                ? Messages.text(
-                        "run.rest.of",
-                        step.mounts().size(),
-                        Plurals.of(plan.mounts().size(), "mount"))
-                : where(step);
+        return Card.section(id, "")
+                .with(Line.muted(buttons.length == 0 ? "" : words))
+                .with(buttons);
     }
 
     private static String where(NextStep step) {
@@ -262,7 +243,7 @@ final class NextStepCards {
         return switch (reopens(step) ? Kind.HEAL : step.kind()) {
             case HEAL -> Messages.text("reload.next.heal", where(step));
             case RETRY -> Messages.text("reload.next.retry", where(step));
-            case CONTINUE -> Messages.text("run.continue");
+            case CONTINUE -> Messages.text("run.continue.with", where(step));
             case GO_BACK ->
                     step.version() == null
                             ? Messages.text("reload.next.unpin")

@@ -1,15 +1,5 @@
 package dev.reseat.ui.reload;
 
-import static dev.reseat.ui.text.CellStatus.DONE;
-import static dev.reseat.ui.text.CellStatus.DOWN;
-import static dev.reseat.ui.text.CellStatus.FAILED;
-import static dev.reseat.ui.text.CellStatus.NOT_SEEN;
-import static dev.reseat.ui.text.CellStatus.NOT_TOUCHED;
-import static dev.reseat.ui.text.CellStatus.PROVED;
-import static dev.reseat.ui.text.CellStatus.RELOADING;
-import static dev.reseat.ui.text.CellStatus.WAITING;
-
-import dev.reseat.reload.ReloadRun;
 import dev.reseat.ui.kit.PanelWidgets;
 import dev.reseat.ui.text.CellStatus;
 import dev.reseat.ui.text.Messages;
@@ -18,95 +8,141 @@ import dev.reseat.ui.text.StatusCounts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntConsumer;
-import java.util.stream.IntStream;
+import java.util.function.ToDoubleFunction;
+import javafx.css.PseudoClass;
+import javafx.geometry.Orientation;
+import javafx.scene.AccessibleRole;
+import javafx.scene.control.Button;
 import javafx.scene.control.Label;
-import javafx.scene.control.ToggleButton;
-import javafx.scene.layout.HBox;
 import javafx.scene.layout.Pane;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
-import javafx.scene.layout.VBox;
+import javafx.scene.shape.Rectangle;
 
-/// The nodes of a run, one per line, with a bar of cell states, a word and a time. Selecting a node shows its readings.
-final class NodeLines extends VBox {
+/// The nodes of a run in three columns: whole name, bar and word. If a name leaves the bars no room, each name gets its own line.
+final class NodeLines extends Pane {
+    private static final PseudoClass SELECTED = PseudoClass.getPseudoClass("selected");
+    private static final double GAP = 10;
+
+    /// The least widths of bars and words, in times of the font size. The usual words fit, so they don't move the bars.
+    private static final double BAR = 5.5;
+
+    private static final double WORD = 6.3;
+
     private final List<Line> lines = new ArrayList<>();
     private final IntConsumer choose;
 
+    /// @param ground lies behind the others, and takes clicks and the focus
+    private record Line(Button ground, Label name, CellBar bar, Label word) {}
+
+    /// @param choose receives the number of the node that the user selects
     NodeLines(IntConsumer choose) {
         this.choose = choose;
         setId("reload-nodes");
-        getStyleClass().add("reload-nodes");
     }
 
+    /// @param chosen the number of the selected node; negative for none
     void show(List<NodeFact> facts, int chosen) {
-        while (lines.size() > facts.size()) {
-            lines.removeLast();
-        }
-        while (lines.size() < facts.size()) {
-            lines.add(new Line(lines.size(), choose));
-        }
-        if (getChildren().size() != lines.size()) {
-            getChildren().setAll(lines);
+        if (lines.size() != facts.size()) {
+            lines.clear();
+            getChildren().clear();
+            facts.forEach(_ -> lines.add(line()));
         }
         for (int i = 0; i < facts.size(); i++) {
-            lines.get(i).show(facts.get(i), i == chosen);
+            NodeFact fact = facts.get(i);
+            Line line = lines.get(i);
+            line.ground.setId("reload-node-" + fact.number());
+            line.ground.setOnAction(_ -> choose.accept(fact.number()));
+            line.ground.pseudoClassStateChanged(SELECTED, fact.number() == chosen);
+            line.ground.setAccessibleText(
+                    Messages.text("reload.node.accessible", fact.name(), fact.word()));
+            line.name.setText(fact.name());
+            line.word.setText(fact.word());
+            line.word.getStyleClass().setAll("label", "reload-node-word", fact.tone().styleClass());
+            line.bar.show(fact);
         }
     }
 
-    /// Returns the node to select first: one with a mount that is down, or the one whose turn it is, otherwise the first.
-    static int first(ReloadRun run) {
-        int nodes = run.plan().nodes().size();
-        return IntStream.range(0, nodes)
-                .filter(n -> run.cells().countsOf(n).down() > 0)
-                .findFirst()
-                .orElseGet(() ->
-                        IntStream.range(0, nodes)
-                                .filter(_ -> run.plan().choice().nodeByNode())
-                                .filter(n -> run.cells().countsOf(n).reloading() > 0)
-                                .findFirst()
-                                .orElse(0));
+    private Line line() {
+        Line line = new Line(new Button(), PanelWidgets.words(""), new CellBar(), new Label());
+        line.ground.getStyleClass().setAll("reload-node");
+        List.of(line.name, line.bar, line.word).forEach(n -> n.setMouseTransparent(true));
+        getChildren().addAll(line.ground, line.name, line.bar, line.word);
+        return line;
     }
 
-    private static final class Line extends ToggleButton {
-        private final Label name = new Label();
-        private final CellBar bar = new CellBar();
-        private final Label word = new Label();
-
-        Line(int number, IntConsumer choose) {
-            setId("reload-node-" + number);
-            getStyleClass().setAll("reload-node");
-            name.getStyleClass().add("reload-node-name");
-            word.getStyleClass().add("reload-node-word");
-            word.setMinWidth(Region.USE_PREF_SIZE);
-            HBox.setHgrow(bar, Priority.ALWAYS);
-            HBox content = PanelWidgets.row("reload-line", name, bar, word);
-            setGraphic(content);
-            setMaxWidth(Double.MAX_VALUE);
-            content.prefWidthProperty().bind(widthProperty().subtract(16));
-            setOnAction(_ -> {
-                setSelected(true);
-                choose.accept(number);
-            });
-        }
-
-        void show(NodeFact fact, boolean chosen) {
-            setSelected(chosen);
-            name.setText(fact.name());
-            word.setText(fact.word());
-            word.getStyleClass().setAll("label", "reload-node-word", fact.tone().styleClass());
-            bar.show(fact.counts());
-            setAccessibleText(Messages.text("reload.node.accessible", fact.name(), fact.word()));
-        }
+    @Override
+    public Orientation getContentBias() {
+        return Orientation.HORIZONTAL;
     }
 
-    static final class CellBar extends Pane {
+    @Override
+    protected double computeMinWidth(double height) {
+        return 0;
+    }
+
+    @Override
+    protected double computeMinHeight(double width) {
+        return computePrefHeight(width);
+    }
+
+    @Override
+    protected double computePrefHeight(double width) {
+        return arrange(width < 0 ? Double.MAX_VALUE : width, false);
+    }
+
+    @Override
+    protected void layoutChildren() {
+        arrange(getWidth(), true);
+    }
+
+    /// Returns the height of all lines.
+    private double arrange(double width, boolean place) {
+        double em = widest(l -> l.name.getFont().getSize());
+        double names = widest(l -> l.name.prefWidth(-1)) + GAP;
+        double words = Math.max(snapSizeX(WORD * em), widest(l -> l.word.prefWidth(-1)));
+        boolean beside = names + (BAR + WORD) * em + GAP <= width;
+        double pad = snapSizeY(em / 4);
+        double y = 0;
+        for (Line line : lines) {
+            double name = line.name.prefHeight(beside ? -1 : width);
+            double row = line.word.prefHeight(-1);
+            double height = beside ? name + 2 * pad : name + row + pad;
+            if (place) {
+                double x = beside ? names : 0;
+                double top = beside ? y + pad : y + name + pad - 1;
+                double bar = snapSizeY(em * 0.45);
+                line.ground.resizeRelocate(0, y, width, height);
+                line.name.resizeRelocate(0, y + pad, beside ? names : width, name);
+                line.bar.resizeRelocate(
+                        x, snapPositionY(top + (row - bar) / 2), width - words - GAP - x, bar);
+                line.word.resizeRelocate(width - words, top, words, row);
+            }
+            y += height;
+        }
+        return y;
+    }
+
+    private double widest(ToDoubleFunction<Line> size) {
+        return snapSizeX(lines.stream().mapToDouble(size).max().orElse(0));
+    }
+
+    private static final class CellBar extends Pane {
         private static final List<CellStatus> ORDER =
-                List.of(PROVED, DONE, FAILED, DOWN, NOT_SEEN, RELOADING, WAITING, NOT_TOUCHED);
+                List.of(
+                        CellStatus.PROVED,
+                        CellStatus.DONE,
+                        CellStatus.FAILED,
+                        CellStatus.DOWN,
+                        CellStatus.NOT_SEEN,
+                        CellStatus.RELOADING);
 
+        private final Rectangle outline = new Rectangle();
         private StatusCounts counts = new StatusCounts();
 
         CellBar() {
             getStyleClass().add("reload-bar");
+            setAccessibleRole(AccessibleRole.IMAGE_VIEW);
+            setClip(outline);
             for (CellStatus status : ORDER) {
                 Region part = new Region();
                 part.getStyleClass().addAll("reload-bar-part", status.tone().styleClass());
@@ -114,17 +150,28 @@ final class NodeLines extends VBox {
             }
         }
 
-        void show(StatusCounts now) {
-            counts = now;
+        void show(NodeFact fact) {
+            counts = fact.counts();
+            setAccessibleText(fact.name() + ": " + counts.sentence("board.stage.node"));
             requestLayout();
         }
 
         @Override
         protected void layoutChildren() {
+            outline.setWidth(getWidth());
+            outline.setHeight(getHeight());
+            outline.setArcWidth(getHeight());
+            outline.setArcHeight(getHeight());
             double x = 0;
             for (int i = 0; i < ORDER.size(); i++) {
-                double width = getWidth() * counts.count(ORDER.get(i)) / Math.max(1, counts.all());
-                getChildren().get(i).resizeRelocate(x, 0, width, getHeight());
+                int count = counts.count(ORDER.get(i));
+                double share = getWidth() * count / Math.max(1, counts.all());
+                // one failure among thousands must show
+                double width =
+                        count > 0 && ORDER.get(i).bad() ? Math.max(share, getHeight()) : share;
+                getChildren()
+                        .get(i)
+                        .resizeRelocate(Math.min(x, getWidth() - width), 0, width, getHeight());
                 x += width;
             }
         }

@@ -19,5 +19,4 @@ record RunActions(
         Runnable checkAgain,
         Consumer<Namespace> go,
         Function<List<String>, Optional<Action>> copying,
-        Runnable showAllDown,
         Consumer<ReloadTarget> change) {}

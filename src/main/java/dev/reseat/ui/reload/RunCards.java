@@ -1,107 +1,243 @@
 package dev.reseat.ui.reload;
 
-import dev.reseat.reload.Cells;
+import dev.reseat.reload.ConnectionResults;
 import dev.reseat.reload.Damage;
 import dev.reseat.reload.EventWords;
 import dev.reseat.reload.Journal;
 import dev.reseat.reload.Leftovers;
 import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.PlannedNode;
+import dev.reseat.reload.Plurals;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadRun;
+import dev.reseat.reload.Remark;
+import dev.reseat.reload.RunTrouble;
+import dev.reseat.reload.ScopeWords;
 import dev.reseat.reload.Verdict;
 import dev.reseat.session.Recommendation;
-import dev.reseat.ui.kit.Action;
 import dev.reseat.ui.kit.Card;
 import dev.reseat.ui.kit.Line;
+import dev.reseat.ui.text.CellStatus;
 import dev.reseat.ui.text.Messages;
+import dev.reseat.ui.text.NodeFact;
+import dev.reseat.ui.text.RunCount;
 import dev.reseat.ui.text.Tone;
 import dev.reseat.ui.text.VerdictBadge;
-import dev.reseat.vault.MountLocation;
 import dev.reseat.vault.Namespace;
 import dev.reseat.vault.NodeRole;
+import java.time.Instant;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// The answer of a run as cards: what is true now, what to do, and what is down. The same for a run that is running, has ended or
-/// is read from the history. Pure.
+/// The words of a run's page as cards: the headline, the cause, what to do, and the details. Pure.
 final class RunCards {
-    /// Limits the mounts that are named as down until the user asks for all.
-    private static final int DOWN = 4;
+    /// The letters that fit into a line of the headline, and into a line below it. The nodes have their place after three lines.
+    private static final int TITLE = 34;
+
+    private static final int NOTE = 48;
+
+    /// The letters that fit into two lines of the headline, which break at words.
+    private static final int LONG_TITLE = 56;
 
     private final RunSituation now;
-    private final RunActions does;
     private final ZoneId zone;
     private final ReloadRun run;
     private final ReloadPlan plan;
     private final Namespace home;
     private final Damage damage;
+    private final RunTrouble trouble;
     private final String leftovers;
-    private final DatabaseCards connections;
+    private final NextStepCards next;
+    private final ConnectionResults connections;
+    private final RunQuotes quotes;
+    private final String title;
 
-    private RunCards(RunSituation now, RunActions does, ZoneId zone) {
+    /// The sentences that follow the title.
+    private final List<String> notes;
+
+    /// True if the first note has room right below the title. The others stand below the nodes.
+    private final boolean noteFits;
+
+    RunCards(RunSituation now, ZoneId zone, RunActions does) {
         this.now = now;
-        this.does = does;
         this.zone = zone;
         this.run = now.run();
         this.plan = run.plan();
         this.home = plan.origin().namespace();
         this.damage = now.view().damage();
-        this.connections = new DatabaseCards(now, does);
+        this.trouble = new RunTrouble(run, damage);
+        this.next = new NextStepCards(now, does);
+        this.connections =
+                now.view().over()
+                        ? ConnectionResults.of(run)
+                        : new ConnectionResults(List.of(), List.of());
+        this.quotes = new RunQuotes(run, trouble, connections);
         this.leftovers = now.view().over() && now.known() ? Leftovers.of(run).sentences() : "";
+        String answer = answer();
+        boolean free = plan.mounts().isEmpty();
+        this.title = free || answer.length() <= LONG_TITLE ? answer : briefly();
+        // the list of mounts names what is down
+        String whole = title.equals(answer) || !damage.none() ? "" : answer + ".";
+        this.notes = Stream.concat(Stream.of(whole), notes()).filter(n -> !n.isEmpty()).toList();
+        this.noteFits =
+                !notes.isEmpty()
+                        && (free || (title.length() <= TITLE && notes.getFirst().length() <= NOTE));
     }
 
-    static List<Card> of(RunSituation now, boolean allDown, ZoneId zone, RunActions does) {
-        RunCards cards = new RunCards(now, does, zone);
-        NextStepCards next = new NextStepCards(now, does);
+    Card headline() {
+        boolean down = now.known() && (!damage.none() || !connections.down().isEmpty());
+        // takes the room that is kept for a note
+        boolean dated = title.length() <= TITLE && !plan.mounts().isEmpty();
+        String date = dated ? RunFacts.second(RunFacts.begun(now.view()), zone) : "";
+        return Card.headline("reload-verdict", down ? Tone.DANGER : Tone.NEUTRAL, title)
+                .with(Line.muted(noteFits ? notes.getFirst() : date));
+    }
+
+    /// Formats `Request 2 of 3 · Global (all 5 nodes) · 4.0 s`. The lines of the nodes name the node of a local reload.
+    static String facts(RunSituation now, Instant at) {
+        ReloadRun run = now.run();
+        ReloadPlan plan = run.plan();
+        // after a crash, the verdict came much later
+        boolean crashed =
+                run.stopped().filter(s -> s.cause() == ReloadEvent.Cause.CRASH).isPresent();
+        boolean timed = now.running() || (now.view().over() && !crashed);
         return Stream.of(
-                        List.of(
-                                cards.headline(),
-                                cards.elsewhere(),
-                                cards.notRecorded(),
-                                LogCards.said(now.run()),
-                                cards.leftovers(cards.damage.none())),
-                        next.cards(),
-                        cards.connections.cards(),
-                        List.of(
-                                cards.warning(),
-                                cards.down(allDown),
-                                cards.leftovers(!cards.damage.none()),
-                                next.rest(),
-                                cards.lasting()))
-                .flatMap(List::stream)
+                        now.running() ? RunFacts.stepNumber(run) : "",
+                        plan.mounts().isEmpty()
+                                ? ""
+                                : ScopeWords.of(plan)
+                                        .replace(" (" + plan.nodes().getFirst().name() + ")", ""),
+                        timed ? NodeFact.seconds(now.view().elapsed(at)) : "")
+                .filter(part -> !part.isEmpty())
+                .collect(Collectors.joining(" · "));
+    }
+
+    /// Returns what stands between the nodes and the mounts.
+    List<Card> cards() {
+        Line[] said = notes.stream().skip(noteFits ? 1 : 0).map(Line::plain).toArray(Line[]::new);
+        List<Card> cards = new ArrayList<>();
+        cards.add(notRecorded());
+        cards.add(spoken("run-cause").with(said).with(elsewhere()).with(quotes.cause(cause())));
+        cards.addAll(settled() ? List.of() : next.cards());
+        cards.addAll(List.of(warnings(), lasting(), connections(), notReloaded()));
+        cards.removeIf(Card::empty);
+        return cards;
+    }
+
+    /// Returns what stands below the mounts, because nothing speaks for it.
+    ///
+    /// @param logs offers to read the logs next time
+    List<Card> offers(Card logs) {
+        return Stream.concat(Stream.of(logs), settled() ? next.cards().stream() : Stream.empty())
                 .filter(c -> !c.empty())
                 .toList();
     }
 
-    private Card headline() {
+    private boolean settled() {
+        return run.verdict().filter(Verdict::good).isPresent()
+                && damage.none()
+                && now.next().best() instanceof Recommendation.Nothing;
+    }
+
+    /// Creates a card without a frame at which the keyboard stops, so that a screen reader reads it.
+    static Card spoken(String id) {
+        return Card.headline(id, Tone.NEUTRAL, "");
+    }
+
+    /// Says what the fold holds.
+    String summary() {
+        return Messages.text("run.details", next.folded().size(), run.logs().quotes().size());
+    }
+
+    /// @param node the node whose reports are listed; negative for none
+    /// @param most limits its mounts
+    List<Card> details(int node, int most) {
+        List<Card> cards = new ArrayList<>(next.rest());
+        if (node >= 0) {
+            cards.add(reports(node, most));
+        }
+        cards.addAll(quotes.details());
+        cards.add(
+                Card.section("run-record", Messages.text("run.record.title"))
+                        .with(
+                                Line.muted(now.running() ? "" : RunFacts.verdict(run)),
+                                Line.muted(RunFacts.second(RunFacts.begun(now.view()), zone)),
+                                Line.muted(RunFacts.where(plan))));
+        cards.removeIf(Card::empty);
+        return cards;
+    }
+
+    private Card reports(int node, int most) {
+        String time = NodeFact.time(run, node, now.view().since());
+        String name = run.nodes().get(node).name() + (time.isEmpty() ? "" : " · " + time);
+        Card card = Card.section("run-reports", Messages.text("run.reports", name));
+        int all = plan.mounts().size();
+        for (int m = 0; m < Math.min(most, all); m++) {
+            String path = plan.mounts().get(m).path().value();
+            card = card.with(Line.pair(path, RunFacts.reading(run, m, node)));
+        }
+        return card.with(Line.muted(all > most ? Messages.text("reload.more", all - most) : ""));
+    }
+
+    private String answer() {
+        if (!damage.none()) {
+            return now.known() ? damage.sentence(home) : damage.formerly(home);
+        }
+        if (now.view().over()) {
+            return VerdictBadge.now(run, damage);
+        }
+        if (now.past()) {
+            return Messages.text("past.open");
+        }
+        return plan.mounts().isEmpty() ? RunFacts.currentStep(run) : RunCount.progress(run);
+    }
+
+    /// Replaces an answer that would push the nodes down.
+    private String briefly() {
+        if (!damage.none()) {
+            return Messages.text(
+                    now.known() ? "run.brief.down" : "run.brief.down.formerly",
+                    damage.mounts().size(),
+                    Plurals.of(damage.nodes().size(), "node"));
+        }
+        if (run.checkedAgain().isPresent() || !connections.down().isEmpty()) {
+            return Messages.text("run.brief.impaired");
+        }
+        Verdict verdict = run.verdict().orElseThrow();
+        long failed = now.view().mounts().stream().filter(CellStatus::bad).count();
+        return switch (verdict.word()) {
+            case UNKNOWN -> Messages.text("run.brief.unknown");
+            case REFUSED, NOTHING_MATCHED -> Messages.text("run.brief.nothing");
+            case FAILED, PARTIAL -> Messages.text("run.brief.failed", failed);
+            case LOCAL_ONLY, DISPATCHED, ACCEPTED, VERIFIED ->
+                    verdict.confirmed()
+                            ? RunCount.progress(run)
+                            : Messages.text("run.brief.unconfirmed");
+        };
+    }
+
+    private Stream<String> notes() {
         Optional<Verdict> verdict = run.verdict();
-        if (verdict.isEmpty() && damage.none() && now.past()) {
-            return headline(Tone.NEUTRAL, Messages.text("past.open.why"));
+        if (verdict.isEmpty()) {
+            return now.past()
+                    ? Stream.of(Messages.text("past.open.why"))
+                    : Stream.of(
+                            plan.mounts().isEmpty() ? "" : RunFacts.currentStep(run),
+                            run.stopped()
+                                    .filter(_ -> damage.none())
+                                    .map(ReloadEvent.Stopped::why)
+                                    .orElse(""));
         }
-        if (verdict.isEmpty() && damage.none()) {
-            return headline(
-                    Tone.NEUTRAL,
-                    RunFacts.currentStep(run),
-                    RunFacts.stepNumber(run),
-                    run.stopped().map(ReloadEvent.Stopped::why).orElse(""));
-        }
-        boolean again = run.checkedAgain().isPresent();
-        return headline(
-                (damage.none() && !connections.anyDown()) || !now.known()
-                        ? Tone.NEUTRAL
-                        : Tone.DANGER,
-                damage.none() || now.known()
-                        ? VerdictBadge.now(run, damage)
-                        : damage.formerly(home),
-                damage.none() ? "" : cause(),
-                again ? RunFacts.checkedAgain(run, zone) : verdict.map(this::remarks).orElse(""),
-                again && damage.none() ? atEnd(verdict.orElseThrow()) : "");
+        return run.checkedAgain().isEmpty()
+                ? Stream.of(remarks(verdict.get()))
+                : Stream.of(
+                        RunFacts.checkedAgain(run, zone),
+                        damage.none() ? atEnd(verdict.get()) : "");
     }
 
     private String atEnd(Verdict verdict) {
@@ -113,15 +249,8 @@ final class RunCards {
         return Messages.text("run.then", said.strip());
     }
 
-    private static Card headline(Tone tone, String title, String... lines) {
-        return Card.headline("reload-verdict", tone, title)
-                .with(Stream.of(lines).map(Line::muted).toArray(Line[]::new));
-    }
-
     /// What the verdict says beside the title, without what the cards below show.
     private String remarks(Verdict verdict) {
-        // nothing but a check is offered then
-        boolean checks = now.best(List.of()) instanceof Recommendation.Check;
         // the title has the first sentence, unless it says what else is down
         boolean untold = plan.mounts().isEmpty() && !damage.none();
         // where earlier releases gave advice of that day
@@ -134,13 +263,12 @@ final class RunCards {
         String beside =
                 verdict.besideWithout(r ->
                         switch (r.topic()) {
-                            case NOT_RELOADED -> now.open() && !checks;
                             // a later check can have found others
                             case LEFTOVERS ->
                                     run.checkedAgain().isEmpty()
                                             ? !leftovers.isEmpty()
                                             : r.text().equals(leftovers);
-                            case DOWN, LASTING, CONNECTIONS, LOGS -> true;
+                            case DOWN, LASTING, CONNECTIONS, LOGS, NOT_RELOADED -> true;
                             case OTHER -> false;
                         });
         return ((untold ? withoutDamage(verdict) : rest) + " " + beside).strip();
@@ -154,52 +282,55 @@ final class RunCards {
                 .orElse(verdict.sentence());
     }
 
+    /// Says which program a node couldn't start. Empty unless the run has changed a mount that is down.
     private String cause() {
-        String cause =
-                RunFacts.broken(run, damage)
-                        .filter(m -> m.changes() && !RunFacts.downAsBefore(run, m))
-                        .map(this::cause)
-                        .orElse("");
-        List<Cells.Counts> others =
-                IntStream.range(0, run.nodes().size())
-                        .filter(n -> damage.at(run.nodes().get(n).name()) == 0)
-                        .mapToObj(run.cells()::countsOf)
-                        .toList();
-        boolean work =
-                others.stream()
-                        .allMatch(c ->
-                                c.proved() + c.done() > 0
-                                        && c.unseen() + c.reloading() + c.failed() == 0);
-        // a standby that runs no plugins says nothing about them
-        boolean some = work && !others.isEmpty() && !plan.followsActive();
-        return (cause + " " + (some ? Messages.text("run.others", others.size()) : "")).strip();
+        return trouble.broken()
+                .filter(m -> !damage.none() && m.changes() && !RunFacts.downAsBefore(run, m))
+                .map(this::cause)
+                .orElse("");
     }
 
     private String cause(PlannedMount mount) {
         String nodes = RunFacts.named(damage.nodes());
         String version = mount.expectation().label();
-        return RunFacts.hangs(run)
+        return trouble.hangs()
                 ? Messages.text("run.cause.silent", mount.plugin(), version, nodes)
                 : Messages.text("run.cause", nodes, mount.plugin(), version);
     }
 
-    /// @param here false if they have another place: what is down comes before them
-    private Card leftovers(boolean here) {
-        return Card.section("run-leftovers", "")
-                .with(new Line(Line.Mark.WARNING, here ? leftovers : ""));
+    /// Counts what a long list hides, and names the nodes that were not reached.
+    private Card notReloaded() {
+        boolean listed = plan.mounts().size() <= RunRows.SHORT && !plan.choice().nodeByNode();
+        List<Remark> remarks =
+                run.verdict().filter(_ -> !listed).map(Verdict::remarks).orElse(List.of());
+        String words =
+                remarks.stream()
+                        .filter(r -> r.topic() == Remark.Topic.NOT_RELOADED)
+                        .map(Remark::text)
+                        .collect(Collectors.joining(" "));
+        return Card.section("run-not-reloaded", "").with(Line.muted(words));
     }
 
     private Card lasting() {
         boolean sent =
                 now.view().over()
-                        && (run.mountsNotTouched() < plan.mounts().size() || connections.any());
+                        && (run.mountsNotTouched() < plan.mounts().size()
+                                || !connections.all().isEmpty());
         return PlanCards.lasting("run-lasting", sent ? run.lasting() : List.of());
     }
 
-    private Card elsewhere() {
+    private Line elsewhere() {
         String words = RunFacts.elsewhere(Journal.Where.of(plan));
-        return Card.section("run-place", "")
-                .with(new Line(Line.Mark.WARNING, now.past() && !now.here() ? words : ""));
+        return new Line(Line.Mark.WARNING, now.past() && !now.here() ? words : "");
+    }
+
+    /// Sums up the connections of reloaded engines that aren't down.
+    private Card connections() {
+        boolean listed = plan.changesSettings();
+        return spoken("run-connections")
+                .with(
+                        new Line(Line.Mark.UNKNOWN, listed ? "" : connections.openSentences()),
+                        Line.muted(listed ? "" : connections.fineSentences()));
     }
 
     private Card notRecorded() {
@@ -213,12 +344,10 @@ final class RunCards {
                         Line.plain(why), Line.muted(Messages.text("reload.notRecorded.advice")));
     }
 
-    /// A write to a mount that is down endangers its standby (OpenBao 2.7).
-    private Card warning() {
+    /// Names what is left set. Warns of writes to a mount that is down, which endanger its standby (OpenBao 2.7).
+    private Card warnings() {
         boolean crashes =
-                plan.traits().hazards().failureRestartsNode()
-                        && now.known()
-                        && !RunFacts.hangs(run);
+                plan.traits().hazards().failureRestartsNode() && now.known() && !trouble.hangs();
         String newActive = run.takenOver().map(ReloadEvent.TakenOver::node).orElse("");
         List<String> standbys =
                 run.nodes().stream()
@@ -231,45 +360,9 @@ final class RunCards {
                         .filter(n -> damage.at(n) > 0)
                         .toList();
         String words = Messages.text("run.noWrites", RunFacts.named(standbys));
-        return Card.section("run-warning", "")
-                .with(new Line(Line.Mark.WARNING, standbys.isEmpty() ? "" : words));
-    }
-
-    private Card down(boolean all) {
-        List<String> nodes = damage.nodes();
-        String title =
-                Messages.text(
-                        now.known() ? "run.down" : "run.down.formerly", RunFacts.named(nodes));
-        Card card = Card.section("reload-down", damage.none() ? "" : title);
-        List<MountLocation> mounts = damage.mounts();
-        for (MountLocation m :
-                mounts.subList(0, all ? mounts.size() : Math.min(DOWN, mounts.size()))) {
-            card = card.with(Line.pair(m.seenFrom(home), place(m, nodes.size() > 1)));
-        }
-        if (!all && mounts.size() > DOWN) {
-            String more = Messages.text("run.down.more", mounts.size() - DOWN);
-            card =
-                    card.with(
-                            Line.plain("", Action.link("run-down-more", more, does.showAllDown())));
-        }
-        List<String> messages = RunFacts.messages(run, damage);
-        return card.with(
-                Line.folded(
-                        Messages.text("run.message"),
-                        messages.stream().limit(DOWN).collect(Collectors.joining("\n"))));
-    }
-
-    private String place(MountLocation mount, boolean withNodes) {
-        List<Damage.Place> places =
-                damage.places().stream().filter(p -> p.mount().equals(mount)).toList();
-        String part =
-                Messages.text(
-                        switch (places.getFirst().part()) {
-                            case RELOADED -> "run.down.requested";
-                            case NOT_REQUESTED -> "run.down.notRequested";
-                            case NOT_PLANNED -> "run.down.notPlanned";
-                        });
-        String nodes = RunFacts.named(places.stream().map(Damage.Place::node).toList());
-        return withNodes ? Messages.text("run.down.at", nodes, part) : part;
+        return spoken("run-warning")
+                .with(
+                        new Line(Line.Mark.WARNING, standbys.isEmpty() ? "" : words),
+                        new Line(Line.Mark.WARNING, leftovers));
     }
 }

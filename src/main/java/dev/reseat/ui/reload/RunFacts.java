@@ -2,21 +2,17 @@ package dev.reseat.ui.reload;
 
 import dev.reseat.reload.Cell;
 import dev.reseat.reload.CellState;
-import dev.reseat.reload.Damage;
 import dev.reseat.reload.Journal;
 import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.Plurals;
-import dev.reseat.reload.ReloadEvent.Cause;
 import dev.reseat.reload.ReloadEvent.CellRef;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadRun;
-import dev.reseat.reload.RunTrouble;
 import dev.reseat.reload.Step;
 import dev.reseat.reload.StepState;
 import dev.reseat.ui.state.RunView;
 import dev.reseat.ui.text.CellBadge;
 import dev.reseat.ui.text.Messages;
-import dev.reseat.ui.text.NodeFact;
 import dev.reseat.vault.PluginBuild;
 import dev.reseat.vault.Probe;
 import java.time.Instant;
@@ -25,7 +21,6 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.stream.IntStream;
 
 /// Summarizes a run in words. Pure.
@@ -59,11 +54,6 @@ public final class RunFacts {
         return nodes.size() <= NODES ? String.join(", ", nodes) : Plurals.of(nodes.size(), "node");
     }
 
-    /// Returns the first mount of the plan that is down or failed.
-    static Optional<PlannedMount> broken(ReloadRun run, Damage damage) {
-        return new RunTrouble(run, damage).broken();
-    }
-
     /// Returns true if the run can't be why a mount doesn't work: it answers again but can't save, or the run went back and didn't
     /// get to it.
     static boolean downAsBefore(ReloadRun run, PlannedMount mount) {
@@ -74,16 +64,6 @@ public final class RunFacts {
                         run.cannotSave(p)
                                 || (!run.touched(m)
                                         && run.cells().at(p).probeBefore() instanceof Probe.Down));
-    }
-
-    /// Returns true if the reloaded mounts that are down have started their build, and all are silent.
-    static boolean hangs(ReloadRun run) {
-        return new RunTrouble(run, Damage.of(run)).hangs();
-    }
-
-    /// The server's words about what is down or failed, each once.
-    static List<String> messages(ReloadRun run, Damage damage) {
-        return new RunTrouble(run, damage).messages();
     }
 
     /// Names the request that is out, or what is awaited after it: `Reloading auth/corp/ on 5 nodes`.
@@ -108,7 +88,9 @@ public final class RunFacts {
         return Messages.text(
                 key,
                 PlanWords.hits(run.plan(), step),
-                named(step.nodes().stream().map(n -> run.nodes().get(n).name()).toList()),
+                step.nodes().size() == 1
+                        ? run.nodes().get(step.nodes().getFirst()).name()
+                        : Plurals.of(step.nodes().size(), "node"),
                 PlanWords.step(run.plan(), step));
     }
 
@@ -153,20 +135,11 @@ public final class RunFacts {
         return Objects.requireNonNullElse(view.since(), view.run().plan().origin().madeAt());
     }
 
-    /// Says when a run began, and how long it took. After a crash, the verdict came much later.
-    static String when(RunView view, ZoneId zone) {
-        String time = second(begun(view), zone);
-        boolean crashed = view.run().stopped().filter(s -> s.cause() == Cause.CRASH).isPresent();
-        return crashed || !view.over()
-                ? time
-                : Messages.text("run.took", time, NodeFact.seconds(view.elapsed(begun(view))));
-    }
-
     /// Returns the verdict as it was recorded.
     static String verdict(ReloadRun run) {
         return run.verdict()
                 .map(v -> Messages.text("run.record", v.shown(), v.sentence(), v.beside()).strip())
-                .orElse(Messages.text("past.open.why"));
+                .orElse("");
     }
 
     static String where(ReloadPlan plan) {

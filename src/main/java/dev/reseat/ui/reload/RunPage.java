@@ -2,31 +2,26 @@ package dev.reseat.ui.reload;
 
 import dev.reseat.reload.CheckAgain;
 import dev.reseat.reload.NextStep;
-import dev.reseat.reload.PlannedMount;
-import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.StepState;
-import dev.reseat.ui.kit.Card;
 import dev.reseat.ui.kit.CardStack;
+import dev.reseat.ui.kit.CardView;
 import dev.reseat.ui.kit.Fold;
-import dev.reseat.ui.kit.PairPane;
 import dev.reseat.ui.kit.PanelWidgets;
 import dev.reseat.ui.kit.TabStops;
 import dev.reseat.ui.kit.Visibility;
-import dev.reseat.ui.text.CellBadge;
+import dev.reseat.ui.state.RunView;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.NodeFact;
-import dev.reseat.ui.text.RunCount;
-import dev.reseat.ui.text.StatusCounts;
 import java.time.ZoneId;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import javafx.animation.Animation;
 import javafx.animation.KeyFrame;
 import javafx.animation.Timeline;
 import javafx.beans.value.ObservableValue;
+import javafx.css.PseudoClass;
 import javafx.scene.Node;
 import javafx.scene.Parent;
 import javafx.scene.control.Button;
@@ -39,37 +34,42 @@ import javafx.scene.layout.VBox;
 import javafx.util.Duration;
 import org.jspecify.annotations.Nullable;
 
-/// The page of a run: what is true now, what to do, and the evidence. The same while it runs, after its end and from the history.
+/// The page of a run: headline, nodes, what to do, mounts and details. The same while it runs, after its end and from the history.
 final class RunPage extends VBox {
-    private static final int READINGS = 12;
+    /// Limits the mounts and the request IDs under *Details*.
+    private static final int LINES = 12;
+
+    /// Limits the lines of nodes. One more node takes no more room than the line that would count it.
+    private static final int NODES = 6;
+
+    private static final PseudoClass STEADY = PseudoClass.getPseudoClass("steady");
 
     private final ReloadModel model;
     private final OpenedRun opened;
     private final RunActions actions;
     private final ZoneId zone;
-    private final Label big = new Label();
-    private final Label beside = PanelWidgets.label("", "muted");
-    private final NodeLines.CellBar bar = new NodeLines.CellBar();
-    private final VBox progress;
-    private final Label scope = PanelWidgets.muted("");
-    private final CardStack cards = new CardStack("reload-parts", this::focusButton);
+    private final CardView headline = new CardView("reload-verdict");
+    private final Label facts = PanelWidgets.muted("");
+    private final VBox head = PanelWidgets.column("run-head", headline, facts);
     private final NodeLines nodes = new NodeLines(this::choose);
-    private final VBox readings = PanelWidgets.column("reload-part");
-    private final Label record = PanelWidgets.words("", "muted");
-    private final VBox perNode;
-    private final RequestIds ids = new RequestIds(READINGS);
-    private final Fold evidence;
-    private final Label stopWords = PanelWidgets.words("", "muted");
+    private final Label otherNodes = PanelWidgets.muted("");
+    private final VBox progress;
+    private final CardStack cards = new CardStack("run-cards", headline::requestFocus);
+    private final MountList mounts = new MountList("run-mounts");
+    private final CardStack offers = new CardStack("run-cards", headline::requestFocus);
+    private final CardStack folded = new CardStack("reload-parts", headline::requestFocus);
+    private final RequestIds ids = new RequestIds(LINES);
+    private final Fold details;
+    private final ScrollPane scroll;
+    private final Label stopWords = PanelWidgets.muted("");
     private final Button stop = new Button(Messages.text("reload.stop"));
     private final Button unwatch = new Button(Messages.text("reload.unwatch"));
     private final Button check;
     private final ReportMenu report;
     private final Button done;
-    private final Timeline tick = new Timeline(new KeyFrame(Duration.seconds(1), _ -> showTime()));
+    private final Timeline tick = new Timeline(new KeyFrame(Duration.seconds(1), _ -> showFacts()));
     private @Nullable RunSituation now;
     private int chosen = -1;
-    private boolean allDown;
-    private String stopped = "";
 
     /// @param opened the past run that may be shown instead of the current one
     /// @param elsewhere true unless that screen is shown
@@ -82,38 +82,33 @@ final class RunPage extends VBox {
         this.opened = opened;
         this.actions =
                 new RunActions(
-                        this::follow,
-                        this::checkAgain,
-                        host::go,
-                        host::copying,
-                        this::showAllDown,
-                        this::change);
+                        this::follow, this::checkAgain, host::go, host::copying, this::change);
         this.zone = model.clock().getZone();
-        big.setId("reload-count");
-        big.getStyleClass().add("strong");
+        facts.setId("reload-run-scope");
+        Visibility.whileSaying(facts);
+        Visibility.whileSaying(otherNodes);
         progress =
                 PanelWidgets.column(
-                        "reload-part", PanelWidgets.row("reload-counts", big, beside), bar);
+                        "run-nodes",
+                        PanelWidgets.section(Messages.text("reload.nodes")),
+                        nodes,
+                        otherNodes);
         progress.setId("reload-progress");
-        scope.setId("reload-run-scope");
+        mounts.setAccessibleText(Messages.text("run.mounts"));
         Hyperlink results =
                 PanelWidgets.link(
-                        "reload-to-evidence", Messages.text("reload.evidence"), host::showResults);
+                        "reload-to-evidence", Messages.text("run.results"), host::showResults);
         results.visibleProperty().bind(elsewhere);
         results.managedProperty().bind(elsewhere);
-        perNode =
-                PanelWidgets.column(
-                        "reload-parts",
-                        PanelWidgets.column(
-                                "reload-part",
-                                PanelWidgets.section(Messages.text("reload.nodes"), results),
-                                nodes),
-                        readings);
-        evidence =
-                new Fold("run-evidence", PanelWidgets.column("reload-parts", record, perNode, ids));
-        ScrollPane scroll =
+        details =
+                Fold.details(
+                        "run-evidence",
+                        () -> PanelWidgets.column("reload-parts", folded, ids, results));
+        scroll =
                 PanelWidgets.scroll(
-                        PanelWidgets.column("reload-body", cards, progress, scope, evidence));
+                        PanelWidgets.column(
+                                "reload-body", head, progress, cards, mounts, offers, details));
+        scroll.setId("run-page");
         VBox.setVgrow(scroll, Priority.ALWAYS);
         check = PanelWidgets.button("reload-check-again", "", this::checkAgain);
         report =
@@ -140,23 +135,22 @@ final class RunPage extends VBox {
     }
 
     private void asked(String says, Runnable action) {
-        stopped = says;
         stopWords.setText(says);
-        Visibility.show(stopWords, true);
         action.run();
+        show();
     }
 
     void show(RunSituation shown) {
         RunSituation before = now;
+        now = shown;
         if (before == null || !before.view().isSameRun(shown.view())) {
             chosen = -1;
-            allDown = false;
-            stopped = "";
-            evidence.open(shown.running());
-        } else if (shown.view().over() && !before.view().over() && !holdsFocus(evidence)) {
-            evidence.open(false);
+            stopWords.setText("");
+            details.open(false);
+            scroll.setVvalue(0);
+        } else if (shown.view().over() && !before.view().over() && !holdsFocus(details)) {
+            scroll.setVvalue(0);
         }
-        now = shown;
         show();
     }
 
@@ -169,19 +163,25 @@ final class RunPage extends VBox {
         if (shown == null) {
             return;
         }
-        ReloadRun run = shown.run();
-        Visibility.show(progress, shown.running() && !run.plan().mounts().isEmpty());
-        scope.setText(PlanWords.scope(run.plan()));
-        Visibility.show(scope, !run.plan().mounts().isEmpty());
-        big.setText(RunCount.of(run).number());
-        bar.show(StatusCounts.of(run, run.cells().counts()));
-        showTime();
-        Card logs = LogCards.afterRun(shown, model.logsProperty().get(), model::readLogs);
-        cards.show(
-                Stream.concat(RunCards.of(shown, allDown, zone, actions).stream(), Stream.of(logs))
-                        .filter(c -> !c.empty())
-                        .toList());
-        showEvidence(shown);
+        RunCards page = new RunCards(shown, zone, actions);
+        headline.show(page.headline());
+        showFacts();
+        int node = showNodes(shown);
+        Node focused = getScene() == null ? null : getScene().getFocusOwner();
+        cards.show(page.cards());
+        if (focused != null && focused.getScene() == null) {
+            // the button is gone, and the headline says why
+            headline.requestFocus();
+        }
+        offers.show(
+                page.offers(LogCards.afterRun(shown, model.logsProperty().get(), model::readLogs)));
+        mounts.show(RunRows.of(shown));
+        Visibility.show(mounts, !mounts.getItems().isEmpty());
+        details.summary(page.summary());
+        details.fill(() -> {
+            folded.show(page.details(node, LINES));
+            ids.show(shown.view());
+        });
         showButtons(shown, cards.lookup("#" + check.getId()) != null);
         if (shown.running()) {
             tick.play();
@@ -190,67 +190,36 @@ final class RunPage extends VBox {
         }
     }
 
-    private void showTime() {
-        Optional.ofNullable(now)
-                .map(RunSituation::view)
-                .ifPresent(v -> {
-                    String time = NodeFact.seconds(v.elapsed(model.clock().instant()));
-                    beside.setText(RunCount.of(v.run()).words() + " · " + time);
-                });
+    private void showFacts() {
+        if (now != null) {
+            facts.setText(RunCards.facts(now, model.clock().instant()));
+        }
     }
 
-    private void showEvidence(RunSituation shown) {
-        ReloadRun run = shown.run();
-        boolean cells = !run.plan().mounts().isEmpty();
-        evidence.title(Messages.text(cells ? "run.evidence" : "run.evidence.requests"), "");
-        Visibility.show(perNode, cells);
-        record.setText(
-                String.join(
-                        "\n",
-                        RunFacts.verdict(run),
-                        RunFacts.when(shown.view(), zone),
-                        RunFacts.where(run.plan())));
-        Visibility.show(record, !shown.running());
-        if (cells) {
-            int node = chosen >= 0 ? chosen : NodeLines.first(run);
-            nodes.show(
-                    IntStream.range(0, run.plan().nodes().size())
-                            .mapToObj(n ->
-                                    NodeFact.of(
-                                            run, n, shown.view().since(), shown.view().damage()))
-                            .toList(),
-                    node);
-            showReadings(run, node);
+    /// Returns the node whose reports are under *Details*: the selected one, or the one that needs attention most. Negative for
+    /// a run without mounts.
+    private int showNodes(RunSituation shown) {
+        RunView view = shown.view();
+        boolean any = !view.mounts().isEmpty();
+        head.pseudoClassStateChanged(STEADY, any);
+        Visibility.show(progress, any);
+        if (!any) {
+            return -1;
         }
-        ids.show(shown.view());
+        List<NodeFact> all =
+                NodeFact.of(view.run(), view.damage(), view.places().mounts(), shown.known());
+        List<NodeFact> urgent =
+                all.stream().sorted(Comparator.comparingInt(NodeFact::rank)).toList();
+        boolean many = all.size() > NODES + 1;
+        nodes.show(many ? urgent.subList(0, NODES) : all, chosen);
+        otherNodes.setText(many ? NodeFact.count(urgent.subList(NODES, all.size())) : "");
+        return chosen >= 0 ? chosen : urgent.getFirst().number();
     }
 
     private void choose(int node) {
-        chosen = node;
+        chosen = node == chosen && details.isOpen() ? -1 : node;
         show();
-    }
-
-    private void showReadings(ReloadRun run, int node) {
-        String name = run.nodes().get(node).name();
-        List<PlannedMount> mounts = run.plan().mounts();
-        List<Node> lines =
-                PanelWidgets.some(
-                        mounts,
-                        READINGS,
-                        "reload.more",
-                        m -> reading(run, mounts.indexOf(m), node));
-        lines.addFirst(PanelWidgets.section(Messages.text("reload.readings", name)));
-        readings.getChildren().setAll(lines);
-    }
-
-    private static Node reading(ReloadRun run, int mount, int node) {
-        PairPane words =
-                new PairPane(
-                        PanelWidgets.words(run.plan().mounts().get(mount).path().value(), "code"),
-                        PanelWidgets.words(RunFacts.reading(run, mount, node), "muted"));
-        HBox.setHgrow(words, Priority.ALWAYS);
-        Node dot = PanelWidgets.dot(CellBadge.of(run, mount, node).tone());
-        return PanelWidgets.row("reload-line", dot, words);
+        details.open(chosen >= 0);
     }
 
     /// @param offered true if a card already offers to check again
@@ -267,13 +236,12 @@ final class RunPage extends VBox {
         Visibility.show(done, !running);
         boolean last =
                 shown.run().steps().stream().skip(1).noneMatch(StepState.Pending.class::isInstance);
-        boolean ends = last || !stopped.isEmpty();
+        boolean ends = last || !stopWords.getText().isEmpty();
         if (running && ends && holdsFocus(stop)) {
             // otherwise the focus would move on, and Enter would press *Stop checking*
             requestFocus();
         }
         stop.setDisable(ends);
-        stopWords.setText(stopped.isEmpty() && last ? Messages.text("reload.stop.last") : stopped);
         Visibility.show(stopWords, running && !stopWords.getText().isEmpty());
     }
 
@@ -309,10 +277,5 @@ final class RunPage extends VBox {
         if (now != null) {
             model.later().of(now.view(), now.past() ? opened::show : model::showChecked);
         }
-    }
-
-    private void showAllDown() {
-        allDown = true;
-        show();
     }
 }

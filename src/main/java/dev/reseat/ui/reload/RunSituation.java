@@ -1,12 +1,9 @@
 package dev.reseat.ui.reload;
 
-import dev.reseat.reload.NextStep;
 import dev.reseat.reload.ReloadRun;
 import dev.reseat.session.NextSteps;
-import dev.reseat.session.Recommendation;
 import dev.reseat.ui.state.RunView;
 import dev.reseat.vault.Assessment;
-import java.util.List;
 import java.util.Optional;
 
 /// A run and what decides about its page.
@@ -36,14 +33,5 @@ record RunSituation(
     /// Returns true if the user can act on the run from this window.
     boolean open() {
         return view.over() && here;
-    }
-
-    /// Returns true if nothing but a check is offered.
-    boolean checksFirst() {
-        return next.equals(NextSteps.CHECK_FIRST);
-    }
-
-    Recommendation best(List<NextStep> unused) {
-        return checksFirst() ? next.best() : new Recommendation.Nothing();
     }
 }

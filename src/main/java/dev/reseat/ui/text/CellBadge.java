@@ -3,7 +3,10 @@ package dev.reseat.ui.text;
 import dev.reseat.reload.Cell;
 import dev.reseat.reload.CellState;
 import dev.reseat.reload.Expectation;
+import dev.reseat.reload.Plurals;
 import dev.reseat.reload.ReloadRun;
+import java.util.List;
+import java.util.stream.IntStream;
 
 /// Words and reasons for a run's cells. [CellStatus] has their colors. No other class decides them.
 public final class CellBadge {
@@ -22,6 +25,30 @@ public final class CellBadge {
                                 ? Messages.text("reload.cell.same")
                                 : status.word();
         return new BadgeText(word, status.tone(), why(run, cell));
+    }
+
+    /// Says how a mount is on all nodes. If they differ, names the worst state and where it occurs.
+    public static String ofMount(ReloadRun run, int mount) {
+        StatusCounts cells = StatusCounts.ofMount(run, mount);
+        CellStatus worst = cells.together();
+        if (cells.count(worst) == cells.all()) {
+            return worst.word();
+        }
+        if (!worst.begun() || worst == CellStatus.RELOADING) {
+            return cells.good() == 0
+                    ? worst.word()
+                    : Messages.text("run.onNodes", cells.good(), cells.all());
+        }
+        String word = worst == CellStatus.DONE ? Messages.text("run.notShown") : worst.word();
+        List<String> nodes =
+                IntStream.range(0, cells.all())
+                        .filter(n -> CellStatus.of(run, mount, n) == worst)
+                        .mapToObj(n -> run.nodes().get(n).name())
+                        .toList();
+        return Messages.text(
+                "board.stage.on",
+                word,
+                nodes.size() == 1 ? nodes.getFirst() : Plurals.of(nodes.size(), "node"));
     }
 
     private static String why(ReloadRun run, Cell cell) {

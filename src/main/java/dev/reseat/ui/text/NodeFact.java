@@ -1,42 +1,106 @@
 package dev.reseat.ui.text;
 
-import static dev.reseat.ui.text.CellStatus.DONE;
 import static dev.reseat.ui.text.CellStatus.DOWN;
+import static dev.reseat.ui.text.CellStatus.RELOADING;
 
 import dev.reseat.reload.Damage;
+import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadRun;
+import dev.reseat.reload.Unconfirmed;
+import dev.reseat.vault.MountPath;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// State of one node in a run, shared by all screens.
+/// State of one node in a run.
 ///
-/// @param word the worst state among its cells; otherwise how long it took
-/// @param counts its cells by state
-public record NodeFact(String name, String word, Tone tone, StatusCounts counts) {
-    /// Summarizes a node.
+/// @param number its place in the plan
+/// @param word the worst state among its mounts
+/// @param counts its mounts by state, with those that are down although no request named them
+public record NodeFact(int number, String name, String word, Tone tone, StatusCounts counts) {
+    /// Summarizes each node.
     ///
-    /// @param since when the run's first event happened; null if there is none yet
-    public static NodeFact of(ReloadRun run, int node, @Nullable Instant since, Damage damage) {
-        String name = run.nodes().get(node).name();
+    /// @param mounts the place of each mount in the plan
+    /// @param known true if it is known how the mounts are now
+    public static List<NodeFact> of(
+            ReloadRun run, Damage damage, Map<MountPath, Integer> mounts, boolean known) {
+        boolean doubts =
+                run.verdict().isPresent()
+                        && run.checkedAgain().filter(ReloadEvent.CheckedAgain::allWell).isEmpty();
+        List<String> unconfirmed = doubts ? Unconfirmed.nodes(run) : List.of();
+        return IntStream.range(0, run.nodes().size())
+                .mapToObj(n -> {
+                    String name = run.nodes().get(n).name();
+                    StatusCounts counts = counts(run, n, damage, mounts);
+                    CellStatus worst = counts.together();
+                    if (worst == DOWN) {
+                        boolean still = known && damage.at(name) > 0;
+                        int down = still ? damage.at(name) : counts.count(DOWN);
+                        String word = Messages.text(still ? "run.down" : "run.wereDown", down);
+                        return new NodeFact(
+                                n, name, word, still ? DOWN.tone() : Tone.NEUTRAL, counts);
+                    }
+                    if (worst.done() && unconfirmed.contains(name)) {
+                        String word = Messages.text("run.unconfirmed");
+                        return new NodeFact(n, name, word, Tone.ATTENTION, counts);
+                    }
+                    String word =
+                            worst.done() || worst == RELOADING ? worst.word() : counts.words();
+                    return new NodeFact(n, name, word, worst.tone(), counts);
+                })
+                .toList();
+    }
+
+    private static StatusCounts counts(
+            ReloadRun run, int node, Damage damage, Map<MountPath, Integer> mounts) {
         StatusCounts counts = StatusCounts.of(run, run.cells().countsOf(node));
-        CellStatus worst = counts.together();
-        String word = worst.word();
-        if (worst.done()) {
-            String key = worst == DONE ? "reload.node.done" : "reload.node.proved";
-            word = Messages.text(key, time(run, node, since));
-        } else if (!worst.begun() && counts.good() > 0) {
-            word = Messages.text("board.stage.done", counts.good(), counts.all());
+        for (Damage.Place place : damage.places()) {
+            if (place.node().equals(run.nodes().get(node).name())) {
+                counts.add(DOWN, 1);
+                Integer mount = mounts.get(place.mount().path());
+                if (place.part() != Damage.Part.NOT_PLANNED && mount != null) {
+                    counts.add(CellStatus.of(run, mount, node), -1);
+                }
+            }
         }
-        int down = damage.at(name);
-        return down > 0
-                ? new NodeFact(
-                        name,
-                        Messages.text("board.stage.some", down, DOWN.word()),
-                        DOWN.tone(),
-                        counts)
-                : new NodeFact(name, word, worst.tone(), counts);
+        return counts;
+    }
+
+    /// Orders nodes by how much they need attention, the least number first.
+    public int rank() {
+        return switch (counts.together()) {
+            case DOWN, FAILED -> 0;
+            case NOT_SEEN -> 1;
+            case RELOADING -> 2;
+            case WAITING, NOT_TOUCHED, DONE, PROVED -> tone == Tone.ATTENTION ? 1 : 3;
+        };
+    }
+
+    /// Formats `Other nodes: 2 unknown, 42 verified`.
+    public static String count(List<NodeFact> nodes) {
+        Map<String, Integer> counts = new LinkedHashMap<>();
+        nodes.forEach(node -> counts.merge(node.kind(), 1, Integer::sum));
+        return Messages.text(
+                "run.otherNodes",
+                counts.entrySet().stream()
+                        .map(e -> Messages.text("board.stage.some", e.getValue(), e.getKey()))
+                        .collect(Collectors.joining(", ")));
+    }
+
+    /// Returns the state without a number of mounts.
+    private String kind() {
+        return switch (counts.together()) {
+            case DOWN, FAILED -> Messages.text("run.withFailures");
+            case WAITING, NOT_TOUCHED -> Messages.text("run.unfinished");
+            case NOT_SEEN -> CellStatus.NOT_SEEN.word();
+            case RELOADING, DONE, PROVED -> word;
+        };
     }
 
     /// Formats the time from the run's first event to the node's newest evidence; empty without evidence.

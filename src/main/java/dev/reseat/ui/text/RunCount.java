@@ -13,12 +13,10 @@ public record RunCount(int done, int all, String words) {
     public static RunCount of(ReloadRun run) {
         int nodes = run.plan().nodes().size();
         if (nodes == 1 || (run.plan().steps().size() > 1 && !run.plan().choice().nodeByNode())) {
-            String key =
-                    run.cells().counts().done() > 0
-                            ? "reload.count.mounts.done"
-                            : nodes == 1 ? "reload.count.mounts.one" : "reload.count.mounts";
-            return new RunCount(
-                    run.cells().mountsDone(), run.plan().mounts().size(), Messages.text(key));
+            boolean unproved = run.cells().counts().done() > 0;
+            int all = run.plan().mounts().size();
+            String key = unproved ? "reload.count.mounts.done" : "reload.count.mounts";
+            return new RunCount(run.cells().mountsDone(), all, Messages.text(key, all));
         }
         int proved = 0;
         int done = 0;

@@ -62,7 +62,6 @@ class RunCardsTest {
                     () -> done.add("check"),
                     namespace -> done.add("go to " + namespace.label()),
                     this::copying,
-                    () -> done.add("all"),
                     target -> done.add("change " + target));
 
     private Optional<Action> copying(List<String> nodes) {
@@ -107,7 +106,21 @@ class RunCardsTest {
     }
 
     private List<Card> cards(RunSituation now) {
-        return RunCards.of(now, false, ZoneOffset.UTC, recorded);
+        RunCards page = new RunCards(now, ZoneOffset.UTC, recorded);
+        return Stream.of(
+                        List.of(page.headline()),
+                        page.cards(),
+                        page.offers(Card.section("", "")),
+                        new NextStepCards(now, recorded).rest())
+                .flatMap(List::stream)
+                .filter(card -> !card.empty())
+                .toList();
+    }
+
+    private List<String> rows() {
+        return RunRows.of(situation(view(), false, true, true)).stream()
+                .map(r -> r.path() + ": " + r.before() + r.after())
+                .toList();
     }
 
     private static String text(List<Card> cards) {
@@ -164,28 +177,33 @@ class RunCardsTest {
         assertEquals(
                 """
                 5 mounts are down on bao-3
-                bao-3 couldn’t start corp-sso v0.9.2. The other 4 nodes work.
+                4 Mar 2026, 10:00:00
+
+                bao-3 couldn’t start corp-sso v0.9.2.
+                route entry found, but backend is nil
 
                 1. Copy the corp-sso v0.9.2 program to the plugin directory of bao-3.
                 2. Reload 4 mounts on bao-3…
-                1 more is in another namespace. Reload there: team-identity
 
-                Warning: Don’t write to these mounts until they work again. A write can crash bao-3.
+                Go back to v0.9.1…
 
-                DOWN ON bao-3
-                auth/corp/: requested
-                auth/corp-partners/: not in a request yet
-                auth/corp-ci/: not in a request yet
-                auth/partners-old/: not in this plan
-                1 more
-                route entry found, but backend is nil
+                1 more is in another namespace. Reload there:
 
+                Warning: Don’t write to a mount that is down. That can crash bao-3.
                 Warning: auth/corp-partners/ is set to v0.9.2 but doesn’t run it. The next restart or change of the active node starts it.
 
-                NOT RELOADED YET
-                2 of 3 mounts Continue…\
+                OTHER WAYS ON
+                Continue with 2 mounts…\
                 """,
                 text(cards));
+        assertEquals(
+                List.of(
+                        "auth/corp/: down on bao-3",
+                        "auth/corp-partners/: not reloaded · down on bao-3",
+                        "auth/corp-ci/: not reloaded · down on bao-3",
+                        "auth/partners-old/: not in plan · down on bao-3",
+                        "team-identity/auth/corp/: not in plan · down on bao-3"),
+                rows());
         assertEquals(Tone.DANGER, cards.getFirst().tone());
         assertEquals(List.of("Reload 4 mounts on bao-3…"), blue(cards));
     }
@@ -314,7 +332,8 @@ class RunCardsTest {
 
         List<Card> cards = cards();
 
-        assertTrue(cards.getFirst().title().contains("auth/corp/ still runs v0.9.1"), text(cards));
+        assertEquals("1 mount failed", cards.getFirst().title());
+        assertTrue(text(cards).contains("auth/corp/ still runs v0.9.1"), text(cards));
         assertEquals(Tone.NEUTRAL, cards.getFirst().tone(), "nobody lost a service");
         assertTrue(text(cards).contains("1. The program is missing on that node"), text(cards));
         assertTrue(text(cards).contains(words), "the server's own message");
@@ -325,14 +344,14 @@ class RunCardsTest {
     void afterALostAnswerTheMountsAreCheckedFirst() {
         begin(three()).sent(0).answered(0, new Answer.Lost("the connection broke after 12 s"));
         runs.closed();
-        assertTrue(text(cards()).contains("2 mounts not reloaded."), text(cards()));
+        assertEquals(2, rows().stream().filter(r -> r.endsWith(": not reloaded")).count());
         assertEquals(List.of("Check again"), actions(cards()).stream().map(Action::text).toList());
         actions(cards()).stream()
                 .filter(a -> a.kind() == Action.Kind.RECOMMENDED)
                 .forEach(a -> a.run().run());
         assertEquals(List.of("check"), done);
         runs.checkedAgain();
-        assertEquals(List.of("Continue…"), blue(cards()), "one check is enough");
+        assertEquals(List.of("Continue with 2 mounts…"), blue(cards()), "one check is enough");
     }
 
     @Test
@@ -340,8 +359,7 @@ class RunCardsTest {
         begin(three()).sent(0).answered(0, new Answer.Lost("the connection broke"));
         runs.down(runs.run().plan().steps().getFirst().mounts().getFirst(), 3);
         runs.stopped(Cause.BAD_SIGN, "Stopped early: auth/corp/ is down on bao-3.").closed();
-        String said = text(cards());
-        assertTrue(said.contains("auth/corp/: requested"), said);
+        assertEquals("auth/corp/: down on bao-3", rows().getFirst());
     }
 
     @Test
@@ -363,7 +381,11 @@ class RunCardsTest {
         assertEquals(
                 """
                 2 mounts now run v0.9.2 on 5 nodes
-                auth/corp-ci/ responds, but runs the same binary as before, so its restart can’t be checked.\
+                4 Mar 2026, 10:00:00
+
+                auth/corp-ci/ responds, but runs the same binary as before, so its restart can’t be checked.
+
+                Go back to v0.9.1…\
                 """,
                 text(cards()));
         assertEquals(
@@ -460,7 +482,7 @@ class RunCardsTest {
         for (Journal.Stored run : List.of(PastRun.partial(), PastRun.rehearsal())) {
             Journal.Stored open = new Journal.Stored(run.plan(), run.events().subList(0, 1));
             List<Card> cards = cards(situation(past(open), true, false, true));
-            assertTrue(text(cards).startsWith("No verdict yet. Another copy"), text(cards));
+            assertTrue(text(cards).startsWith("No verdict yet\nAnother copy"), text(cards));
         }
     }
 
@@ -480,7 +502,7 @@ class RunCardsTest {
         Verdict verdict = new Verdict(Verdict.Word.PARTIAL, late, "");
         begin(three()).sent(0).then(n -> new ReloadEvent.Closed(n, SampleCluster.READ, verdict, 4));
         String said = text(cards(situation(view(), true, false, false)));
-        assertTrue(said.startsWith("docs/ is late\n\nWarning: Connect to "), said);
+        assertTrue(said.matches("(?s)docs/ is late\n[^\n]*\n\nWarning: Connect to .*"), said);
         runs.checkedAgain();
         String checked = text(cards(situation(view(), true, true, true)));
         assertTrue(checked.contains("When it ended: docs/ is late."), checked);
@@ -504,9 +526,9 @@ class RunCardsTest {
     @Test
     void whileItRunsItSaysWhichRequestIsOutAndWhatIsDown() {
         begin(three()).sent(0);
-        assertEquals("Reloading auth/corp/ on 5 nodes\nRequest 1 of 2", text(cards()));
+        assertEquals("0 of 3 mounts verified\nReloading auth/corp/ on 5 nodes", text(cards()));
         runs.done(0);
-        assertEquals("Checking auth/corp/ on 5 nodes", cards().getFirst().title());
+        assertTrue(text(cards()).endsWith("Checking auth/corp/ on 5 nodes"));
         runs.down(runs.run().plan().steps().getFirst().mounts().getFirst(), 3);
         assertEquals("auth/corp/ is down on bao-3", cards().getFirst().title());
         assertEquals(List.of(), blue(cards()), "nothing can be planned during a reload");

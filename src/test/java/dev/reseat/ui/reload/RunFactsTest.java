@@ -13,6 +13,7 @@ import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.ReloadScope;
+import dev.reseat.ui.state.PlanPlaces;
 import dev.reseat.ui.text.CellBadge;
 import dev.reseat.ui.text.NodeFact;
 import dev.reseat.ui.text.Tone;
@@ -33,6 +34,12 @@ class RunFactsTest {
     private ReloadRun begin(ReloadPlan plan) {
         runs.start(plan, _ -> {});
         return runs.run();
+    }
+
+    private NodeFact node(int number) {
+        ReloadRun run = runs.run();
+        return NodeFact.of(run, Damage.of(run), PlanPlaces.of(run.plan()).mounts(), true)
+                .get(number);
     }
 
     @Test
@@ -62,7 +69,7 @@ class RunFactsTest {
     void aNodeThatIsDownIsSaidToBeDownWhateverElseItsCellsShow() {
         begin(Plans.ofAuths(Pace.TOGETHER, "corp", "corp-partners"));
         runs.sent(0).done(0).seen(0, 4, SampleCluster.CORP_NEW).down(1, 4);
-        NodeFact fact = NodeFact.of(runs.run(), 4, null, Damage.of(runs.run()));
+        NodeFact fact = node(4);
         assertEquals("1 down", fact.word());
         assertEquals(Tone.DANGER, fact.tone());
     }
@@ -76,7 +83,7 @@ class RunFactsTest {
                         SampleCluster.reachable().namespace(), MountPath.secret("billing"));
         runs.alsoDown(new ReloadEvent.DownMount(other, "bao-4", "backend is nil"));
         Damage damage = Damage.of(runs.run());
-        assertEquals("2 down", NodeFact.of(runs.run(), 4, null, damage).word());
+        assertEquals("2 down", node(4).word());
         assertEquals(0, damage.at("bao-3"));
     }
 
@@ -100,7 +107,7 @@ class RunFactsTest {
         runs.stopped(ReloadEvent.Cause.CRASH, "Reseat closed before this reload finished.")
                 .closed();
         assertEquals("unknown", CellBadge.of(runs.run(), 0, 0).word());
-        assertEquals("unknown", NodeFact.of(runs.run(), 0, null, Damage.of(runs.run())).word());
+        assertEquals("unknown", node(0).word());
         assertEquals(
                 "not checked, because the reload stopped early",
                 RunFacts.reading(runs.run(), 0, 0));

@@ -56,13 +56,16 @@ class NodeByNodePicturesTest {
                         "each-confirm",
                         w -> plan(w, "each").parts.reload().review(),
                         "One node at a time, bao-1 first."),
-                small("each-run", w -> middle(begin(w)), "1 / 5"),
+                small("each-run", w -> middle(begin(w)), "1 of 5 nodes"),
                 picture("each-run-board", w -> middle(begin(w.go(Screen.BOARD))), "on bao-2"),
-                small("each-failed", w -> failed(begin(w)), "3 mounts on bao-3, bao-4, bao-0"),
-                picture("each-failed", w -> failed(begin(w)), "Continue…"),
+                small("each-failed", w -> failed(begin(w)), "Not reached: bao-3, bao-4, bao-0"),
+                picture("each-failed", w -> failed(begin(w)), "other way"),
                 picture(
                         "each-failed-board",
-                        w -> failed(begin(w.go(Screen.BOARD))),
-                        "3 mounts on bao-3, bao-4, bao-0"));
+                        w -> {
+                            failed(begin(w.go(Screen.BOARD)));
+                            w.press("#run-evidence");
+                        },
+                        "Continue with 3 mounts on bao-3, bao-4, bao-0"));
     }
 }

@@ -73,11 +73,11 @@ class ReloadJourneyTest {
                 "Results, a reload is running",
                 robot.lookup("#shell-go-evidence").query().getAccessibleText());
         runs.verified();
-        until(() -> robot.text("#reload-count").equals("2 / 2"));
+        until(() -> robot.text("#reload-verdict-title").equals("2 of 2 mounts verified"));
         assertTrue(robot.shows("#reload-progress"));
         runs.closed();
         until(() -> robot.text("#reload-badge").equals("verified"));
-        assertFalse(robot.shows("#reload-progress"), "the count is for the time of the reload");
+        assertTrue(robot.shows("#reload-progress"), "the nodes stay");
         assertFalse(robot.shows("#shell-run-lamp"));
         until(() ->
                 robot.lookup("#reload-events .list-cell").queryAll().stream()
@@ -150,7 +150,7 @@ class ReloadJourneyTest {
         until(() -> robot.shows("#reload-evidence-table"));
         assertFalse(robot.shows("#reload-to-evidence"), "there already");
         robot.interact(() -> shell.go(Screen.BOARD));
-        robot.clickOn("#run-evidence");
+        QuickRobot.fire("#run-evidence");
         until(() -> robot.shows("#reload-to-evidence"));
         assertTrue(stage().startsWith("partial: "), "it stays until it is closed");
         robot.clickOn("#board-stage-done");

@@ -265,7 +265,7 @@ class ReloadPicturesTest {
                 small(
                         "board-run",
                         w -> middle(w.go(Screen.BOARD).begin(THREE).runs),
-                        "1 / 3 mounts verified on all nodes"),
+                        "1 of 3 mounts verified"),
                 board("down", w -> fiveDown(w.begin(THREE).runs), FIVE),
                 board("partial", w -> partial(w.begin(THREE).runs), "auth/corp/ is down on bao-4"));
     }
@@ -288,7 +288,7 @@ class ReloadPicturesTest {
                         "board-300-run",
                         () -> SampleWindow.staging(some).go(Screen.BOARD),
                         w -> run(w.begin(all(some)).runs),
-                        "2 / 325 mounts done"));
+                        "2 of 325 mounts done"));
     }
 
     /// Two steps have ended with the same binary, the third is out and has failed on one node.

@@ -108,13 +108,8 @@ record RunOnBoard(RunView view, RunRows rows, Instant now) {
                         .orElse(0);
         BadgeText cell = CellBadge.of(run(), mount, node);
         String name = run().nodes().get(node).name();
-        int these = cells.count(standing);
         String word =
-                these == nodes
-                        ? cell.word()
-                        : these == 1
-                                ? Messages.text("board.stage.on", cell.word(), name)
-                                : Messages.text("board.stage.onSome", cell.word(), these, nodes);
+                cells.count(standing) == nodes ? cell.word() : CellBadge.ofMount(run(), mount);
         String why = Messages.text("board.stage.why", name, cell.why());
         return new RunBadge(standing, new BadgeText(word, cell.tone(), why + " " + all));
     }

@@ -133,7 +133,7 @@ class RunOnBoardTest {
         assertEquals("v2.0.0 ✓", mount(1).word());
         assertEquals(CableLine.CROSSED, CableLine.of(staged().cell(0, 2).standing()));
         runs.down(0, 1);
-        assertEquals("down on 2 of 3 nodes", mount(0).word());
+        assertEquals("down on 2 nodes", mount(0).word());
         runs.down(0, 0);
         assertEquals("down", mount(0).word());
     }
@@ -156,7 +156,7 @@ class RunOnBoardTest {
         begin(Pace.ONE_BY_ONE, 2);
         runs.sent(0).done(0).seen(0, 0, Plans.NEW);
         runs.stopped(ReloadEvent.Cause.PERSON, "Stopped by you.").closed();
-        assertEquals("unknown on 2 of 3 nodes", mount(0).word());
+        assertEquals("unknown on 2 nodes", mount(0).word());
         assertEquals(Tone.UNKNOWN, mount(0).tone());
         assertEquals("not reloaded", mount(1).word());
         assertTrue(staged().mount(0).standing().begun());

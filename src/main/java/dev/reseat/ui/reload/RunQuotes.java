@@ -1,0 +1,95 @@
+package dev.reseat.ui.reload;
+
+import dev.reseat.reload.ConnectionResults;
+import dev.reseat.reload.NodeLogs;
+import dev.reseat.reload.ReloadRun;
+import dev.reseat.reload.RunTrouble;
+import dev.reseat.reload.Verdict;
+import dev.reseat.ui.kit.Card;
+import dev.reseat.ui.kit.Line;
+import dev.reseat.ui.text.Messages;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Quotes what servers, plugins and logs have said about a run: the cause in sight, and everything under *Details*. Pure.
+final class RunQuotes {
+    private static final int MOST = 6;
+
+    /// Keeps the buttons below the cause in sight.
+    private static final int LONGEST = 200;
+
+    private final ReloadRun run;
+    private final boolean hangs;
+    private final List<String> messages;
+    private final Optional<String> cause;
+
+    RunQuotes(ReloadRun run, RunTrouble trouble, ConnectionResults results) {
+        this.run = run;
+        this.hangs = trouble.hangs();
+        List<String> connections =
+                results.down().stream()
+                        .map(d -> d.result().words())
+                        .filter(w -> !w.isBlank())
+                        .toList();
+        messages =
+                Stream.concat(trouble.messages().stream(), connections.stream())
+                        .distinct()
+                        .toList();
+        cause =
+                Stream.concat(trouble.causes().stream(), connections.stream())
+                        .findFirst()
+                        .or(this::logged);
+    }
+
+    /// Quotes the cause: the server's answer, or else a logged error. Names missing logs unless the run is verified.
+    ///
+    /// @param inferred stands before a message that only follows from the failure; may be empty
+    Line[] cause(String inferred) {
+        String quote = cause.or(() -> messages.stream().findFirst()).orElse("");
+        boolean verified = run.verdict().filter(v -> v.word() == Verdict.Word.VERIFIED).isPresent();
+        return new Line[] {
+            Line.plain(cause.isEmpty() || hangs ? inferred : ""),
+            new Line(Line.Mark.QUOTE, shortened(quote)),
+            Line.muted(verified ? "" : String.join(" ", run.logs().gaps()))
+        };
+    }
+
+    private Optional<String> logged() {
+        return run.logs().events().isEmpty()
+                ? Optional.empty()
+                : run.placedCells()
+                        .map(ReloadRun.Placed::cell)
+                        .filter(c -> c.state().bad() && !c.log().cause().isEmpty())
+                        .map(c -> c.log().cause())
+                        .findFirst();
+    }
+
+    /// Leaves out the middle, because a server puts the cause at the end of its message.
+    private static String shortened(String text) {
+        return text.codePointCount(0, text.length()) <= LONGEST
+                ? text
+                : text.substring(0, text.offsetByCodePoints(0, LONGEST / 4))
+                        + " … "
+                        + text.substring(text.offsetByCodePoints(text.length(), -LONGEST * 3 / 4));
+    }
+
+    List<Card> details() {
+        Card said = Card.section("run-messages", Messages.text("run.messages"));
+        for (String words : messages.stream().limit(MOST).toList()) {
+            said = said.with(new Line(Line.Mark.QUOTE, words));
+        }
+        List<NodeLogs.Quote> quotes = run.logs().quotes();
+        Card logs = Card.section("run-logs", Messages.text("logs.title"));
+        for (NodeLogs.Quote quote : quotes.stream().limit(MOST).toList()) {
+            logs =
+                    logs.with(
+                            Line.plain(quote.who() + ":"), new Line(Line.Mark.QUOTE, quote.text()));
+        }
+        return List.of(said.with(more(messages)), logs.with(more(quotes)));
+    }
+
+    private static Line more(List<?> all) {
+        return Line.muted(all.size() > MOST ? Messages.text("logs.more", all.size() - MOST) : "");
+    }
+}
