@@ -8,8 +8,10 @@ import dev.reseat.release.Program;
 import dev.reseat.release.Release;
 import dev.reseat.release.ReleaseException;
 import dev.reseat.release.VersionForm;
+import dev.reseat.release.VersionSteps;
 import dev.reseat.reload.Plurals;
 import dev.reseat.session.ExitCode;
+import dev.reseat.vault.EntrySource;
 import dev.reseat.vault.MountPath;
 import dev.reseat.vault.PluginBlock;
 import dev.reseat.vault.PluginType;
@@ -32,7 +34,7 @@ import tools.jackson.databind.node.ArrayNode;
 @Command(
         name = "register",
         description =
-                "Add a version of a plugin to the catalog. Copy its program to the servers first.",
+                "Add a version of a plugin to the catalog. Its program must be on the servers first: --dry-run prints the steps.",
         footer = {
             "  reseat register corp-sso_1.2.0_linux_amd64.zip --type auth --name corp-sso",
             "  reseat register sso.zip SHA256SUMS --name sso --version v1.2.0 --env API_KEY"
@@ -80,14 +82,14 @@ final class RegisterCommand extends Subcommand {
             order = 5,
             paramLabel = "NAME",
             description =
-                    "The name of its file in the servers' plugin directory, instead of the proposed one.")
+                    "The name of its file in the servers' plugin directory, instead of the proposed one, or in the image.")
     @Nullable String command;
 
     @Option(
             names = "--image",
             order = 6,
             paramLabel = "IMAGE",
-            description = "The container image that holds it.")
+            description = "The image from which OpenBao downloads a declared plugin.")
     String image = "";
 
     @Option(
@@ -148,17 +150,25 @@ final class RegisterCommand extends Subcommand {
                         image,
                         proposed.inherited());
         describe(found, rules, form, out);
-        check(rules, form);
+        if (!image.isEmpty() && !rules.takesImage()) {
+            throw Failure.usage("--image: this server can’t register a container image.");
+        }
+        VersionSteps steps =
+                new VersionSteps(rules, form, change.connection().kubernetes().isPresent());
+        check(found, steps, out);
         Optional<Declaration> declaration = rules.declaration(form);
         if (declaration.isPresent()) {
             rules.followers(form).ifPresent(out::note);
-            return declare(declaration.get(), found, form, out);
+            return declare(declaration.get(), found, steps, out);
+        }
+        if (call.practice().isEmpty()) {
+            print(steps, out);
         }
         return change.make(
                 form.choice(),
                 form.secrets(),
                 () -> {
-                    save(found, form, out);
+                    save(found, rules, form, out);
                     call.practice()
                             .ifPresent(nodes ->
                                     nodes.copyProgram(
@@ -211,24 +221,41 @@ final class RegisterCommand extends Subcommand {
         }
     }
 
-    private void check(NewVersion rules, VersionForm form) throws Failure {
-        if (form.version().isBlank()) {
+    private void check(Program found, VersionSteps steps, Output out) throws Failure {
+        VersionForm form = steps.form();
+        Optional<String> problem = steps.rules().problem(form, found);
+        if (problem.isEmpty()) {
+            return;
+        }
+        if (steps.rules().byHand(form)) {
+            print(steps, out);
+            save(found, steps.rules(), form, out);
+        } else if (form.version().isBlank()) {
             throw Failure.usage(
                     "The files don’t tell the version. Add --version, such as --version v1.2.0.");
         }
-        if (!image.isEmpty() && !rules.takesImage()) {
-            throw Failure.usage("--image: this server can’t register a container image.");
-        }
-        Optional<String> problem = rules.problem(form);
-        if (problem.isPresent()) {
-            throw Failure.usage(problem.get());
+        // The sentences name fields of the window.
+        throw Failure.usage(
+                problem.get()
+                        + (steps.rules().way() == EntrySource.DECLARED_IMAGE
+                                ? " --image takes the image, and --command the file’s name in it."
+                                : ""));
+    }
+
+    private static void print(VersionSteps steps, Output out) {
+        int number = 1;
+        for (VersionSteps.Step step : steps.list(false)) {
+            out.say(number++ + ". " + step.text());
+            step.quote().lines().forEach(out::say);
         }
     }
 
     private static void describe(Program found, NewVersion rules, VersionForm form, Output out) {
         out.say("Program: " + found.name() + ", " + found.description());
         out.say("sha256: " + found.sha256());
-        out.say("File on the servers: " + form.command());
+        if (!form.command().isEmpty()) {
+            out.say("File on the servers: " + form.command());
+        }
         ArrayNode findings =
                 out.document()
                         .putObject("program")
@@ -249,9 +276,12 @@ final class RegisterCommand extends Subcommand {
         form.inheritance().lines().forEach(out::say);
     }
 
-    private void save(Program found, VersionForm form, Output out) throws Failure {
+    private void save(Program found, NewVersion rules, VersionForm form, Output out)
+            throws Failure {
         if (folder != null && !approval.dryRun) {
-            Path file = folder.resolve(Path.of(form.command().strip()).getFileName());
+            String named =
+                    form.command().isBlank() ? rules.nameToSave(found, form) : form.command();
+            Path file = folder.resolve(Path.of(named.strip()).getFileName());
             try {
                 found.save(file, false);
                 out.say("Saved " + file);
@@ -261,44 +291,23 @@ final class RegisterCommand extends Subcommand {
         }
     }
 
-    /// Prints the block for the servers' configuration, because a request would keep them from becoming active.
-    private int declare(Declaration declaration, Program found, VersionForm form, Output out)
+    /// Prints the steps with the block for the servers' configuration, because a request would keep them from becoming active.
+    private int declare(Declaration declaration, Program found, VersionSteps steps, Output out)
             throws Failure {
-        String label = form.entry().label();
         out.document().put("state", declaration.state().name()).putNull("block");
-        out.say(
-                declaration.usable() ? Tone.GOOD : Tone.WARNING,
-                switch (declaration.state()) {
-                    case MISSING ->
-                            "Nothing was sent, because the servers’ configuration declares this plugin. Add this block on every node, and send each a SIGHUP:";
-                    case DECLARED, LISTED -> label + " is in the catalog already.";
-                    case REGISTERED ->
-                            label
-                                    + " was registered by a request. Don’t declare it too, because no node could become active.";
-                    case OTHER_FILE -> "The catalog has " + label + " with another sha256.";
-                });
+        out.say(declaration.usable() ? Tone.GOOD : Tone.WARNING, declaration.sentences());
         if (declaration.state() == Declaration.State.MISSING) {
-            String block = withoutValues(declaration.block()).text();
-            block.lines().forEach(out::say);
-            out.document().put("block", block);
-            if (!block.equals(declaration.block().text())) {
+            out.say("Nothing was sent, because the servers’ configuration declares this plugin.");
+            print(steps, out);
+            PluginBlock block = declaration.block().withoutValues();
+            out.document().put("block", block.text());
+            if (!block.equals(declaration.block())) {
                 out.note(
                         "Replace each VALUE. Reseat doesn’t print arguments and variables, because they can be secrets.");
             }
-            save(found, form, out);
+            save(found, steps.rules(), steps.form(), out);
         }
         return out.end(
                 "reseat-declaration/1", declaration.usable() ? ExitCode.DONE : ExitCode.ATTENTION);
-    }
-
-    private static PluginBlock withoutValues(PluginBlock block) {
-        return new PluginBlock(
-                block.type(),
-                block.name(),
-                block.build(),
-                block.file(),
-                block.image(),
-                block.arguments().stream().map(_ -> "VALUE").toList(),
-                block.variables().stream().map(v -> v.split("=", 2)[0] + "=VALUE").toList());
     }
 }

@@ -47,11 +47,10 @@ final class ProgramReader {
     }
 
     private static EntrySource source(JsonNode row) {
-        if (!row.path("declarative").asBoolean(false)) {
-            return EntrySource.API;
+        boolean image = row.path("oci").asBoolean(false);
+        if (row.path("declarative").asBoolean(false)) {
+            return image ? EntrySource.DECLARED_IMAGE : EntrySource.DECLARED_FILE;
         }
-        return row.path("oci").asBoolean(false)
-                ? EntrySource.DECLARED_IMAGE
-                : EntrySource.DECLARED_FILE;
+        return image ? EntrySource.REGISTERED_IMAGE : EntrySource.API;
     }
 }

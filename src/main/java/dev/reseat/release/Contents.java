@@ -85,6 +85,7 @@ final class Contents implements ShippedFile.Visitor {
                         name,
                         whole.sha256(),
                         platform,
+                        elf.filter(ElfHeader::dynamic).isPresent(),
                         go.version(),
                         new Program.Source(file, number, kind),
                         ""));

@@ -33,7 +33,7 @@ public record Declaration(PluginBlock block, Plugin sibling, State state) {
             return State.MISSING;
         }
         Optional<EntrySource> source = catalog.source(row.get());
-        if (source.equals(Optional.of(EntrySource.API))) {
+        if (source.filter(s -> !s.declared()).isPresent()) {
             return State.REGISTERED;
         }
         // From OpenBao 2.7, a block needs no checksum.
@@ -42,6 +42,22 @@ public record Declaration(PluginBlock block, Plugin sibling, State state) {
             return State.OTHER_FILE;
         }
         return source.isPresent() ? State.DECLARED : State.LISTED;
+    }
+
+    /// Says what the catalog has under this version, and what follows from that.
+    public String sentences() {
+        return (switch (state) {
+                    case MISSING -> "%s isn’t in the catalog yet.";
+                    case DECLARED -> "%s is declared and in the catalog.";
+                    case LISTED ->
+                            "%s is in the catalog, but Reseat hasn’t read whether it’s declared. If somebody registered it through the API, don’t declare it too.";
+                    case REGISTERED ->
+                            "%s was registered through the API, so don’t declare it: no node would become active after a restart or step-down."
+                                    + " If you’ve added its block, remove that block or the catalog entry now.";
+                    case OTHER_FILE ->
+                            "%s is in the catalog with another sha256. Check its block, or choose another version.";
+                })
+                .formatted(block.name() + " " + block.build().version());
     }
 
     /// Returns true if mounts can move to the version now.

@@ -2,13 +2,16 @@ package dev.reseat.release;
 
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.stream.LongStream;
 
 /// The header of a program for Linux or another Unix, as in elf(5).
 ///
 /// @param system as Go names it
 /// @param runs false for an object file or a core dump
 /// @param leastSize bytes that the whole file must have
-record ElfHeader(String system, String processor, boolean runs, long leastSize) {
+/// @param dynamic true if it names a loader, which links it with the libraries of the system
+record ElfHeader(String system, String processor, boolean runs, long leastSize, boolean dynamic) {
+    private static final int LOADER_SEGMENT = 3;
     private static final int SIZE = 64;
     private static final int EXECUTABLE = 2;
     private static final int POSITION_INDEPENDENT = 3;
@@ -16,7 +19,7 @@ record ElfHeader(String system, String processor, boolean runs, long leastSize) 
     /// @param head the file's first bytes
     static ElfHeader of(byte[] head) {
         if (head.length < SIZE) {
-            return new ElfHeader("", "", true, SIZE);
+            return new ElfHeader("", "", true, SIZE, false);
         }
         boolean wide = head[4] == 2;
         boolean little = head[5] != 2;
@@ -28,7 +31,17 @@ record ElfHeader(String system, String processor, boolean runs, long leastSize) 
                 system(head[7]),
                 processor(bytes.getChar(18), wide, little),
                 type == EXECUTABLE || type == POSITION_INDEPENDENT || type == 0,
-                leastSize(bytes, wide));
+                leastSize(bytes, wide),
+                namesLoader(bytes, wide));
+    }
+
+    private static boolean namesLoader(ByteBuffer bytes, boolean wide) {
+        int counts = wide ? 54 : 42;
+        long segments = word(bytes, wide ? 32 : 28, wide);
+        return LongStream.range(0, bytes.getChar(counts + 2))
+                .map(i -> segments + i * bytes.getChar(counts))
+                .filter(at -> at >= 0 && at <= bytes.limit() - Integer.BYTES)
+                .anyMatch(at -> bytes.getInt((int) at) == LOADER_SEGMENT);
     }
 
     /// Most systems leave this byte 0. Go's build information tells those apart.

@@ -15,18 +15,22 @@ public record Finding(Code code, String text) {
         VERSIONS_DIFFER,
         OTHER_SYSTEM,
         OTHER_PROCESSOR,
+        LINKED_DYNAMICALLY,
+        /// An entry without a version has the name of this file, and another sum.
+        FILE_OF_UNVERSIONED,
         FILE_UNUSED
     }
 
     /// Returns true if it speaks against the program.
     public boolean warns() {
         return switch (code) {
-            case VERSIONS_DIFFER, OTHER_SYSTEM, OTHER_PROCESSOR -> true;
+            case VERSIONS_DIFFER, OTHER_SYSTEM, OTHER_PROCESSOR, FILE_OF_UNVERSIONED -> true;
             case SUM_CONFIRMED,
                     SUM_UNCHECKED,
                     PROGRAM_UNREAD,
                     VERSION_FROM_BUILD,
                     NO_VERSION,
+                    LINKED_DYNAMICALLY,
                     FILE_UNUSED ->
                     false;
         };

@@ -7,7 +7,9 @@ import dev.reseat.vault.Catalog;
 import dev.reseat.vault.Cluster;
 import dev.reseat.vault.EntrySource;
 import dev.reseat.vault.Plugin;
+import dev.reseat.vault.PluginBlock;
 import dev.reseat.vault.PluginType;
+import dev.reseat.vault.ServerTraits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -20,10 +22,13 @@ public record NewVersion(PluginType type, String name, Assessment cluster) {
     /// A registered version and the name of its file.
     private record Old(String version, String file) {}
 
-    /// Returns the way in which the new version gets into the catalog: like the highest declared one, if there is any.
+    /// Returns the way in which the new version gets into the catalog: like the highest declared one, or else like the highest.
     public EntrySource way() {
         return catalog()
-                .flatMap(c -> c.newestDeclared(type, name).flatMap(c::source))
+                .flatMap(c ->
+                        c.newestDeclared(type, name)
+                                .or(() -> c.versions(type, name).stream().findFirst())
+                                .flatMap(c::source))
                 .orElse(EntrySource.API);
     }
 
@@ -60,9 +65,95 @@ public record NewVersion(PluginType type, String name, Assessment cluster) {
         return LatestMounts.following(cluster, type, name, form.listedVersion());
     }
 
-    /// Returns why a form can't get into the catalog, as a sentence. Empty if it can.
+    /// Returns why Reseat can't get a form into the catalog, as sentences. Empty if it can.
     public Optional<String> problem(VersionForm form) {
-        return form.problem(way());
+        if (byHand(form)) {
+            return Optional.of(
+                    form.version().isBlank()
+                            ? "%s has an entry without a version, which Reseat can’t renew. Follow the steps, or give this build a version."
+                                    .formatted(name)
+                            : "%s is downloaded from an image and registered with -oci, which Reseat can’t do. Follow the steps, or give a file of your own another name."
+                                    .formatted(name));
+        }
+        return form.problem(way())
+                .or(() ->
+                        switch (way()) {
+                            case DECLARED_IMAGE -> imageProblem(form);
+                            case DECLARED_FILE -> takenFile(form);
+                            case API, REGISTERED_IMAGE -> Optional.empty();
+                        });
+    }
+
+    /// Also refuses a container image with the sum of the program that the form was filled from.
+    public Optional<String> problem(VersionForm form, Program program) {
+        boolean programsSum =
+                !way().declared()
+                        && !form.image().isBlank()
+                        && program.present()
+                        && program.sha256().equals(form.entry().build().sha256());
+        return programsSum
+                ? Optional.of(
+                        "An entry for a container needs the sha256 of the image, not of the program. Enter that in the window’s New version…, or use vault plugin register -oci_image.")
+                : problem(form);
+    }
+
+    private Optional<String> imageProblem(VersionForm form) {
+        ServerTraits traits = cluster.snapshot().traits();
+        return ImageReference.problem(form.image().strip(), form.listedVersion(), traits)
+                .or(() ->
+                        Optional.of(
+                                        "Enter the file’s name in the image, as binary_name in the blocks of the other versions. It can differ from the name of the download.")
+                                .filter(_ ->
+                                        form.command().isBlank() && !traits.takesFullImages()));
+    }
+
+    /// A registration gets a warning for this in its plan. A block has no plan.
+    private Optional<String> takenFile(VersionForm form) {
+        PluginBlock block = form.block();
+        return catalog().stream()
+                .filter(_ -> entry(form.version()).isEmpty())
+                .flatMap(c -> c.rivals(block.file(), block.build().sha256()).stream())
+                .findFirst()
+                .map(other ->
+                        "%s uses the file %s, so give the new file another name."
+                                .formatted(other.fullName(), block.file()));
+    }
+
+    /// Returns true if only the servers' CLI can register a form: it renews an entry without a version, or needs `-oci`.
+    public boolean byHand(VersionForm form) {
+        boolean unversioned = form.version().isBlank();
+        boolean needed =
+                unversioned
+                        ? !way().declared() && entry("").isPresent() && form.image().isBlank()
+                        : way() == EntrySource.REGISTERED_IMAGE
+                                && form.command().strip().equals(downloadName(form.version()));
+        return needed
+                && (unversioned ? form.problemBesidesVersion(way()) : form.problem(way()))
+                        .isEmpty();
+    }
+
+    /// Returns the name that OpenBao gives to a file that it has downloaded.
+    private String downloadName(String version) {
+        return type.word() + "-" + name + "-" + VersionForm.listed(version);
+    }
+
+    /// Finds the entry that a form overwrites with another build.
+    Optional<Plugin> replaced(VersionForm form) {
+        return entry(form.version())
+                .filter(row -> !row.build().sha256().equals(form.entry().build().sha256()));
+    }
+
+    /// Finds the external entry of a version, or the one without a version for a blank text.
+    private Optional<Plugin> entry(String version) {
+        String listed = VersionForm.listed(version);
+        return catalog()
+                .filter(_ -> version.isBlank() || !listed.isEmpty())
+                .flatMap(c -> c.row(type, name, listed))
+                .filter(row -> !row.builtin());
+    }
+
+    Optional<String> file(Plugin row) {
+        return catalog().flatMap(c -> c.file(row));
     }
 
     /// Returns the declaration that a form describes. Empty if that isn't complete, or if the plugin isn't declared.
@@ -73,14 +164,18 @@ public record NewVersion(PluginType type, String name, Assessment cluster) {
     }
 
     /// Proposes the name of a program's file on the servers. A file that isn't packed keeps its name, because the user may
-    /// have copied it there already, unless another program of the catalog has that name.
+    /// have copied it there already, unless another program of the catalog has that name. Empty for the file in an image,
+    /// whose name the download doesn't tell.
     public String fileName(Program program, String version) {
         String own = FileNames.last(program.name());
         boolean taken =
                 catalog().filter(c -> !c.rivals(own, program.sha256()).isEmpty()).isPresent();
-        return way() == EntrySource.DECLARED_IMAGE || !(program.packed() || taken)
-                ? own
-                : followingName(program, version);
+        return switch (way()) {
+            case DECLARED_IMAGE -> "";
+            case REGISTERED_IMAGE -> downloadName(version);
+            case API, DECLARED_FILE ->
+                    program.packed() || taken ? followingName(program, version) : own;
+        };
     }
 
     /// Proposes the name under which to save a program: the form's, unless that is only the name of the download.
@@ -92,9 +187,13 @@ public record NewVersion(PluginType type, String name, Assessment cluster) {
                 : FileNames.last(entered);
     }
 
-    /// Makes a name like that of the old version's file, or else like the program's own. It always has the version, so that
-    /// the old file stays.
+    /// Makes a name like that of the old version's file, or else like the program's own. It has the version, so that the old
+    /// file stays. Another build of a registered version keeps the name of its entry's file.
     private String followingName(Program program, String version) {
+        Optional<String> registered = entry(version).flatMap(this::file).map(FileNames::last);
+        if (registered.isPresent()) {
+            return registered.get();
+        }
         String listed = VersionForm.listed(version);
         Old model = old().filter(_ -> !listed.isEmpty()).orElse(new Old("", program.name()));
         String following = FileNames.following(model.file(), model.version(), listed);
@@ -119,7 +218,23 @@ public record NewVersion(PluginType type, String name, Assessment cluster) {
                 break;
             }
         }
+        overwritten(program).ifPresent(all::add);
         return all;
+    }
+
+    /// A program that tells a version gets a new entry, which doesn't help the mounts of the file that it has overwritten.
+    private Optional<Finding> overwritten(Program program) {
+        return entry("")
+                .filter(row ->
+                        !program.version().isEmpty() && !way().declared() && !program.packed())
+                .filter(row -> !row.build().sha256().equals(program.sha256()))
+                .flatMap(this::file)
+                .filter(program.name()::equals)
+                .map(file ->
+                        new Finding(
+                                Finding.Code.FILE_OF_UNVERSIONED,
+                                "The entry of %s without a version uses a file of this name. If you’ve overwritten that on the nodes, its mounts can’t start again until they move to a version."
+                                        .formatted(name)));
     }
 
     /// Finds the version in use. If its file is unknown, takes the highest whose file is known.

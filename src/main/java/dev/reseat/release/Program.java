@@ -11,6 +11,7 @@ public final class Program {
     private final String name;
     private final String sha256;
     private final Platform platform;
+    private final boolean dynamic;
     private final String builtVersion;
     private final Source source;
     private final String confirmedBy;
@@ -19,18 +20,21 @@ public final class Program {
     /// @param kind of the program; `TEXT` for a line of a list
     record Source(ShippedFile file, int number, FileKind kind) {}
 
+    /// @param dynamic true if it needs shared libraries
     /// @param builtVersion from Go's build information; may be empty
     /// @param confirmedBy a sentence about the list that has its sum; empty if none has
     Program(
             String name,
             String sha256,
             Platform platform,
+            boolean dynamic,
             String builtVersion,
             Source source,
             String confirmedBy) {
         this.name = name;
         this.sha256 = sha256;
         this.platform = platform;
+        this.dynamic = dynamic;
         this.builtVersion = builtVersion;
         this.source = source;
         this.confirmedBy = confirmedBy;
@@ -38,7 +42,7 @@ public final class Program {
 
     Program confirmed(String file, ChecksumList list) {
         String sentence = "%s matches its sum in %s.".formatted(file, list.name());
-        return new Program(name, sha256, platform, builtVersion, source, sentence);
+        return new Program(name, sha256, platform, dynamic, builtVersion, source, sentence);
     }
 
     Source source() {
@@ -100,6 +104,12 @@ public final class Program {
                             Code.OTHER_SYSTEM,
                             "It’s built for %s, so servers on Linux can’t start it."
                                     .formatted(platform.system())));
+        }
+        if (dynamic) {
+            all.add(
+                    new Finding(
+                            Code.LINKED_DYNAMICALLY,
+                            "It’s linked dynamically, so it starts only where its libraries are. Check it with ldd on a node."));
         }
         if (version().isEmpty()) {
             all.add(

@@ -82,7 +82,9 @@ public final class Release {
         Program.Source source = new Program.Source(file, 0, FileKind.TEXT);
         return list.lines().stream()
                 .filter(line -> line.sha256() && FileNames.mayBeLinuxProgram(line.file()))
-                .map(line -> new Program(line.file(), line.sum(), Platform.UNKNOWN, "", source, ""))
+                .map(line ->
+                        new Program(
+                                line.file(), line.sum(), Platform.UNKNOWN, false, "", source, ""))
                 .toList();
     }
 

@@ -64,20 +64,22 @@ public record VersionForm(
 
     /// Returns why this can't get into the catalog in that way, as a sentence. Empty if it can.
     Optional<String> problem(EntrySource way) {
+        if (!VERSION.matcher(version.strip()).matches()) {
+            return Optional.of("Enter the version as three numbers, such as v1.2.0.");
+        }
+        return version.contains("+builtin")
+                ? Optional.of("Versions with +builtin belong to the server’s own plugins.")
+                : problemBesidesVersion(way);
+    }
+
+    Optional<String> problemBesidesVersion(EntrySource way) {
         boolean download = way == EntrySource.DECLARED_IMAGE;
         Map<String, Boolean> wrong = new LinkedHashMap<>();
         wrong.put(
-                "Enter the version as three numbers, such as v1.2.0.",
-                !VERSION.matcher(version.strip()).matches());
-        wrong.put(
-                "Versions with +builtin belong to the server’s own plugins.",
-                version.contains("+builtin"));
-        wrong.put(
                 "A SHA-256 checksum has 64 hexadecimal digits.",
                 !SUM.matcher(sha256.strip()).matches());
-        wrong.put("Enter the file’s name in the image.", download && command.isBlank());
         wrong.put(
-                "Enter the image, as in the blocks of the other versions.",
+                "Enter the image of the other versions’ blocks, without tag and digest.",
                 download && image.isBlank());
         wrong.put(
                 "Enter the file’s name in the plugin directory.",

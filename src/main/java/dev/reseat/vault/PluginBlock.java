@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 
 /// The `plugin` block that declares a version in OpenBao's configuration.
 ///
-/// @param file name of the program in the plugin directory, or in the image
+/// @param file name of the program in the plugin directory, or in the image; empty if the image names it
 /// @param image empty for a file of the plugin directory
 /// @param variables each as `NAME=value`
 public record PluginBlock(
@@ -30,7 +30,9 @@ public record PluginBlock(
             fields.put("command", quoted(file));
         } else {
             fields.put("image", quoted(image));
-            fields.put("binary_name", quoted(file));
+            if (!file.isEmpty()) {
+                fields.put("binary_name", quoted(file));
+            }
         }
         fields.put("version", quoted(build.version()));
         fields.put("sha256sum", quoted(build.sha256()));
@@ -47,6 +49,18 @@ public record PluginBlock(
                                 "",
                                 "plugin " + quoted(type.word()) + " " + quoted(name) + " {\n",
                                 "}"));
+    }
+
+    /// Returns a copy with `VALUE` in place of each argument and each variable's value.
+    public PluginBlock withoutValues() {
+        return new PluginBlock(
+                type,
+                name,
+                build,
+                file,
+                image,
+                arguments.stream().map(_ -> "VALUE").toList(),
+                variables.stream().map(v -> v.split("=", 2)[0] + "=VALUE").toList());
     }
 
     private static String list(List<String> texts) {

@@ -122,6 +122,11 @@ public record ServerTraits(
         return TraitsTable.tuneRestartsStandbys(product, version);
     }
 
+    /// Returns true if the image of a `plugin` block can have a tag, and names its program itself.
+    public boolean takesFullImages() {
+        return TraitsTable.takesFullImages(product, version);
+    }
+
     /// Returns true if a registration can name a container image.
     public boolean registersImages() {
         return TraitsTable.registersImages(product, version);

@@ -64,6 +64,11 @@ public final class TraitsTable {
                 && !version.atLeast(2, 7, 2);
     }
 
+    /// Observed with OpenBao 2.6.2 and 2.7.2. A hidden version gets the block that all versions accept.
+    static boolean takesFullImages(Product product, ServerVersion version) {
+        return product == Product.OPENBAO && !version.hidden() && version.atLeast(2, 7, 0);
+    }
+
     /// OpenBao takes images only in its configuration.
     static boolean registersImages(Product product, ServerVersion version) {
         return product != Product.OPENBAO && (version.hidden() || version.atLeast(1, 15, 0));

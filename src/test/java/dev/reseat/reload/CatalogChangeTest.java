@@ -153,6 +153,40 @@ class CatalogChangeTest {
     }
 
     @Test
+    void theHighestVersionUnderABuiltinsNameTakesItsNewMounts() {
+        Plugin own =
+                new Plugin(
+                        PluginType.SECRET, "docs", new PluginBuild("v9.0.0+builtin", ""), true, "");
+        assertTrue(
+                says(
+                        plan(entry(NEW), own),
+                        Check.Code.REPLACES_BUILTIN,
+                        "New mounts",
+                        "docs v2.0.0"));
+        assertFalse(
+                says(
+                        plan(entry(OLD), own, Example.row("docs/", "docs", NEW)),
+                        Check.Code.REPLACES_BUILTIN));
+        assertFalse(says(plan(entry(NEW)), Check.Code.REPLACES_BUILTIN));
+    }
+
+    @Test
+    void anotherBuildOfAVersionHasNoWayBackAndSharesNoFileWithItself() {
+        Plugin same = Example.row("docs/", "docs", Example.build(NEW.version(), "beef"));
+        Catalog catalog =
+                new Catalog(List.of(same), List.of())
+                        .with(Map.of(same, "docs-2"), Set.of())
+                        .withSources(Map.of(same, EntrySource.API));
+        ReloadPlan plan =
+                Plans.of(
+                        Example.snapshot(BAO_2_7, List.of(), List.of())
+                                .withCatalog(Example.known(catalog)),
+                        new ReloadChoice(entry(NEW), ReloadScope.LOCAL, Pace.CAREFUL));
+        assertTrue(says(plan, Check.Code.REPLACES_FILE, "no way back"));
+        assertFalse(says(plan, Check.Code.SHARED_FILE));
+    }
+
+    @Test
     void whatARegistrationWouldBreakIsSaidBefore() {
         Plugin same = Example.row("docs/", "docs", Example.build(NEW.version(), "beef"));
         assertTrue(says(plan(entry(NEW), same), Check.Code.REPLACES_FILE));

@@ -10,8 +10,10 @@ import dev.reseat.vault.Assessment;
 import dev.reseat.vault.Catalog;
 import dev.reseat.vault.Mount;
 import dev.reseat.vault.Plugin;
+import dev.reseat.vault.PluginType;
 import dev.reseat.vault.Rights;
 import dev.reseat.vault.ServerTraits;
+import dev.reseat.vault.Versions;
 import java.util.List;
 import java.util.Optional;
 
@@ -102,6 +104,15 @@ record CatalogChangeChecks(Assessment assessment, CheckList found) {
                     "Without a version, this plugin replaces the server’s own "
                             + r.name()
                             + " for all mounts that have no version set.");
+        } else if (catalog().filter(c -> becomesDefault(c, r)).isPresent()) {
+            found.warn(
+                    Risk.HITS_OTHERS,
+                    Code.REPLACES_BUILTIN,
+                    "New %s that name no version will run %s instead of the server’s own %s. To prevent that, register it under another name."
+                            .formatted(
+                                    r.type() == PluginType.DATABASE ? "connections" : "mounts",
+                                    r.label(),
+                                    r.name()));
         }
         same = same.filter(p -> !p.builtin());
         if (catalog().isEmpty()) {
@@ -121,13 +132,16 @@ record CatalogChangeChecks(Assessment assessment, CheckList found) {
                     Risk.NO_WAY_BACK,
                     Code.REPLACES_FILE,
                     r.label()
-                            + " is already registered with another file (sha256 "
+                            + " is already registered with another build (sha256 "
                             + same.get().build().shortSha()
-                            + "…). Its mounts would need a reload, and couldn’t go back. Choose another"
-                            + " version.");
+                            + "…). This replaces it, so there is no way back, and its mounts need a reload."
+                            + " To keep the old build, choose another version.");
         }
         for (Plugin other :
                 catalog().map(c -> c.rivals(r.command(), r.build().sha256())).orElse(List.of())) {
+            if (same.equals(Optional.of(other))) {
+                continue;
+            }
             found.warn(
                     Risk.NO_WAY_BACK,
                     Code.SHARED_FILE,
@@ -139,6 +153,19 @@ record CatalogChangeChecks(Assessment assessment, CheckList found) {
                                     : " too, but with another sha256. Only one of them can start.")
                             + " Give the new file another name.");
         }
+    }
+
+    /// Servers prefer an external entry without a version, then the highest external version, and only then their own plugin.
+    private static boolean becomesDefault(Catalog catalog, ReloadTarget.CatalogEntry entry) {
+        return catalog.builtin(entry.type(), entry.name()).isPresent()
+                && catalog.pin(entry.type(), entry.name()).isEmpty()
+                && catalog.versions(entry.type(), entry.name()).stream()
+                        .map(row -> row.build().version())
+                        .allMatch(other ->
+                                !other.isEmpty()
+                                        && Versions.LOWEST_FIRST.compare(
+                                                        other, entry.build().version())
+                                                < 0);
     }
 
     private void removal(ReloadTarget.CatalogEntry entry) {

@@ -204,9 +204,7 @@ final class StandbyFiles {
     /// Returns true if each node gets the program from an image, so that there is no file to copy.
     private boolean fromImage(Plugin row) {
         Optional<Catalog> catalog = snapshot.catalog().known();
-        return catalog.flatMap(c -> c.source(row))
-                        .filter(EntrySource.DECLARED_IMAGE::equals)
-                        .isPresent()
+        return catalog.flatMap(c -> c.source(row)).filter(EntrySource::downloaded).isPresent()
                 || catalog.flatMap(c -> c.launch(row))
                         .filter(l -> !l.image().isEmpty())
                         .isPresent();

@@ -41,7 +41,7 @@ public final class Unrehearsable {
             return Optional.of(
                     build.label() + " runs in a container, which a rehearsal can’t start");
         }
-        if (source == EntrySource.DECLARED_IMAGE) {
+        if (source.downloaded()) {
             return Optional.of(
                     build.label()
                             + " is downloaded from an image, and the server lets no other entry use that file");

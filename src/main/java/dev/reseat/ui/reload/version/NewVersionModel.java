@@ -3,6 +3,7 @@ package dev.reseat.ui.reload.version;
 import dev.reseat.release.Declaration;
 import dev.reseat.release.NewVersion;
 import dev.reseat.release.VersionForm;
+import dev.reseat.release.VersionSteps;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.plan.Inheritance;
@@ -150,7 +151,19 @@ public final class NewVersionModel {
     }
 
     Optional<String> problem(VersionForm form) {
-        return rules().flatMap(r -> r.problem(form));
+        return rules().flatMap(r ->
+                release.stateProperty().get() instanceof ReleaseModel.State.Taken taken
+                        ? r.problem(form, taken.program())
+                        : r.problem(form));
+    }
+
+    /// Returns the steps for a form. Simulated nodes need none.
+    List<VersionSteps.Step> steps(VersionForm form) {
+        boolean inPods = connection.get().flatMap(Connection::kubernetes).isPresent();
+        return rules().filter(_ -> !inherited.get().awaited() && (way().declared() || !simulated()))
+                .filter(r -> r.byHand(form) || problem(form).isEmpty())
+                .map(r -> new VersionSteps(r, form, inPods).list(true))
+                .orElse(List.of());
     }
 
     Optional<Declaration> declaration(VersionForm form) {
@@ -186,10 +199,6 @@ public final class NewVersionModel {
         return session.get()
                 .filter(_ -> !inherited.get().awaited() && problem(form).isEmpty())
                 .flatMap(on -> shownProperty().get().map(now -> on.draft(now, form.choice())));
-    }
-
-    boolean inPods() {
-        return connection.get().flatMap(Connection::kubernetes).isPresent();
     }
 
     Optional<Connection> connection() {

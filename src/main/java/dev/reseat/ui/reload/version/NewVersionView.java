@@ -342,7 +342,11 @@ public final class NewVersionView extends Overlay {
         // In a low window, the card needs the room.
         Visibility.show(about, !shipped.isVisible() || way.declared() || model.simulated());
         List<Card> all = new ArrayList<>(mistakes(form, step));
-        all.addAll(way.declared() ? showDeclaration(form) : showRegistration(form));
+        Card steps = new StepsCard(model.steps(form)).card();
+        // A warning about a block comes before the block. A plan is about the last step.
+        all.addAll(way.declared() ? showDeclaration(form) : List.of());
+        all.addAll(steps.empty() ? List.of() : List.of(steps));
+        all.addAll(way.declared() ? List.of() : showRegistration(form));
         cards.show(all);
     }
 
@@ -350,7 +354,12 @@ public final class NewVersionView extends Overlay {
         boolean downloads = way == EntrySource.DECLARED_IMAGE;
         String registers = model.simulated() ? "version.about.simulated" : "version.about";
         about.setText(Messages.text(way.declared() ? "version.about.declared" : registers));
-        String label = Messages.text(downloads ? "version.binary" : "version.command");
+        boolean optional =
+                model.rules()
+                        .filter(r -> r.cluster().snapshot().traits().takesFullImages())
+                        .isPresent();
+        String inImage = optional ? "version.binary.optional" : "version.binary";
+        String label = Messages.text(downloads ? inImage : "version.command");
         ((Label) file.getChildren().getFirst()).setText(label);
         command.setAccessibleText(label);
         boolean containers = model.takesImage() && !downloads;
@@ -393,7 +402,7 @@ public final class NewVersionView extends Overlay {
                         .with(new Line(Line.Mark.WARNING, followers));
         return Stream.concat(
                         Stream.of(latest).filter(card -> !card.empty()),
-                        now.map(d -> new DeclarationCard(d, model.inPods()).card()).stream())
+                        now.flatMap(d -> new DeclarationCard(d).card()).stream())
                 .toList();
     }
 

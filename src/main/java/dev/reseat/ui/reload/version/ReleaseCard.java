@@ -90,7 +90,7 @@ record ReleaseCard(ReleaseModel model, NewVersion rules, VersionForm form, Consu
         if (program.present() && rules.way() != EntrySource.DECLARED_IMAGE) {
             String name = rules.nameToSave(program, form);
             card =
-                    card.with(saving(program, taken.saving()))
+                    card.with(saving(taken.saving()))
                             .with(
                                     Action.plain(
                                             "version-save",
@@ -115,10 +115,9 @@ record ReleaseCard(ReleaseModel model, NewVersion rules, VersionForm form, Consu
                 : Line.muted(finding.text());
     }
 
-    private static Line saving(Program program, Saving saving) {
+    private static Line saving(Saving saving) {
         return switch (saving) {
-            case Saving.NotYet _ ->
-                    Line.plain(program.packed() ? Messages.text("version.save.needed") : "");
+            case Saving.NotYet _ -> Line.plain("");
             case Saving.Running _ -> Line.muted(Messages.text("version.save.running"));
             case Saving.Done(var file) ->
                     new Line(Line.Mark.GOOD, Messages.text("version.save.done", file));

@@ -194,11 +194,7 @@ class NewVersionModelTest {
         Plugin same = row("v1.0.0", SUM);
         declared(Map.of(same, EntrySource.API), same);
         assertEquals(Declaration.State.REGISTERED, awaited(form));
-        assertFalse(
-                new DeclarationCard(model.declaration(form).orElseThrow(), false)
-                        .card()
-                        .text()
-                        .contains("sha256sum"));
+        assertEquals(List.of(), model.steps(form));
         Plugin other = row("v1.0.0", "ef".repeat(32));
         declared(Map.of(other, EntrySource.DECLARED_FILE), other);
         assertEquals(Declaration.State.OTHER_FILE, awaited(form));

@@ -1,0 +1,150 @@
+package dev.reseat.release;
+
+import dev.reseat.vault.Plugin;
+import dev.reseat.vault.PluginBlock;
+import dev.reseat.vault.PluginType;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// Lists what the user does to get a new version into the catalog, in an order that leaves every node able to restart. The
+/// window and the command both show this list. Pure.
+///
+/// @param inPods true if the nodes run in Kubernetes
+public record VersionSteps(NewVersion rules, VersionForm form, boolean inPods) {
+    private static final String REPLACE_PODS =
+            "Replace the pods one at a time, standbys first, and go on only when the new pod is unsealed.";
+
+    /// One thing to do.
+    ///
+    /// @param quote a block or command to take as it is; may be empty
+    public record Step(String text, String quote) {
+        Step(String text) {
+            this(text, "");
+        }
+    }
+
+    /// Returns the steps. Empty if the form is incomplete or wrong, or if a declared version is in the catalog already.
+    ///
+    /// @param values false to write `VALUE` for each argument and variable of a block
+    public List<Step> list(boolean values) {
+        if (rules.byHand(form)) {
+            return byHand();
+        } else if (rules.problem(form).isPresent()) {
+            return List.of();
+        }
+        return rules.declaration(form).map(d -> declared(d, values)).orElseGet(this::registered);
+    }
+
+    private List<Step> registered() {
+        Step register = new Step("Register %s.".formatted(form.listedVersion()));
+        return form.image().isBlank()
+                ? withFile(register)
+                : List.of(
+                        new Step(
+                                "Load the image %s on every node.".formatted(form.image().strip())),
+                        register);
+    }
+
+    private List<Step> byHand() {
+        boolean downloaded = !form.version().isBlank();
+        Step register =
+                new Step(
+                        "Run this in the root namespace. Add -args and -env if the plugin needs them, because the entry gets only what you give.",
+                        RegisterLine.of(
+                                form.entry(), downloaded, rules.cluster().snapshot().traits()));
+        return downloaded
+                ? List.of(
+                        new Step(
+                                "Let every node download the image of %s, in the same way as for the other versions."
+                                        .formatted(form.listedVersion())),
+                        register)
+                : withFile(register);
+    }
+
+    private List<Step> withFile(Step register) {
+        Optional<Plugin> replaced = rules.replaced(form);
+        List<Step> all = new ArrayList<>();
+        if (replaced.isPresent() && rules.file(replaced.get()).equals(Optional.of(file()))) {
+            all.add(
+                    new Step(
+                            (inPods
+                                                    ? "Put the program into the pods’ image or init container in place of %s."
+                                                    : "Replace %s in the plugin directory of every node: copy the program there under another name, make it executable, and rename it.")
+                                            .formatted(file())
+                                    + " There is no way back unless you keep the old file. Until the entry is renewed, a node with the new file can’t start the plugin."));
+        } else {
+            all.add(new Step(place()));
+        }
+        if (inPods) {
+            all.add(new Step(REPLACE_PODS));
+        }
+        all.add(register);
+        if (replaced.isPresent()) {
+            all.add(
+                    new Step(
+                            "Reload its %s."
+                                    .formatted(
+                                            form.type() == PluginType.DATABASE
+                                                    ? "connections"
+                                                    : "mounts")));
+        }
+        return all;
+    }
+
+    private String file() {
+        return form.entry().command();
+    }
+
+    private String place() {
+        return (inPods
+                        ? "Put the program into the pods’ image or init container as %s, and keep the old version there. A file that you copy into a pod vanishes with it."
+                        : "Copy the program to the plugin directory of every node as %s, and make it executable.")
+                .formatted(file());
+    }
+
+    private List<Step> declared(Declaration declaration, boolean values) {
+        if (declaration.state() != Declaration.State.MISSING) {
+            return List.of();
+        }
+        PluginBlock block = values ? declaration.block() : declaration.block().withoutValues();
+        boolean file = block.image().isEmpty();
+        Step first =
+                new Step(
+                        file
+                                ? place()
+                                        + " A node that has the block but not the file can’t become active."
+                                : image(block));
+        Step add =
+                new Step(
+                        "%s, and keep the block of %s. A node without the new block removes the version when it becomes active."
+                                .formatted(
+                                        inPods
+                                                ? (file ? "In the same change, add" : "Add")
+                                                        + " this block to the pods’ configuration"
+                                                : "Add this block to the configuration of every node",
+                                        declaration.sibling().build().version()),
+                        block.text());
+        return List.of(first, add, new Step(load(file)));
+    }
+
+    private static String image(PluginBlock block) {
+        return "Check that the image of %s is published, and has this program %s. A server that can’t get it from there exits at its next start."
+                .formatted(
+                        block.build().version(),
+                        block.file().isEmpty()
+                                ? "as its ENTRYPOINT (if not, enter the file’s name in the image)"
+                                : "as " + block.file());
+    }
+
+    private String load(boolean file) {
+        if (inPods) {
+            return REPLACE_PODS
+                    + " SIGHUP isn’t enough, because the Helm chart starts the server from a copy of its configuration.";
+        }
+        return file
+                ? "Send SIGHUP to every node."
+                : "Without plugin_auto_download, run bao plugin init on every node. Send SIGHUP to every node."
+                        + " If a node logs that the download failed, remove the block before any restart.";
+    }
+}

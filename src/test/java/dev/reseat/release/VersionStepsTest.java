@@ -1,0 +1,247 @@
+package dev.reseat.release;
+
+import static dev.reseat.fakes.Example.BAO_2_6;
+import static dev.reseat.fakes.Example.BAO_2_7;
+import static dev.reseat.fakes.Example.VAULT_1_20;
+import static dev.reseat.fakes.Shipped.AMD64;
+import static dev.reseat.fakes.Shipped.elf;
+import static dev.reseat.fakes.Shipped.file;
+import static dev.reseat.fakes.Shipped.goInfo;
+import static dev.reseat.fakes.Shipped.zip;
+import static dev.reseat.vault.EntrySource.API;
+import static dev.reseat.vault.EntrySource.DECLARED_FILE;
+import static dev.reseat.vault.EntrySource.DECLARED_IMAGE;
+import static dev.reseat.vault.EntrySource.REGISTERED_IMAGE;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.reseat.fakes.Example;
+import dev.reseat.fakes.SampleCluster;
+import dev.reseat.vault.Assessment;
+import dev.reseat.vault.Catalog;
+import dev.reseat.vault.EntrySource;
+import dev.reseat.vault.Plugin;
+import dev.reseat.vault.PluginBuild;
+import dev.reseat.vault.PluginType;
+import dev.reseat.vault.ServerTraits;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// The steps for a new version fit its route, and nothing in them is guessed.
+class VersionStepsTest {
+    private static final byte[] PROGRAM = elf(AMD64, "");
+
+    @TempDir private Path folder;
+
+    /// Makes the rules for a plugin with one entry, whose file is `sso`.
+    private static NewVersion after(String version, EntrySource source, ServerTraits traits) {
+        Plugin old =
+                new Plugin(
+                        PluginType.AUTH,
+                        "sso",
+                        new PluginBuild(version, "cd".repeat(32)),
+                        false,
+                        "");
+        Catalog catalog =
+                new Catalog(List.of(old), List.of())
+                        .with(Map.of(old, "sso"), Set.of())
+                        .withSources(Map.of(old, source));
+        return new NewVersion(
+                PluginType.AUTH,
+                "sso",
+                Assessment.of(
+                        SampleCluster.full()
+                                .withTraits(traits)
+                                .withCatalog(Example.known(catalog))));
+    }
+
+    private Program program(String name, byte[] content) throws ReleaseException {
+        return Release.read(List.of(file(name, content).in(folder))).programOf("sso");
+    }
+
+    private VersionForm form(NewVersion rules, String version) throws ReleaseException {
+        return rules.form(
+                program("sso.zip", zip(file("sso_linux", PROGRAM))), version, Optional.empty());
+    }
+
+    private static VersionForm with(VersionForm form, String command, String image) {
+        return new VersionForm(
+                form.type(),
+                form.name(),
+                form.version(),
+                form.sha256(),
+                command,
+                "",
+                "KEY=s3cret",
+                image,
+                Optional.empty());
+    }
+
+    private static String steps(NewVersion rules, VersionForm form, boolean inPods) {
+        return new VersionSteps(rules, form, inPods)
+                .list(false).stream()
+                        .map(step -> step.text() + " " + step.quote())
+                        .collect(Collectors.joining(" "));
+    }
+
+    private static void assertInOrder(String text, String... parts) {
+        int at = 0;
+        for (String part : parts) {
+            at = text.indexOf(part, at);
+            assertTrue(at >= 0, () -> part + " in its place in: " + text);
+        }
+    }
+
+    @Test
+    void theFileComesBeforeItsBlock() throws ReleaseException {
+        NewVersion rules = after("v1.0.0", DECLARED_FILE, BAO_2_7);
+        VersionForm form = with(form(rules, "1.1.0"), "sso_v1.1.0", "");
+        assertInOrder(
+                steps(rules, form, false),
+                "Copy",
+                "sso_v1.1.0",
+                "plugin \"auth\"",
+                "KEY=VALUE",
+                "Send SIGHUP");
+
+        String inPods = steps(rules, form, true);
+        assertInOrder(
+                inPods,
+                "image or init container",
+                "same change",
+                "plugin \"auth\"",
+                "standbys first");
+        assertFalse(inPods.contains("Send SIGHUP") || inPods.contains("Copy"), inPods);
+    }
+
+    @Test
+    void aBlockNeverTakesTheFileOfAnotherVersion() throws ReleaseException {
+        NewVersion rules = after("v1.0.0", DECLARED_FILE, BAO_2_7);
+        VersionForm form = with(form(rules, "1.1.0"), "sso", "");
+        assertInOrder(rules.problem(form).orElseThrow(), "sso v1.0.0", "another name");
+        assertEquals("", steps(rules, form, false));
+    }
+
+    @Test
+    void podsGetTheProgramFromTheirImageBeforeItIsRegistered() throws ReleaseException {
+        NewVersion rules = after("v1.0.0", API, VAULT_1_20);
+        VersionForm form = form(rules, "1.1.0");
+        assertInOrder(
+                steps(rules, form, true),
+                "image or init container",
+                "keep the old",
+                "standbys first",
+                "Register");
+        assertInOrder(steps(rules, form, false), "every node as sso_v1.1.0", "Register");
+    }
+
+    @Test
+    void theNameInAnImageIsLeftOutOrAskedFor() throws ReleaseException {
+        NewVersion from27 = after("v1.0.0", DECLARED_IMAGE, BAO_2_7);
+        VersionForm proposed = form(from27, "1.1.0");
+        VersionForm form = with(proposed, proposed.command(), "ghcr.io/corp/sso");
+        assertFalse(from27.declaration(form).orElseThrow().block().text().contains("binary_name"));
+
+        NewVersion before = after("v1.0.0", DECLARED_IMAGE, BAO_2_6);
+        assertEquals("", form(before, "1.1.0").command());
+        assertInOrder(before.problem(form).orElseThrow(), "binary_name");
+        assertInOrder(
+                steps(before, with(form, "inside", form.image()), false),
+                "binary_name = \"inside\"");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "corp/sso, true, true",
+        "localhost:5000/corp/sso, true, true",
+        "corp/sso:v1.1.0, true, false",
+        "localhost:5000/sso:1.1.0, true, false",
+        "corp/sso:v1.0.0, false, false",
+        "corp/sso:v1.1.0-rc1, false, false",
+        "corp/sso:latest, false, false",
+        "corp/sso:v1.1.0@sha256:abcd, false, false",
+        "corp/sso@sha256:abcd, false, false",
+        "https://ghcr.io/corp/sso, false, false",
+    })
+    void anImageThatMayBeOfAnotherVersionIsRefused(String image, boolean from27, boolean before)
+            throws ReleaseException {
+        NewVersion rules = after("v1.0.0", DECLARED_IMAGE, BAO_2_7);
+        VersionForm form = with(form(rules, "1.1.0"), "sso", image);
+        assertEquals(from27, rules.declaration(form).isPresent());
+        assertEquals(
+                before, after("v1.0.0", DECLARED_IMAGE, BAO_2_6).declaration(form).isPresent());
+    }
+
+    @Test
+    void anotherBuildOfAVersionKeepsTheFileOfItsEntry() throws ReleaseException {
+        NewVersion rules = after("v1.0.0", API, VAULT_1_20);
+        assertEquals("sso", rules.fileName(program("sso", PROGRAM), "1.0.0"));
+        assertInOrder(
+                steps(rules, form(rules, "1.0.0"), false),
+                "Replace sso ",
+                "no way back",
+                "Register",
+                "Reload");
+    }
+
+    @Test
+    void anEntryWithoutAVersionIsRenewedByTheServersCommand() throws ReleaseException {
+        NewVersion rules = after("", API, VAULT_1_20);
+        VersionForm form = form(rules, "");
+        assertTrue(rules.problem(form).isPresent());
+        assertInOrder(
+                steps(rules, form, false),
+                "no way back",
+                "vault plugin register -sha256=" + form.sha256() + " -command=sso auth sso",
+                "Reload");
+        assertEquals("", steps(after("v1.0.0", API, VAULT_1_20), form, false));
+
+        Program tagged = program("sso", elf(AMD64, goInfo("mod\texample.com/p\tv1.1.0\t")));
+        assertEquals(Finding.Code.FILE_OF_UNVERSIONED, rules.findings(tagged).getLast().code());
+    }
+
+    @Test
+    void aDownloadedFileIsRegisteredByTheServersCommand() throws ReleaseException {
+        NewVersion rules = after("v1.0.0", REGISTERED_IMAGE, BAO_2_7);
+        VersionForm form = form(rules, "1.1.0");
+        assertTrue(rules.problem(form).isPresent());
+        assertInOrder(
+                steps(rules, form, false),
+                "bao plugin register -oci",
+                "-command=auth-sso-v1.1.0 -version=v1.1.0 auth sso");
+        assertEquals(Optional.empty(), rules.problem(with(form, "own-file", "")));
+    }
+
+    @Test
+    void aContainerIsNotRegisteredWithTheSumOfItsProgram() throws ReleaseException {
+        NewVersion rules = after("v1.0.0", API, VAULT_1_20);
+        VersionForm form = with(form(rules, "1.1.0"), "", "corp/sso");
+        assertInOrder(
+                rules.problem(form, program("sso", PROGRAM)).orElseThrow(), "sha256 of the image");
+        assertEquals(Optional.empty(), rules.problem(form, program("other", elf(AMD64, "other"))));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, true", "1, false", "2, false"})
+    void onlyAProgramWithALoaderIsLinkedDynamically(int segment, boolean dynamic)
+            throws ReleaseException {
+        ByteBuffer elf =
+                ByteBuffer.wrap(elf(AMD64, "\0".repeat(112))).order(ByteOrder.LITTLE_ENDIAN);
+        elf.putLong(32, 64).putChar(54, (char) 56).putChar(56, (char) 2).putInt(120, segment);
+        assertEquals(
+                dynamic,
+                program("sso", elf.array()).findings().stream()
+                        .anyMatch(f -> f.code() == Finding.Code.LINKED_DYNAMICALLY));
+    }
+}
