@@ -49,10 +49,17 @@ public final class RaftCluster implements AutoCloseable {
         return start(name, binary, "", Layout.RELAYED);
     }
 
+    /// Starts a cluster whose raft passes no relay, so that a pause of this process can't cause an election.
+    public static RaftCluster relayedForClients(String name, ServerBinary binary) {
+        return start(name, binary, "", Layout.API_RELAYED);
+    }
+
     /// The way by which clients reach the nodes. A test's own requests always go to a plain listener.
     enum Layout {
         DIRECT,
         RELAYED,
+        /// Only clients pass relays.
+        API_RELAYED,
         /// Pods with TLS that announce closed ports.
         PODS,
         /// Pods without TLS, behind relays, that announce closed ports.
@@ -61,7 +68,7 @@ public final class RaftCluster implements AutoCloseable {
         MACHINES;
 
         boolean relayed() {
-            return this == RELAYED || this == RELAYED_PODS;
+            return this == RELAYED || this == API_RELAYED || this == RELAYED_PODS;
         }
 
         boolean tls() {
@@ -107,7 +114,7 @@ public final class RaftCluster implements AutoCloseable {
         URI announced =
                 URI.create(
                         switch (layout) {
-                            case DIRECT, RELAYED -> "http://127.0.0.1:" + entry;
+                            case DIRECT, RELAYED, API_RELAYED -> "http://127.0.0.1:" + entry;
                             case PODS -> "https://127.0.0.1:" + LoopbackPorts.one();
                             case RELAYED_PODS -> "http://127.0.0.1:" + LoopbackPorts.one();
                             case MACHINES ->
@@ -127,9 +134,10 @@ public final class RaftCluster implements AutoCloseable {
                         index,
                         ports,
                         announced,
-                        raftPort,
+                        layout == Layout.API_RELAYED ? clusterPort : raftPort,
                         listener + extra);
-        boolean here = layout == Layout.DIRECT || layout == Layout.RELAYED;
+        boolean here =
+                layout == Layout.DIRECT || layout == Layout.RELAYED || layout == Layout.API_RELAYED;
         if (!here) {
             // The charts leave this header off. The one with the raft ID stays, because the tests'
             // own requests need it.
