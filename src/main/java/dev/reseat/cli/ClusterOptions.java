@@ -104,25 +104,34 @@ final class ClusterOptions {
 
     /// Returns the environment with the options in place of their variables.
     Map<String, String> over(Map<String, String> environment) throws Failure {
-        Sourced<String> set = EnvironmentOffer.address(environment);
-        if (address != null
-                && set != null
-                && !NodeAddress.typed(address).equals(NodeAddress.typed(set.value()))) {
-            throw Failure.usage(
-                    "--address is %s, but %s is %s, and your token goes only there. Set that variable and the token for the server that you mean."
-                            .formatted(
-                                    NodeAddress.typed(address),
-                                    set.from(),
-                                    NodeAddress.typed(set.value())));
-        }
         Map<String, String> all = new HashMap<>(environment);
-        if (address != null && set == null) {
-            all.put("BAO_ADDR", address);
+        if (address != null) {
+            aim(all, NodeAddress.typed(address));
         }
         if (serverNamespace != null) {
             all.put("BAO_NAMESPACE", serverNamespace);
         }
         return all;
+    }
+
+    /// Keeps the spelling of a variable that names the server, because token helpers store tokens by it.
+    private static void aim(Map<String, String> environment, NodeAddress wanted) throws Failure {
+        Sourced<String> set = EnvironmentOffer.address(environment);
+        if (set == null) {
+            environment.put("BAO_ADDR", wanted.value());
+        } else if (!names(set, wanted)) {
+            // An agent goes before the server's variable, but may lead anywhere.
+            environment.put("BAO_AGENT_ADDR", "");
+            if (!names(EnvironmentOffer.address(environment), wanted)) {
+                throw Failure.usage(
+                        "--address is %s, but %s is %s, and your token goes only there. Set that variable and the token for the server that you mean."
+                                .formatted(wanted, set.from(), NodeAddress.typed(set.value())));
+            }
+        }
+    }
+
+    private static boolean names(@Nullable Sourced<String> variable, NodeAddress server) {
+        return variable != null && NodeAddress.typed(variable.value()).sameAs(server);
     }
 
     void check() throws Failure {

@@ -39,6 +39,21 @@ public record NodeAddress(String value) {
         }
     }
 
+    /// Returns true for two spellings of one address: scheme and host have no case, and the scheme's own port is optional.
+    public boolean sameAs(NodeAddress other) {
+        return normalized().equals(other.normalized());
+    }
+
+    private String normalized() {
+        int path = (value + "/").indexOf('/', value.indexOf("://") + "://".length());
+        if (path < 0) {
+            return value;
+        }
+        String origin = value.substring(0, path).toLowerCase(Locale.ROOT);
+        return origin.replaceFirst(origin.startsWith("https:") ? ":443$" : ":80$", "")
+                + value.substring(path);
+    }
+
     /// The host as people write it, with umlauts instead of their encoding.
     public String shownHost() {
         return IDN.toUnicode(host());

@@ -167,6 +167,36 @@ class CommandTargetTest {
     }
 
     @Test
+    void theAddressMayBeSpelledOtherwiseThanItsVariable() {
+        try (PracticeCluster cluster = CommandUser.oneNode("one", List.of("a/"))) {
+            int port = cluster.activeAddress().getPort();
+            CommandUser user =
+                    new CommandUser(folder).at("http://localhost:" + port, cluster.token());
+
+            user.run("status --address HTTP://LocalHost:" + port).ends(0);
+            user.json("status --address https://localhost:" + port).refused(2, "USAGE");
+            user.json("status --address http://localhost:" + port + "/gate").refused(2, "USAGE");
+        }
+    }
+
+    @Test
+    void theAddressOfTheServerBypassesAnAgent() {
+        try (PracticeCluster cluster = CommandUser.oneNode("server", List.of("a/"));
+                PracticeCluster agent = CommandUser.oneNode("agent", List.of("b/"))) {
+            CommandUser user = new CommandUser(folder).at(cluster);
+            user.environment.put("VAULT_AGENT_ADDR", agent.activeAddress().toString());
+
+            Result status = user.json("status --address " + cluster.activeAddress()).ends(0);
+            assertEquals(cluster.activeAddress().toString(), status.text("/connection/address"));
+
+            user.environment.remove("VAULT_ADDR");
+            user.json("status --address " + cluster.activeAddress())
+                    .refused(2, "USAGE")
+                    .says("VAULT_AGENT_ADDR");
+        }
+    }
+
+    @Test
     void historyShowsTheNamespaceAndARunIsFollowedOnlyThere() {
         try (PracticeCluster cluster =
                 PracticeCluster.start(Flavour.OPENBAO_2_7_2, BadDay.TOKEN_DENIED)) {
