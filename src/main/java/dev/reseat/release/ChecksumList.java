@@ -41,9 +41,18 @@ final class ChecksumList {
     private static final Pattern USUAL_NAME =
             Pattern.compile("(?i)sha-?(?:256|512)|sha\\d*sum|checksum");
 
-    private static final Pattern NAME =
+    private static final String WORD =
+            "(?:sha-?\\d+|md5|b[23]|blake\\w*|sums?|hash(?:es)?|digests?)(?:sums?)?";
+
+    /// In the middle of a name, such a word is rather part of the plugin's: `secrets-b2_1.0.sbom.json`.
+    private static final Pattern UNUSUAL_NAME =
             Pattern.compile(
-                    "(?i)sha\\d*sum|checksum|(?<![a-z])(?:sha-?\\d+|md5|b[23]|blake\\w*|sums?|hash(?:es)?|digests?)(?:sums?)?(?![a-z\\d])");
+                    "(?i)^" + WORD + "(?![a-z\\d])|(?<![a-z])" + WORD + "(?:\\.[a-z]+)?$");
+
+    /// Manuals, bills of materials and configurations mention sums without being lists.
+    private static final Pattern DOCUMENT =
+            Pattern.compile(
+                    "(?i)^(?:readme|changelog)|\\.(?:md|rst|adoc|spdx|sbom|ya?ml|toml|hcl|tf|rb)$");
 
     /// These algorithms have sums of the same lengths.
     private static final Pattern OTHER_ALGORITHM =
@@ -126,11 +135,15 @@ final class ChecksumList {
 
     /// Returns true if a file is named like a list.
     static boolean named(Path file) {
-        return NAME.matcher(FileNames.of(file)).find();
+        String name = FileNames.of(file);
+        return USUAL_NAME.matcher(name).find() || UNUSUAL_NAME.matcher(name).find();
     }
 
-    /// Returns true if a text has a checksum of any algorithm in any form, or can't be read.
+    /// Returns true if a text has a checksum of any algorithm in any form, or can't be read. A document doesn't count.
     static boolean mayHoldSums(Path text) {
+        if (DOCUMENT.matcher(FileNames.of(text)).find()) {
+            return false;
+        }
         try (InputStream in = TextFile.open(text)) {
             return ANY_SUM.matcher(TextFile.decode(in.readNBytes(LARGEST))).find();
         } catch (IOException _) {

@@ -224,6 +224,8 @@ class ReleaseTest {
         "a.txt, 'MD5 (a.zip) = %s', 32",
         "a.zip.md5, 'x%s', 0",
         "a.zip.sha512, '%s', 0",
+        "hashes.json, '{\"a.zip\": \"%s\"}', 64",
+        "checksums.md, '| a.zip | %s |', 64",
         "B2SUMS, '%s  corp-sso', 128",
         "checksums.json, '{\"a.zip\": \"%s\"}', 64",
     })
@@ -242,6 +244,21 @@ class ReleaseTest {
                         file("corp-sso.sbom.json", "{\"sha256\": \"" + OTHER_SUM + "\"}"),
                         file("checksums.txt.sigstore.json", "{}"));
         assertEquals(4, release.unused().size());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "README.md, 'vault plugin register -sha256=%s auth corp-sso'",
+        "corp-sso.spdx, 'PackageChecksum: SHA256: %s'",
+        "values.yaml, 'image: corp-sso@sha256:%s'",
+        "plugin.hcl, 'sha256sum = \"%s\"'",
+        "vault-plugin-secrets-b2_1.2.0.sbom.json, '{\"sha256\": \"%s\"}'",
+        "vault-plugin-auth-digest_1.2.0_manifest.json, '{}'",
+    })
+    void aDocumentOfTheReleaseIsNoChecksumList(String name, String form) throws Exception {
+        Item document = file(name, String.format(Locale.ROOT, form, OTHER_SUM));
+        Release release = read(ARCHIVE, file("SHA256SUMS", ARCHIVE.line()), document);
+        assertEquals(1, release.unused().size());
     }
 
     @Test
