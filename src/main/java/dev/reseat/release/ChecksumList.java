@@ -46,8 +46,7 @@ final class ChecksumList {
 
     /// In the middle of a name, such a word is rather part of the plugin's: `secrets-b2_1.0.sbom.json`.
     private static final Pattern UNUSUAL_NAME =
-            Pattern.compile(
-                    "(?i)^" + WORD + "(?![a-z\\d])|(?<![a-z])" + WORD + "(?:\\.[a-z]+)?$");
+            Pattern.compile("(?i)^" + WORD + "(?![a-z\\d])|(?<![a-z])" + WORD + "(?:\\.[a-z]+)?$");
 
     /// Manuals, bills of materials and configurations mention sums without being lists.
     private static final Pattern DOCUMENT =

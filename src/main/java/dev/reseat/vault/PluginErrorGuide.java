@@ -256,7 +256,7 @@ public final class PluginErrorGuide {
                     new Known(
                             "cannot write to storage during setup",
                             "The plugin was down when this node became active, so it can’t save anything now.",
-                            "Let another node lead: {cli} operator step-down."),
+                            "Let another node lead: step the active one down."),
                     // seen on OpenBao 2.7.2
                     new Known(
                             "backend is nil",

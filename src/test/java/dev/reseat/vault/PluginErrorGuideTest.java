@@ -103,11 +103,18 @@ class PluginErrorGuideTest {
 
     @Test
     void commandsAreThoseOfTheServer() {
-        String words = "cannot write to storage during setup";
+        String words = "plugin not found in the catalog";
         for (Product product : Product.values()) {
             String cure = PluginErrorGuide.explain(words, product).orElseThrow().cure();
-            assertTrue(cure.endsWith(product.program() + " operator step-down."), cure);
+            assertTrue(cure.contains(product.program() + " plugin register"), cure);
         }
+    }
+
+    @Test
+    void aStepDownIsNoCommandThatWouldHitTheClusterOfTheShell() {
+        String words = "cannot write to storage during setup";
+        String cure = PluginErrorGuide.explain(words, Product.OPENBAO).orElseThrow().cure();
+        assertTrue(cure.startsWith("Let another node lead") && !cure.contains("operator"), cure);
     }
 
     @Test
