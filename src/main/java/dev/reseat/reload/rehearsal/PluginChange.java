@@ -88,7 +88,7 @@ public record PluginChange(PluginType type, String plugin, PluginBuild from, Plu
         return type == other.type && plugin.equals(other.plugin) && to.equals(other.to);
     }
 
-    String fullName() {
+    public String fullName() {
         return plugin + " " + to.label();
     }
 

@@ -9,6 +9,7 @@ import dev.reseat.ui.kit.FittedScroll;
 import dev.reseat.ui.kit.Overlay;
 import dev.reseat.ui.kit.PanelWidgets;
 import dev.reseat.ui.text.Messages;
+import java.util.List;
 import java.util.Optional;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -61,13 +62,14 @@ public final class ConfirmRehearsalView extends Overlay {
     }
 
     private void show(ReloadPlan plan) {
-        String what = RehearsalCards.versions(PluginChange.of(plan));
+        List<PluginChange> changes = PluginChange.of(plan);
+        String what = RehearsalCards.versions(changes);
+        String names = Plurals.some(changes.stream().map(PluginChange::fullName).toList());
         Optional<Connection> connection = model.connectionProperty().get();
-        title.setText(Messages.text("reload.rehearse.confirm.title", what));
+        title.setText(Messages.text("reload.rehearse.confirm.title", names));
         about.setText(Messages.text("reload.rehearse.about", what));
         connection.ifPresent(c -> environment.show(c.environment()));
         place.show(plan, connection);
-        place.fact("reload.confirm.plugins", Plurals.some(PlanWords.plugins(plan)));
         name.askFor(connection);
         name.input().clear();
         allow();

@@ -30,18 +30,11 @@ public final class PlanCards {
     ///
     /// @param said notes that the dialog shows elsewhere
     public static List<Card> all(ReloadPlan plan, List<Check> said) {
-        List<Check> warnings =
-                plan.checks().stream().filter(c -> c.level() == Check.Level.WARNING).toList();
-        List<Check> rest =
-                plan.checks().stream()
-                        .filter(c ->
-                                !warnings.contains(c) && !said.contains(c) && c.command().isEmpty())
-                        .toList();
-        return Stream.of(
-                        stops(plan).stream(),
-                        risks("reload-risks", plan, warnings).stream(),
-                        Stream.of(checks("", rest)))
-                .flatMap(cards -> cards)
+        // The plan that starts the version names what nodes need for it.
+        List<Check> later =
+                plan.lasting().stream().filter(c -> c.level() == Check.Level.NOTE).toList();
+        return Stream.of(stops(plan), risks(plan, later), Optional.of(passed(plan, said)))
+                .flatMap(Optional::stream)
                 .filter(c -> !c.empty())
                 .toList();
     }
@@ -92,16 +85,14 @@ public final class PlanCards {
     ///
     /// @param said checks that another card shows
     static Optional<Card> risks(ReloadPlan plan, List<Check> said) {
-        return risks("reload-risks", plan, risky(plan, said));
+        return risks("reload-risks", plan, said);
     }
 
-    static List<Check> risky(ReloadPlan plan, List<Check> said) {
-        return plan.checks().stream()
-                .filter(c -> c.risk() && !c.alarming() && !said.contains(c))
-                .toList();
-    }
-
-    private static Optional<Card> risks(String id, ReloadPlan plan, List<Check> risks) {
+    private static Optional<Card> risks(String id, ReloadPlan plan, List<Check> said) {
+        List<Check> risks =
+                plan.checks().stream()
+                        .filter(c -> c.risk() && !c.alarming() && !said.contains(c))
+                        .toList();
         return risks.isEmpty() || plan.steps().isEmpty()
                 ? Optional.empty()
                 : Optional.of(Card.framed(id, Tone.ATTENTION, "").with(warnings(id, risks)));
@@ -124,23 +115,19 @@ public final class PlanCards {
     ///
     /// @param said checks that another card shows
     static Card passed(ReloadPlan plan, List<Check> said) {
-        return checks(
-                Messages.text("reload.checks"),
-                plan.checks().stream().filter(c -> !c.risk() && !said.contains(c)).toList());
-    }
-
-    private static Card checks(String title, List<Check> checks) {
-        Stream<Line> passed =
-                checks.stream()
-                        .filter(c -> c.level() == Check.Level.PASS)
-                        .map(c -> new Line(Line.Mark.GOOD, c.text()));
-        Stream<Line> notes =
-                checks.stream()
+        Map<Boolean, List<Check>> good =
+                plan.checks().stream()
                         .filter(c ->
-                                c.level() == Check.Level.NOTE || c.level() == Check.Level.WARNING)
-                        .map(c -> Line.muted(c.text()));
-        return Card.section("reload-passed", title)
-                .with(Stream.concat(passed, notes).toArray(Line[]::new));
+                                !c.risk() && c.level() != Check.Level.STOP && !said.contains(c))
+                        .collect(Collectors.partitioningBy(c -> c.level() == Check.Level.PASS));
+        Stream<Line> lines =
+                Stream.concat(
+                        good.getOrDefault(true, List.of()).stream()
+                                .map(c -> new Line(Line.Mark.GOOD, c.text())),
+                        good.getOrDefault(false, List.of()).stream()
+                                .map(c -> Line.muted(c.text())));
+        return Card.section("reload-passed", Messages.text("reload.checks"))
+                .with(lines.toArray(Line[]::new));
     }
 
     /// Sums up the fold from the lines of [#passed]: `4 checks passed · 1 note`.
@@ -215,8 +202,7 @@ public final class PlanCards {
                         .with(lines(standing, c -> Line.muted(c.text())))
                         .with(Line.muted(plan.mounts().isEmpty() ? "" : PlanWords.clients(plan)));
         return Stream.concat(
-                        risks("reload-confirm-risks", plan, risky(plan, List.of())).stream(),
-                        Stream.of(notes))
+                        risks("reload-confirm-risks", plan, List.of()).stream(), Stream.of(notes))
                 .filter(c -> !c.empty())
                 .toList();
     }

@@ -1,5 +1,6 @@
 package dev.reseat.ui.reload;
 
+import dev.reseat.reload.Expectation;
 import dev.reseat.reload.PlannedConnection;
 import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.ReloadPlan;
@@ -9,6 +10,7 @@ import dev.reseat.ui.reload.MountList.Item;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.Tone;
 import dev.reseat.vault.MountPath;
+import dev.reseat.vault.PluginBuild;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -47,18 +49,53 @@ final class PlanRows {
                         .collect(Collectors.groupingBy(c -> c.config().engine()));
         List<Item> rows = new ArrayList<>();
         for (PlannedMount m : plan.mounts()) {
-            rows.add(row(m.path().value(), PlanWords.change(m), null));
+            rows.add(row(m));
             below.getOrDefault(m.path(), List.of()).forEach(c -> rows.add(row(c, null)));
         }
         return rows;
     }
 
-    private static Item row(PlannedConnection connection, @Nullable Config movable) {
-        return row(connection.config().toString(), PlanWords.change(connection), movable);
+    /// Says `v0.9.1 → v0.9.2`, or `restarts v0.9.2`.
+    private static Item row(PlannedMount mount) {
+        PluginBuild runs = mount.before();
+        String path = mount.path().value();
+        String before = PlanWords.before(mount);
+        String from = Messages.text("reload.change.from", before);
+        String restarts = Messages.text("reload.change.restarts");
+        return switch (mount.expectation()) {
+            case Expectation.Changes(var to) -> {
+                boolean unknown =
+                        runs != null
+                                && runs.withoutSum()
+                                && (runs.version().isEmpty()
+                                        || runs.version().equals(to.version()));
+                boolean rebuilt = !unknown && to.label().equals(before);
+                String left = unknown ? Messages.text("reload.change.starts") : from;
+                String right = rebuilt ? Messages.text("reload.change.binary") : to.label();
+                yield new Item(path, left, right, Tone.SUCCESS, null, true);
+            }
+            case Expectation.SameBinary(var same) ->
+                    new Item(path, restarts + same.label(), Tone.NEUTRAL);
+            case Expectation.Builtin _ -> new Item(path, restarts.strip(), Tone.NEUTRAL);
+            case Expectation.Unknown u ->
+                    new Item(path, (runs == null ? "" : from) + u.label(), Tone.NEUTRAL);
+        };
     }
 
-    private static Item row(String path, PlanWords.Change change, @Nullable Config movable) {
-        Tone tone = change.newer() ? Tone.SUCCESS : Tone.NEUTRAL;
-        return new Item(path, change.before(), change.after(), tone, movable, true);
+    private static Item row(PlannedConnection c, @Nullable Config movable) {
+        PluginBuild starts = c.starts();
+        String left = (c.plugin() + " " + c.before()).strip();
+        String right = "";
+        if (!c.read()) {
+            left = Messages.text("details.connections.nameOnly");
+        } else if (starts != null && c.changes()) {
+            String none = " " + Messages.text("details.connections.noVersion");
+            left = Messages.text("reload.change.from", left + (c.before().isEmpty() ? none : ""));
+            right = starts.label();
+        } else if (starts != null) {
+            String next = starts.builtin() ? starts.label() : c.plugin() + " " + starts.version();
+            left = Messages.text("reload.connections.reopens") + next.strip();
+        }
+        return new Item(c.config().toString(), left, right, Tone.SUCCESS, movable, true);
     }
 }

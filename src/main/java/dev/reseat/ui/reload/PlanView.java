@@ -95,7 +95,7 @@ final class PlanView extends VBox {
         options.show(plan);
         onRehearsal = () -> judge(plan, trouble, busy);
         judge(plan, trouble, busy);
-        List<String> now = mounts.getItems().stream().map(MountList.Item::path).sorted().toList();
+        List<String> now = mounts.getItems().stream().map(MountList.Item::path).toList();
         if (!now.equals(shown)) {
             shown = now;
             toTop();

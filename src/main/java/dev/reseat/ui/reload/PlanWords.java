@@ -1,15 +1,12 @@
 package dev.reseat.ui.reload;
 
-import dev.reseat.reload.Expectation;
 import dev.reseat.reload.Pace;
-import dev.reseat.reload.PlannedConnection;
 import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.Plurals;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.RunName;
-import dev.reseat.reload.ScopeWords;
 import dev.reseat.reload.Step;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.vault.PluginBuild;
@@ -35,15 +32,12 @@ public final class PlanWords {
     }
 
     private static String reloadAction(ReloadPlan plan) {
+        String mounts = Plurals.of(plan.mounts().size(), "mount");
+        String nodes = Plurals.of(asked(plan).size(), "node");
         String version = plan.choice().version();
-        if (version == null) {
-            return Messages.text("reload.action", size(plan));
-        }
-        return Messages.text(
-                "reload.action.move",
-                Plurals.of(plan.mounts().size(), "mount"),
-                version,
-                Plurals.of(asked(plan).size(), "node"));
+        return version == null
+                ? Messages.text("reload.action", Messages.text("reload.size", mounts, nodes))
+                : Messages.text("reload.action.move", mounts, version, nodes);
     }
 
     /// Names the plan: `Reload 3 mounts of ledger`.
@@ -130,26 +124,13 @@ public final class PlanWords {
                 : Messages.text("reload.confirm.unseen", RunFacts.named(nodes));
     }
 
-    /// Formats `Scope: Global (all 5 nodes)`.
-    static String scope(ReloadPlan plan) {
-        return Messages.text("reload.scope.is", ScopeWords.of(plan));
-    }
-
-    /// Formats `3 mounts on 5 nodes`.
-    static String size(ReloadPlan plan) {
-        return Messages.text(
-                "reload.size",
-                Plurals.of(plan.mounts().size(), "mount"),
-                Plurals.of(asked(plan).size(), "node"));
-    }
-
     /// The names of the nodes, without those that somebody has to restart.
     private static List<String> asked(ReloadPlan plan) {
         return plan.nodes().stream().filter(n -> !n.needsRestart()).map(PlannedNode::name).toList();
     }
 
     /// Names the target: the plugin, the only mount, or the number of mounts.
-    static String what(ReloadPlan plan) {
+    private static String what(ReloadPlan plan) {
         return switch (plan.choice().target()) {
             case ReloadTarget.OfPlugin p -> p.name();
             case ReloadTarget.OfMounts _ ->
@@ -176,63 +157,6 @@ public final class PlanWords {
                 : runs.label();
     }
 
-    /// The change of a mount: `v0.9.1 → ` and `v0.9.2`, or `restarts ` and `v0.9.2`.
-    ///
-    /// @param newer true if another build will run
-    record Change(String before, String after, boolean newer) {}
-
-    static Change change(PlannedMount mount) {
-        PluginBuild runs = mount.before();
-        return switch (mount.expectation()) {
-            case Expectation.Changes(var to)
-                    when runs != null
-                            && runs.withoutSum()
-                            && (runs.version().isEmpty() || runs.version().equals(to.version())) ->
-                    new Change(Messages.text("reload.change.starts"), to.label(), true);
-            case Expectation.Changes(var to) ->
-                    new Change(
-                            Messages.text("reload.change.from", before(mount)),
-                            to.label().equals(before(mount))
-                                    ? Messages.text("reload.change.binary")
-                                    : to.label(),
-                            true);
-            case Expectation.SameBinary(var same) ->
-                    new Change(Messages.text("reload.change.restarts"), same.label(), false);
-            case Expectation.Builtin _ ->
-                    new Change(Messages.text("reload.change.restarts").strip(), "", false);
-            case Expectation.Unknown u ->
-                    new Change(
-                            runs == null ? "" : Messages.text("reload.change.from", before(mount)),
-                            u.label(),
-                            false);
-        };
-    }
-
-    static Change change(PlannedConnection connection) {
-        PluginBuild starts = connection.starts();
-        if (!connection.read()) {
-            return new Change(Messages.text("details.connections.nameOnly"), "", false);
-        }
-        if (starts == null) {
-            return new Change((connection.plugin() + " " + connection.before()).strip(), "", false);
-        }
-        String before =
-                connection.before().isEmpty()
-                        ? Messages.text("details.connections.noVersion")
-                        : connection.before();
-        return connection.changes()
-                ? new Change(
-                        Messages.text("reload.change.from", connection.plugin() + " " + before),
-                        starts.label(),
-                        true)
-                : new Change(
-                        Messages.text("reload.connections.reopens"),
-                        starts.builtin()
-                                ? starts.label()
-                                : (connection.plugin() + " " + starts.version()).strip(),
-                        false);
-    }
-
     /// Names a step: `Canary`, `Small batch` or `Batch 2`, and its node if they take turns.
     static String step(ReloadPlan plan, Step step) {
         return plan.choice().nodeByNode()
@@ -251,24 +175,19 @@ public final class PlanWords {
                         case FEW -> Messages.text("reload.step.few");
                         case LIST -> Messages.text("reload.step.list", listNumber(plan, r));
                     };
-            case Step.SetVersion _ -> Messages.text("reload.step.version");
             case Step.StepDown _ -> Messages.text("reload.step.stepDown");
             case Step.ChangeCatalog _ -> Messages.text("reload.step.catalog");
-            case Step.MoveConnection _, Step.PinConnections _ ->
+            case Step.SetVersion _, Step.MoveConnection _, Step.PinConnections _ ->
                     Messages.text("reload.step.version");
         };
     }
 
     /// Only lists at the same node count.
     private static long listNumber(ReloadPlan plan, Step.Reload step) {
-        return 1
-                + plan.steps().stream()
-                        .filter(s ->
-                                s instanceof Step.Reload r
-                                        && r.role() == Step.Role.LIST
-                                        && r.asked().equals(step.asked())
-                                        && r.number() < step.number())
-                        .count();
+        return steps(plan, Step.Reload.class).stream()
+                .filter(r -> r.role() == Step.Role.LIST && r.asked().equals(step.asked()))
+                .filter(r -> r.number() <= step.number())
+                .count();
     }
 
     /// Names the target of a step: the mount, or the number of mounts.

@@ -44,10 +44,11 @@ class RunFactsTest {
 
     @Test
     void oneOfEachIsSaidInTheSingular() {
-        assertEquals("1 mount on 5 nodes", PlanWords.size(Plans.ofAuths(Pace.CAREFUL, "corp")));
         assertEquals(
-                "2 mounts on 5 nodes",
-                PlanWords.size(Plans.ofAuths(Pace.CAREFUL, "corp", "corp-ci")));
+                "Reload 1 mount on 5 nodes", PlanWords.action(Plans.ofAuths(Pace.CAREFUL, "corp")));
+        assertEquals(
+                "Reload 2 mounts on 5 nodes",
+                PlanWords.action(Plans.ofAuths(Pace.CAREFUL, "corp", "corp-ci")));
         List<Node> alone = List.of(Example.node("bao-0", NodeRole.ACTIVE));
         ReloadPlan plan =
                 Plans.ofPlugin(

@@ -37,12 +37,12 @@ class RehearsalPicturesTest {
                         "rehearsal-on-production",
                         RehearsalPicturesTest::production,
                         w -> rehearse(w, _ -> new Starts()),
-                        "Rehearse v0.9.2?"),
+                        "Rehearse corp-sso v0.9.2?"),
                 picture(
                         "rehearsal-on-production",
                         RehearsalPicturesTest::production,
                         w -> rehearse(w, _ -> new Starts()),
-                        "Rehearse v0.9.2?"),
+                        "Rehearse corp-sso v0.9.2?"),
                 small(
                         "rehearsal-named",
                         RehearsalPicturesTest::production,
