@@ -247,7 +247,7 @@ final class ConnectionWatcher {
         String why =
                 reset.or(() -> Optional.ofNullable(was).filter(r -> r.state() == State.UNKNOWN))
                         .map(ConnectionResult::words)
-                        .orElse("Reseat didn’t open it, and a reading doesn’t show that it works");
+                        .orElse("Reseat didn’t open it, and its settings don’t show that it works");
         return result(c, State.UNKNOWN, why);
     }
 

@@ -99,7 +99,7 @@ final class RunCards {
     }
 
     /// Formats `Request 2 of 3 · Global (all 5 nodes) · 4.0 s`. The lines of the nodes name the node of a local reload.
-    static String facts(RunSituation now, Instant at) {
+    static String facts(RunSituation now, Instant at, ZoneId zone) {
         ReloadRun run = now.run();
         ReloadPlan plan = run.plan();
         // after a crash, the verdict came much later
@@ -109,7 +109,7 @@ final class RunCards {
         return Stream.of(
                         now.running() ? RunFacts.stepNumber(run) : "",
                         plan.mounts().isEmpty()
-                                ? ""
+                                ? RunFacts.second(RunFacts.begun(now.view()), zone)
                                 : ScopeWords.of(plan)
                                         .replace(" (" + plan.nodes().getFirst().name() + ")", ""),
                         timed ? NodeFact.seconds(now.view().elapsed(at)) : "")
@@ -122,7 +122,7 @@ final class RunCards {
         Line[] said = notes.stream().skip(noteFits ? 1 : 0).map(Line::plain).toArray(Line[]::new);
         List<Card> cards = new ArrayList<>();
         cards.add(notRecorded());
-        cards.add(spoken("run-cause").with(said).with(elsewhere()).with(quotes.cause(cause())));
+        cards.add(spoken("run-cause").with(said).with(elsewhere()).with(quotes.cause(cause(), notes)));
         cards.addAll(settled() ? List.of() : next.cards());
         cards.addAll(List.of(warnings(), lasting(), connections(), notReloaded()));
         cards.removeIf(Card::empty);

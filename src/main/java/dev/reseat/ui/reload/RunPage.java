@@ -192,7 +192,7 @@ final class RunPage extends VBox {
 
     private void showFacts() {
         if (now != null) {
-            facts.setText(RunCards.facts(now, model.clock().instant()));
+            facts.setText(RunCards.facts(now, model.clock().instant(), zone));
         }
     }
 
@@ -220,6 +220,14 @@ final class RunPage extends VBox {
         chosen = node == chosen && details.isOpen() ? -1 : node;
         show();
         details.open(chosen >= 0);
+        applyCss();
+        layout();
+        // brings the beginning of the fold into sight
+        double room = scroll.getViewportBounds().getHeight();
+        double hidden = details.getLayoutY() + Math.min(details.getHeight(), room / 3) - room;
+        if (chosen >= 0 && hidden > 0) {
+            scroll.setVvalue(hidden / (scroll.getContent().getLayoutBounds().getHeight() - room));
+        }
     }
 
     /// @param offered true if a card already offers to check again

@@ -45,8 +45,11 @@ final class RunQuotes {
     /// Quotes the cause: the server's answer, or else a logged error. Names missing logs unless the run is verified.
     ///
     /// @param inferred stands before a message that only follows from the failure; may be empty
-    Line[] cause(String inferred) {
-        String quote = cause.or(() -> messages.stream().findFirst()).orElse("");
+    /// @param said the sentences above, which can have the quote already
+    Line[] cause(String inferred, List<String> said) {
+        // a mount that hangs has said nothing
+        String quote = cause.or(() -> messages.stream().findFirst())
+            .filter(words -> !hangs && said.stream().noneMatch(s -> s.contains(words))).orElse("");
         boolean verified = run.verdict().filter(v -> v.word() == Verdict.Word.VERIFIED).isPresent();
         return new Line[] {
             Line.plain(cause.isEmpty() || hangs ? inferred : ""),

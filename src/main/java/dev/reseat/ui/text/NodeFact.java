@@ -3,6 +3,7 @@ package dev.reseat.ui.text;
 import static dev.reseat.ui.text.CellStatus.DOWN;
 import static dev.reseat.ui.text.CellStatus.RELOADING;
 
+import dev.reseat.reload.ConnectionResults;
 import dev.reseat.reload.Damage;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadRun;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param number its place in the plan
 /// @param word the worst state among its mounts
-/// @param counts its mounts by state, with those that are down although no request named them
+/// @param counts its mounts by state, with other mounts and database connections that are down
 public record NodeFact(int number, String name, String word, Tone tone, StatusCounts counts) {
     /// Summarizes each node.
     ///
@@ -34,14 +35,17 @@ public record NodeFact(int number, String name, String word, Tone tone, StatusCo
                 run.verdict().isPresent()
                         && run.checkedAgain().filter(ReloadEvent.CheckedAgain::allWell).isEmpty();
         List<String> unconfirmed = doubts ? Unconfirmed.nodes(run) : List.of();
+        List<ConnectionResults.AtNode> connections =
+                run.verdict().isPresent() ? ConnectionResults.of(run).down() : List.of();
         return IntStream.range(0, run.nodes().size())
                 .mapToObj(n -> {
                     String name = run.nodes().get(n).name();
-                    StatusCounts counts = counts(run, n, damage, mounts);
+                    int broken = (int) connections.stream().filter(c -> c.node().equals(name)).count();
+                    StatusCounts counts = counts(run, n, damage, mounts).add(DOWN, broken);
                     CellStatus worst = counts.together();
                     if (worst == DOWN) {
-                        boolean still = known && damage.at(name) > 0;
-                        int down = still ? damage.at(name) : counts.count(DOWN);
+                        boolean still = known && damage.at(name) + broken > 0;
+                        int down = still ? damage.at(name) + broken : counts.count(DOWN);
                         String word = Messages.text(still ? "run.down" : "run.wereDown", down);
                         return new NodeFact(
                                 n, name, word, still ? DOWN.tone() : Tone.NEUTRAL, counts);

@@ -43,6 +43,11 @@ class RunPicturesTest {
                         helm,
                         run(RunEnds::verified).andThen(w -> w.press("#reload-node-2")),
                         "REPORTED BY prod-openbao-2"),
+                small(
+                        "real-details",
+                        ec2,
+                        run(RunEnds::down).andThen(w -> w.laidOut()).andThen(w -> w.press("#reload-node-4")),
+                        "SERVER MESSAGES"),
                 small("real-progress", ec2, run(RunEnds::halfway), EC2.formatted(4)),
                 small("real-down", ec2, run(RunEnds::down), "1 mount is down on 1 node"),
                 picture("real-vault-down", vault, run(RunEnds::down), CAUSE),
