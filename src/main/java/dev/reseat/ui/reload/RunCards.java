@@ -122,7 +122,11 @@ final class RunCards {
         Line[] said = notes.stream().skip(noteFits ? 1 : 0).map(Line::plain).toArray(Line[]::new);
         List<Card> cards = new ArrayList<>();
         cards.add(notRecorded());
-        cards.add(spoken("run-cause").with(said).with(elsewhere()).with(quotes.cause(cause(), notes)));
+        cards.add(
+                spoken("run-cause")
+                        .with(said)
+                        .with(elsewhere())
+                        .with(quotes.cause(cause(), notes)));
         cards.addAll(settled() ? List.of() : next.cards());
         cards.addAll(List.of(warnings(), lasting(), connections(), notReloaded()));
         cards.removeIf(Card::empty);

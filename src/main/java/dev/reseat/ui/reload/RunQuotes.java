@@ -48,8 +48,10 @@ final class RunQuotes {
     /// @param said the sentences above, which can have the quote already
     Line[] cause(String inferred, List<String> said) {
         // a mount that hangs has said nothing
-        String quote = cause.or(() -> messages.stream().findFirst())
-            .filter(words -> !hangs && said.stream().noneMatch(s -> s.contains(words))).orElse("");
+        String quote =
+                cause.or(() -> messages.stream().findFirst())
+                        .filter(words -> !hangs && said.stream().noneMatch(s -> s.contains(words)))
+                        .orElse("");
         boolean verified = run.verdict().filter(v -> v.word() == Verdict.Word.VERIFIED).isPresent();
         return new Line[] {
             Line.plain(cause.isEmpty() || hangs ? inferred : ""),

@@ -40,7 +40,8 @@ public record NodeFact(int number, String name, String word, Tone tone, StatusCo
         return IntStream.range(0, run.nodes().size())
                 .mapToObj(n -> {
                     String name = run.nodes().get(n).name();
-                    int broken = (int) connections.stream().filter(c -> c.node().equals(name)).count();
+                    int broken =
+                            (int) connections.stream().filter(c -> c.node().equals(name)).count();
                     StatusCounts counts = counts(run, n, damage, mounts).add(DOWN, broken);
                     CellStatus worst = counts.together();
                     if (worst == DOWN) {

@@ -17,6 +17,7 @@ import dev.reseat.reload.Progress;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadEvent.Cause;
 import dev.reseat.reload.ReloadEvent.DownMount;
+import dev.reseat.reload.ReloadEvent.Says;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.RunSeries;
 import dev.reseat.reload.Verdict;
@@ -24,6 +25,7 @@ import dev.reseat.session.NextSteps;
 import dev.reseat.ui.kit.Action;
 import dev.reseat.ui.kit.Card;
 import dev.reseat.ui.state.RunView;
+import dev.reseat.ui.text.NodeFact;
 import dev.reseat.ui.text.Tone;
 import dev.reseat.vault.Answer;
 import dev.reseat.vault.Assessment;
@@ -392,6 +394,36 @@ class RunCardsTest {
                 List.of("Go back to v0.9.1…"),
                 actions(cards()).stream().map(Action::text).toList());
         assertEquals(List.of(), blue(cards()));
+    }
+
+    @Test
+    void aNodeThatWentSilentAfterItsProofIsNotCalledVerified() {
+        begin(Plans.ofAuths(Pace.TOGETHER, "corp"));
+        runs.verified()
+                .then(n ->
+                        new ReloadEvent.Inspected(
+                                n, SampleCluster.READ, List.of(), List.of("bao-2")))
+                .closed();
+        List<NodeFact> nodes =
+                NodeFact.of(runs.run(), view().damage(), view().places().mounts(), true);
+        assertEquals("verified", nodes.get(1).word());
+        assertEquals("unconfirmed", nodes.get(2).word());
+        assertEquals(
+                "Other nodes: 1 unconfirmed, 2 verified",
+                NodeFact.count(List.of(nodes.get(2), nodes.get(0), nodes.get(1))));
+    }
+
+    @Test
+    void theSameBinaryOnSomeNodesDoesNotReadAsDrift() {
+        begin(Plans.ofAuths(Pace.TOGETHER, "corp-ci"));
+        runs.sent(0).done(0);
+        for (int node : List.of(0, 1, 2)) {
+            runs.then(n ->
+                    new ReloadEvent.Logged(
+                            n, SampleCluster.READ, 0, node, 0, Says.RESTART, "restarted"));
+        }
+        List.of(0, 1, 2, 3, 4).forEach(n -> runs.seen(0, n, SampleCluster.CORP_NEW));
+        assertEquals(List.of("auth/corp-ci/: restart not shown on 2 nodes"), rows());
     }
 
     @Test

@@ -153,6 +153,7 @@ class ConnectionPicturesTest {
                                                 2,
                                                 State.STARTS)),
                         "2 database connections are down on bao-0",
+                        "2 down",
                         "Reload db-ledger/…"),
                 small(
                         "connections-unchecked",

@@ -60,7 +60,7 @@ final class RunEnds {
     /// Starts a reload, also where some nodes can't be checked.
     static FakeRuns begin(SampleWindow window, List<MountPath> mounts) {
         window.review(mounts).parts.reload().unseenAcceptedProperty().set(true);
-        window.parts.reload().send("bao.eu.example.com");
+        window.parts.reload().send(window.shell.connectionProperty().get().orElseThrow().name());
         assertEquals(
                 1, window.runs.started().size(), () -> window.plan().checks().getFirst().text());
         return window.runs;

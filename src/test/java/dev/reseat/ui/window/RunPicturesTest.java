@@ -46,8 +46,18 @@ class RunPicturesTest {
                 small(
                         "real-details",
                         ec2,
-                        run(RunEnds::down).andThen(w -> w.laidOut()).andThen(w -> w.press("#reload-node-4")),
+                        run(RunEnds::down)
+                                .andThen(w -> w.laidOut())
+                                .andThen(w -> w.press("#reload-node-4")),
                         "SERVER MESSAGES"),
+                picture(
+                        "real-context",
+                        () -> PlanSample.window(Example.BAO_2_7).go(Screen.BOARD),
+                        w -> {
+                            RunEnds.begin(w, PlanSample.MOUNTS.subList(0, 1)).verified().closed();
+                            w.press("#run-evidence");
+                        },
+                        "payments-prod"),
                 small("real-progress", ec2, run(RunEnds::halfway), EC2.formatted(4)),
                 small("real-down", ec2, run(RunEnds::down), "1 mount is down on 1 node"),
                 picture("real-vault-down", vault, run(RunEnds::down), CAUSE),
