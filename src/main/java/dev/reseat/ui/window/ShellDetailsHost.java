@@ -65,6 +65,6 @@ record ShellDetailsHost(WindowModel shell, Workspace workspace, ReloadFeature re
 
     @Override
     public void changeRoute() {
-        shell.disconnect();
+        shell.changeRoute();
     }
 }

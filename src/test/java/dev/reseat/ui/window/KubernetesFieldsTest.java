@@ -8,7 +8,6 @@ import dev.reseat.fakes.FakeKubectl;
 import dev.reseat.fakes.FakeRuns;
 import dev.reseat.fakes.FakeServices;
 import dev.reseat.fakes.FakeSignIn;
-import dev.reseat.fakes.SampleCluster;
 import dev.reseat.profile.SavedConnection;
 import dev.reseat.screen.Shown;
 import dev.reseat.ui.state.UiServices;
@@ -45,7 +44,9 @@ class KubernetesFieldsTest {
     private final UiServices services = FakeServices.with(FakeServices.atOnce(), kubectl);
     private final WindowModel model =
             Toolkit.on(() ->
-                    Pictures.model(services, FakeSignIn.to(new FakeCluster(SampleCluster.full()))));
+                    Pictures.model(
+                            services,
+                            FakeSignIn.to(new FakeCluster(RoutePicturesTest.behindForward()))));
 
     @BeforeEach
     void show() {
@@ -104,7 +105,10 @@ class KubernetesFieldsTest {
         robot.clickOn("#connect-sign-in");
         until(() -> model.connectionProperty().get().isPresent());
 
-        robot.interact(model::changeRoute);
+        until(() -> Shown.look("#shell-routes-open").isPresent());
+        robot.clickOn("#shell-routes-open");
+        until(() -> Shown.look("#details-route-tunnel").isPresent());
+        robot.clickOn("#details-route-tunnel");
 
         until(() -> robot.focused("#connect-way-kubernetes"));
     }

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.TestFactory;
 class RoutePicturesTest {
     private static final NodeAddress FORWARD = new NodeAddress("https://localhost:8200");
 
-    private static ClusterSnapshot behindForward() {
+    static ClusterSnapshot behindForward() {
         ClusterSnapshot whole = new LivingCluster(Example.BAO_2_7, 8, new FakeClock()).snapshot();
         return whole.withNodes(
                 whole.nodes()
