@@ -23,14 +23,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /// A user who runs commands in this process, with own variables, folder and terminal.
-final class CommandUser {
-    final Map<String, String> environment = new HashMap<>();
+public final class CommandUser {
+    public final Map<String, String> environment = new HashMap<>();
     final FakeKeychain keychain = new FakeKeychain();
     private final Path folder;
     private Optional<Deque<String>> answers = Optional.empty();
@@ -39,12 +40,12 @@ final class CommandUser {
     private volatile Optional<Runnable> suspend = Optional.empty();
 
     /// The end of a command.
-    record Result(int code, String out, String err) {
-        JsonNode json() {
+    public record Result(int code, String out, String err) {
+        public JsonNode json() {
             return JsonMapper.shared().readTree(out);
         }
 
-        String text(String pointer) {
+        public String text(String pointer) {
             return json().at(pointer).asString("");
         }
 
@@ -71,7 +72,7 @@ final class CommandUser {
         }
     }
 
-    CommandUser(Path folder) {
+    public CommandUser(Path folder) {
         this.folder = folder;
     }
 
@@ -96,7 +97,7 @@ final class CommandUser {
         return nodes.stream().map(node -> " --trust-node " + node).collect(Collectors.joining());
     }
 
-    CommandUser at(Object address, String token) {
+    public CommandUser at(Object address, String token) {
         environment.putAll(Map.of("VAULT_ADDR", address.toString(), "VAULT_TOKEN", token));
         return this;
     }
@@ -152,9 +153,13 @@ final class CommandUser {
         return run(line + " --json");
     }
 
-    Result run(List<String> arguments) {
+    public Result run(List<String> arguments) {
+        return run(host -> Commands.run(arguments, host));
+    }
+
+    public Result run(ToIntFunction<Host> command) {
         Computer computer = new Computer();
-        int code = Commands.run(arguments, computer);
+        int code = command.applyAsInt(computer);
         computer.exits.forEach(exit -> assertEquals(exit, code, "both threads end with one code"));
         return new Result(code, String.join("\n", computer.out), String.join("\n", computer.err));
     }

@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 ///
 /// @param verdict what was said and did not happen, or happened and was not said
 /// @param prediction what happened and was not announced, or was announced and did not happen
+/// @param advice what went wrong for somebody who followed the recommended steps
 /// @param hidden what is wrong with praised mounts and no server interface shows: one that serves uninitialised (standbys of
 ///     OpenBao 2.7, without logs), or can't save since a repair that Reseat never saw (Vault). It counts in neither figure.
 /// @param cells how many cells had to be decided
@@ -15,6 +16,7 @@ import java.util.stream.Stream;
 record Judgement(
         List<String> verdict,
         List<String> prediction,
+        List<String> advice,
         List<String> hidden,
         long cells,
         long unseen) {
@@ -31,6 +33,7 @@ record Judgement(
                         .flatMap(List::stream)
                         .toList(),
                 new PredictionRules(played).problems(),
+                played.advice().problems(),
                 verdict.hidden(),
                 all,
                 counts.unseen());
@@ -38,6 +41,6 @@ record Judgement(
 
     /// Whether all of it holds.
     boolean ok() {
-        return verdict.isEmpty() && prediction.isEmpty();
+        return verdict.isEmpty() && prediction.isEmpty() && advice.isEmpty();
     }
 }

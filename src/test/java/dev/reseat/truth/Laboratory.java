@@ -67,6 +67,10 @@ final class Laboratory implements AutoCloseable {
         return logs;
     }
 
+    boolean forwards() {
+        return forwards;
+    }
+
     Product product() {
         return binary.product();
     }
@@ -218,6 +222,26 @@ final class Laboratory implements AutoCloseable {
     /// Remembers that a program's files were changed or steered, so that [#clear] puts them back.
     void changes(PluginFile program) {
         changed.add(program);
+    }
+
+    /// Gives every node the programs of a scenario as they are registered.
+    void restorePrograms(Scenario scenario) {
+        for (PluginFile program : changed) {
+            boolean rebuilt =
+                    scenario.rebuilt() >= 0
+                            && scenario.mounts()
+                                    .get(scenario.rebuilt())
+                                    .nextProgram()
+                                    .equals(program);
+            for (ServerNode node : cluster.nodes()) {
+                program.unsteer(node.pluginDirectory());
+                if (rebuilt) {
+                    program.installAlteredInto(node.pluginDirectory());
+                } else {
+                    program.installInto(node.pluginDirectory());
+                }
+            }
+        }
     }
 
     /// Remembers that the cluster is no good after this run.

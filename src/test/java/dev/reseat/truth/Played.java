@@ -44,9 +44,32 @@ record Played(
         Truth settled,
         Map<String, String> set,
         Map<String, String> cannotSave,
-        int arrived) {
+        int arrived,
+        AdviceLoop.Followed advice) {
     /// How long before its verdict Reseat asks who leads, on a busy machine.
     private static final Duration LAST_LOOK = Duration.ofMillis(500);
+
+    Played with(AdviceLoop.Followed followed) {
+        return new Played(
+                version,
+                scenario,
+                nodes,
+                active,
+                where,
+                run,
+                events,
+                logs,
+                forgotten,
+                ranBeforeFault,
+                leadEnded,
+                before,
+                atOnce,
+                settled,
+                set,
+                cannotSave,
+                arrived,
+                followed);
+    }
 
     /// Seconds from the run's first event to its verdict.
     double seconds() {

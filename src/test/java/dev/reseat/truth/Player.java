@@ -61,6 +61,7 @@ final class Player {
     private final Laboratory laboratory;
     private final Scenario scenario;
     private final RaftCluster cluster;
+    private final Path folder = folder();
     private final Instant begun = Instant.now();
     private final MemoryRules memory = new MemoryRules();
     private final List<ReloadEvent> events = new CopyOnWriteArrayList<>();
@@ -85,7 +86,8 @@ final class Player {
         for (int tries = 1; ; tries++) {
             try {
                 laboratory.prepare(scenario);
-                return new Player(laboratory, scenario).play();
+                Player player = new Player(laboratory, scenario);
+                return player.advised(player.play());
             } catch (Disturbed e) {
                 System.out.println("  seed " + scenario.seed() + " again: " + e.getMessage());
                 if (tries == TRIES) {
@@ -164,20 +166,32 @@ final class Player {
                     settled,
                     changedSince(setBefore),
                     cannotSave(settled),
-                    arrived(audited) - (plan.sendable() ? scenario.fault().otherReloads() : 0));
+                    arrived(audited) - (plan.sendable() ? scenario.fault().otherReloads() : 0),
+                    AdviceLoop.Followed.NONE);
         }
     }
 
-    /// Only a second run needs a history, which the real journal keeps.
-    private Journal journal() {
-        if (!(scenario.fault() instanceof Fault.SecondRun)) {
-            return new MemoryJournal();
-        }
+    /// The commands would need a saved connection to go through kubectl.
+    private Played advised(Played played) {
+        return laboratory.forwards()
+                ? played
+                : played.with(
+                        new AdviceLoop(laboratory, played, folder, this::settled, this::cannotSave)
+                                .follow());
+    }
+
+    private static Path folder() {
         try {
-            Path folder =
-                    Files.createTempDirectory(Files.createDirectories(Report.FOLDER), "history");
+            return Files.createTempDirectory(Files.createDirectories(Report.FOLDER), "history");
+        } catch (IOException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    private Journal journal() {
+        try {
             return SqliteJournal.open(folder.resolve("journal.db"), InstantSource.system());
-        } catch (IOException | JournalException e) {
+        } catch (JournalException e) {
             throw new AssertionError(e);
         }
     }
@@ -265,7 +279,7 @@ final class Player {
                 .collect(Collectors.toMap(LabMount::location, mount -> configured(root, mount)));
     }
 
-    private static String configured(ServerApi root, LabMount mount) {
+    static String configured(ServerApi root, LabMount mount) {
         Reply reply = Laboratory.in(root, mount).api().get("sys/mounts/" + mount.path());
         return reply.data().path("plugin_version").asString("");
     }

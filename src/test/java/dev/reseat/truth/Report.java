@@ -17,6 +17,10 @@ record Report(Played played, Judgement judgement) {
         StringBuilder lines = new StringBuilder(line());
         judgement.verdict().forEach(p -> lines.append("\n    verdict: ").append(p));
         judgement.prediction().forEach(p -> lines.append("\n    prediction: ").append(p));
+        if (!played.advice().taken().isEmpty()) {
+            lines.append("\n    followed: ").append(String.join(", ", played.advice().taken()));
+        }
+        judgement.advice().forEach(p -> lines.append("\n    advice: ").append(p));
         judgement.hidden().forEach(p -> lines.append("\n    not counted: ").append(p));
         if (!judgement.ok()) {
             lines.append("\n    all of it: ").append(file());
@@ -27,7 +31,10 @@ record Report(Played played, Judgement judgement) {
     private String line() {
         Scenario scenario = played.scenario();
         String word = played.run().verdict().map(v -> v.word().label()).orElse("not sendable");
-        int wrong = judgement.verdict().size() + judgement.prediction().size();
+        int wrong =
+                judgement.verdict().size()
+                        + judgement.prediction().size()
+                        + judgement.advice().size();
         return "%4d  %s  %s | %s%s | %s | %.1f s | %s"
                 .formatted(
                         scenario.seed(),
@@ -66,6 +73,7 @@ record Report(Played played, Judgement judgement) {
 
     private String whole() {
         StringBuilder whole = new StringBuilder(lines()).append("\n\n");
+        whole.append(played.advice().printed());
         whole.append("active: ").append(played.active()).append(", nodes: ").append(played.nodes());
         whole.append("\nchecks:\n");
         played.plan().checks().forEach(c -> whole.append("  ").append(c).append('\n'));

@@ -74,11 +74,25 @@ final class Summary {
                                         judgements.stream().mapToLong(Judgement::unseen).sum(),
                                         judgements.stream().mapToLong(Judgement::cells).sum()),
                                 judgements.stream().mapToLong(j -> j.hidden().size()).sum())
+                + advice()
                 + (builtins.isEmpty()
                         ? ""
                         : verified("same binary", calm.stream().map(Played::run).toList())
                                 + verified("builtin", builtins))
                 + broken.stream().map(why -> "\n" + why).collect(Collectors.joining());
+    }
+
+    private String advice() {
+        List<AdviceLoop.Followed> all =
+                reports.stream()
+                        .map(r -> r.played().advice())
+                        .filter(a -> !a.taken().isEmpty())
+                        .toList();
+        return "%nadvice     %s (followed after a bad verdict: no harm, and all works or the act is named)"
+                .formatted(
+                        share(
+                                all.stream().filter(a -> a.problems().isEmpty()).count(),
+                                all.size()));
     }
 
     /// Tells how many runs are verified, and how many cells at the node that was asked and at the others.

@@ -1,0 +1,256 @@
+package dev.reseat.truth;
+
+import dev.reseat.app.CommandUser;
+import dev.reseat.app.CommandUser.Result;
+import dev.reseat.cli.PrintedSteps;
+import dev.reseat.reload.AttentionNeeded;
+import dev.reseat.reload.Leftovers;
+import dev.reseat.reload.ReloadRun;
+import dev.reseat.reload.StepState;
+import dev.reseat.servers.RaftCluster;
+import dev.reseat.servers.ServerApi;
+import dev.reseat.servers.ServerNode;
+import dev.reseat.truth.Truth.Spot;
+import dev.reseat.truth.Truth.State;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import tools.jackson.databind.JsonNode;
+
+/// Goes on after a bad verdict as an administrator who only pastes the recommended command, each into a new shell. With an even
+/// seed that person does what is asked outside Reseat. With an odd one the cause stays.
+final class AdviceLoop {
+    private static final int STEPS = 3;
+
+    private final Laboratory laboratory;
+    private final RaftCluster cluster;
+    private final Played played;
+    private final Path folder;
+    private final Supplier<Truth> settled;
+    private final Function<Truth, Map<String, String>> cannotSave;
+    private final boolean mends;
+    private final List<String> taken = new ArrayList<>();
+    private final List<String> problems = new ArrayList<>();
+    private final StringBuilder printed = new StringBuilder();
+
+    /// What came of the advice.
+    ///
+    /// @param taken the kinds of the steps, and how it ended; empty after a good verdict
+    /// @param printed all that the commands said
+    record Followed(List<String> taken, List<String> problems, String printed) {
+        static final Followed NONE = new Followed(List.of(), List.of(), "");
+    }
+
+    /// @param folder holds the history with the run
+    AdviceLoop(
+            Laboratory laboratory,
+            Played played,
+            Path folder,
+            Supplier<Truth> settled,
+            Function<Truth, Map<String, String>> cannotSave) {
+        this.laboratory = laboratory;
+        this.cluster = laboratory.cluster();
+        this.played = played;
+        this.folder = folder;
+        this.settled = settled;
+        this.cannotSave = cannotSave;
+        this.mends = played.scenario().seed() % 2 == 0;
+    }
+
+    Followed follow() {
+        ReloadRun run = played.run();
+        if (run.verdict().isEmpty() || (!AttentionNeeded.after(run) && run.finished())) {
+            return Followed.NONE;
+        }
+        CommandUser first = new CommandUser(folder).at(entry().announced(), token());
+        first.environment.put("VAULT_NAMESPACE", run.plan().origin().namespace().path());
+        Result last = keep(first.run(host -> PrintedSteps.after(run.plan().id(), host)));
+        Truth now = played.settled();
+        Map<String, String> unsaved = played.cannotSave();
+        boolean asked = false;
+        for (int step = 0; ; step++) {
+            Optional<JsonNode> next = recommended(last);
+            if (next.isEmpty()) {
+                break;
+            }
+            String kind = next.get().path("kind").asString();
+            List<String> acts = next.get().path("before").findValuesAsString("kind");
+            // An act that was done already is no excuse.
+            asked = !acts.isEmpty() && !(mends && acts.stream().allMatch("REMOVE_CAUSE"::equals));
+            // The same binary has no way back, so only the act is left.
+            boolean repeats =
+                    asked
+                            && !taken.isEmpty()
+                            && taken.getLast().startsWith(kind)
+                            && !last.json()
+                                    .path("next")
+                                    .findValuesAsString("kind")
+                                    .contains("GO_BACK");
+            if (kind.equals("CHECK") || step == STEPS || repeats) {
+                taken.addAll(kind.equals("CHECK") ? acts : List.of("next " + kind));
+                asked |= kind.equals("CHECK") && !acts.isEmpty();
+                break;
+            }
+            act(acts);
+            last = paste(next.get());
+            taken.add(kind + " " + last.code());
+            Truth after = settled.get();
+            Map<String, String> unsavedAfter = cannotSave.apply(after);
+            harm(kind, now, unsaved, after, unsavedAfter);
+            now = after;
+            unsaved = unsavedAfter;
+            if (last.text("/format").startsWith("reseat-refusal")) {
+                if (!asked) {
+                    problems.add("the recommended %s was refused: %s".formatted(kind, last.err()));
+                }
+                break;
+            }
+            asked = false;
+        }
+        List<String> wrong = wrong(now, unsaved);
+        taken.add(wrong.isEmpty() ? "all works" : asked ? "act named" : "left broken");
+        if (!asked) {
+            wrong.forEach(w -> problems.add("after the advice, " + w));
+        }
+        return new Followed(taken, problems, printed.toString());
+    }
+
+    private Optional<JsonNode> recommended(Result result) {
+        if (result.text("/format").startsWith("reseat-refusal")) {
+            problems.add("no steps were printed: " + result.err());
+        }
+        List<JsonNode> all = result.json().path("next").valueStream().toList();
+        List<JsonNode> best = all.stream().filter(n -> n.path("recommended").asBoolean()).toList();
+        if (!all.isEmpty() && best.size() != 1) {
+            problems.add(best.size() + " steps are recommended");
+        }
+        return best.stream().findFirst();
+    }
+
+    /// The new shell knows only the token.
+    private Result paste(JsonNode next) {
+        List<String> arguments =
+                new ArrayList<>(
+                        next.path("arguments").valueStream().map(JsonNode::asString).toList());
+        arguments.add("--json");
+        printed.append("$ ").append(next.path("command").asString()).append('\n');
+        CommandUser user = new CommandUser(folder);
+        user.environment.put("VAULT_TOKEN", token());
+        return keep(user.run(arguments));
+    }
+
+    private Result keep(Result result) {
+        printed.append(result.err()).append('\n');
+        return result;
+    }
+
+    /// Whoever steps down has checked the files, because only the next active node shows what it lacks.
+    private void act(List<String> acts) {
+        if (acts.contains("CHECK_FILES") || (mends && acts.contains("REMOVE_CAUSE"))) {
+            laboratory.restorePrograms(played.scenario());
+        }
+        if (mends && acts.contains("REACH_NODES")) {
+            cluster.nodes().stream().filter(ServerNode::running).forEach(n -> n.relay().open());
+        }
+    }
+
+    private ServerNode entry() {
+        cluster.nodes().forEach(node -> node.relay().harmNext(null));
+        ServerNode active = cluster.active();
+        if (played.scenario().fault() instanceof Fault.Unreachable) {
+            // Without any way to the active node, there is no cluster to give advice about.
+            active.relay().open();
+        }
+        return active;
+    }
+
+    /// The first token may have ended or lost a right.
+    private String token() {
+        return cluster.api()
+                .post("auth/token/create", Map.of("policies", List.of("root"), "ttl", "1h"))
+                .ok()
+                .body()
+                .at("/auth/client_token")
+                .asString();
+    }
+
+    private void harm(
+            String kind,
+            Truth before,
+            Map<String, String> unsavedBefore,
+            Truth after,
+            Map<String, String> unsaved) {
+        after.diedSince(before).stream()
+                .filter(spot -> works(before.at(spot)) && !unsavedBefore.containsKey(spot.mount()))
+                .forEach(spot ->
+                        problems.add("%s took %s down: %s".formatted(kind, spot, after.at(spot))));
+        Function<String, Spot> atActive = m -> new Spot(Truth.place(cluster, cluster.active()), m);
+        unsaved.keySet().stream()
+                .filter(m -> !unsavedBefore.containsKey(m) && works(before.at(atActive.apply(m))))
+                .forEach(m -> problems.add("since %s, %s can't save".formatted(kind, m)));
+    }
+
+    private static boolean works(State state) {
+        return state instanceof State.Alive alive && alive.info().initialised();
+    }
+
+    /// Lists what is dead or can't save, and the planned mounts that aren't set to what they run.
+    private List<String> wrong(Truth now, Map<String, String> unsaved) {
+        List<String> wrong = new ArrayList<>();
+        String active = Truth.place(cluster, cluster.active());
+        now.all()
+                .forEach((spot, state) -> {
+                    // Another administrator may have removed it.
+                    boolean removed =
+                            state instanceof State.Unmounted && set(spot.mount()).isEmpty();
+                    if (state.dead() && !removed && !played.before().at(spot).dead()) {
+                        wrong.add(spot + " is " + state);
+                    }
+                    // A standby shows that only in its log.
+                    if (state instanceof State.Alive
+                            && !works(state)
+                            && spot.node().equals(active)) {
+                        wrong.add(spot + " is " + state);
+                    }
+                });
+        unsaved.forEach((mount, words) -> wrong.add(mount + " can't save: " + words));
+        ReloadRun run = played.run();
+        boolean foreign = Leftovers.of(run).any(Leftovers.By.SOMEBODY_ELSE);
+        for (int m = 0; m < run.plan().mounts().size(); m++) {
+            int mount = m;
+            String set = set(played.location(m));
+            boolean begun = run.steps().stream().anyMatch(StepState::touched) && !foreign;
+            IntStream.range(0, begun ? run.plan().nodes().size() : 0)
+                    .mapToObj(n -> played.spot(mount, n))
+                    .forEach(spot -> {
+                        if (now.at(spot) instanceof State.Alive alive
+                                && !alive.info().version().equals(set)) {
+                            wrong.add("%s is set to %s and is %s".formatted(spot, set, alive));
+                        }
+                    });
+        }
+        return wrong;
+    }
+
+    /// Returns the version that a mount starts next. Empty if there is no such mount.
+    private String set(String location) {
+        ServerApi root = cluster.api();
+        LabMount mount =
+                played.scenario().mounts().stream()
+                        .filter(m -> m.location().equals(location))
+                        .findFirst()
+                        .orElseThrow();
+        String own = Player.configured(root, mount);
+        return own.isEmpty()
+                ? own
+                : root.get(Laboratory.pin(mount.nextProgram()))
+                        .data()
+                        .path("version")
+                        .asString(own);
+    }
+}
