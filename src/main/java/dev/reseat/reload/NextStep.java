@@ -129,7 +129,9 @@ public record NextStep(
                         .filter(n -> unsaved ? n.active() : names.contains(n.name()))
                         .map(PlannedNode::of)
                         .toList();
-        return nodes.isEmpty() || mount.elsewhere()
+        return nodes.isEmpty()
+                        || mount.elsewhere()
+                        || (unsaved && !new Successors(now.snapshot()).any())
                 ? Optional.empty()
                 : Optional.of(
                         new NextStep(
@@ -272,16 +274,14 @@ public record NextStep(
             Function<ReloadRun, List<BitSet>> work,
             Optional<Assessment> now) {
         int before = steps.size();
-        boolean last = true;
         for (ReloadRun run : series.current().reversed()) {
             List<BitSet> needed = work.apply(run);
-            BitSet useless = useless(run, now, last);
+            BitSet useless = useless(run, now, series.isLast(run));
             needed.forEach(mounts -> mounts.andNot(useless));
             addAll(steps, kind, run, needed);
             if (steps.size() > before) {
                 return;
             }
-            last = false;
         }
     }
 
@@ -316,7 +316,7 @@ public record NextStep(
     private static List<BitSet> stillFailed(
             RunSeries series, ReloadRun run, Optional<Assessment> now) {
         Set<MountPath> reloaded = series.reloadedSince(run);
-        boolean last = run.plan().id().equals(series.last().plan().id());
+        boolean last = series.isLast(run);
         return failed(
                 run,
                 place -> {

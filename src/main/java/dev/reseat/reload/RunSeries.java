@@ -1,7 +1,11 @@
 package dev.reseat.reload;
 
 import dev.reseat.reload.ReloadEvent.CellRef;
+import dev.reseat.vault.Assessment;
+import dev.reseat.vault.ExternalMounts;
+import dev.reseat.vault.MountLocation;
 import dev.reseat.vault.MountPath;
+import dev.reseat.vault.Probe;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
@@ -96,6 +100,10 @@ public record RunSeries(List<ReloadRun> runs) {
         return runs.subList(0, runs.size() - 1);
     }
 
+    boolean isLast(ReloadRun run) {
+        return run.plan().id().equals(last().plan().id());
+    }
+
     /// Returns true if the user has given up the move.
     boolean wentBack() {
         return runs.stream().anyMatch(r -> WayBack.goesBack(r.plan().choice()));
@@ -121,6 +129,12 @@ public record RunSeries(List<ReloadRun> runs) {
             BitSet rest = new BitSet();
             rest.set(0, plan.mounts().size());
             rest.andNot(run.mountsTouchedAt(n));
+            // A request that fails at the active node isn't passed on, so the standbys still need
+            // it after the repair.
+            boolean behind = !isLast(run) && run.cells().countsOf(n).unseen() > 0;
+            for (int m = 0; behind && m < plan.mounts().size(); m++) {
+                rest.set(m, rest.get(m) || run.behind(new CellRef(m, n)));
+            }
             for (int m = rest.nextSetBit(0); m >= 0; m = rest.nextSetBit(m + 1)) {
                 MountPath path = plan.mounts().get(m).path();
                 rest.set(m, later.stream().noneMatch(r -> r.has(path, node)));
@@ -136,6 +150,27 @@ public record RunSeries(List<ReloadRun> runs) {
         return Damage.of(run).places().stream()
                 .filter(p -> p.mount().namespace().equals(run.plan().origin().namespace()))
                 .filter(p -> later.stream().noneMatch(r -> r.has(p.mount().path(), p.node())))
+                .toList();
+    }
+
+    /// Returns the mounts of other namespaces that the series has left down, and that a reload may cure.
+    ///
+    /// @param now tells which mounts of the earlier runs are still down
+    public List<MountLocation> downElsewhere(Assessment now) {
+        Set<MountLocation> down =
+                now.snapshot().external().rows().stream()
+                        .filter(r -> !r.down().isEmpty())
+                        .map(ExternalMounts.Row::mount)
+                        .collect(Collectors.toSet());
+        return Stream.concat(
+                        Damage.of(last()).places().stream(),
+                        earlier().stream()
+                                .flatMap(r -> Damage.of(r).places().stream())
+                                .filter(p -> down.contains(p.mount())))
+                .filter(p -> !Probe.Down.tainted(p.words()))
+                .map(Damage.Place::mount)
+                .filter(m -> !m.namespace().equals(last().plan().origin().namespace()))
+                .distinct()
                 .toList();
     }
 
@@ -183,7 +218,7 @@ public record RunSeries(List<ReloadRun> runs) {
         Set<Spot> now = failures(last, true);
         Set<String> words = causes(last);
         return current().stream()
-                .filter(r -> !r.plan().id().equals(last.plan().id()))
+                .filter(r -> !isLast(r))
                 .filter(r -> !Collections.disjoint(failures(r, false), now))
                 .map(RunSeries::causes)
                 // A standby often tells no cause at first.

@@ -156,7 +156,7 @@ final class VerdictSentences {
                 stuck.isEmpty()
                         ? ""
                         : where(stuck)
-                                + " can’t save anything until another node becomes active (sys/step-down).";
+                                + " can’t save anything until another node becomes active, or the server restarts.";
         if (!damage.none()) {
             return (damage.sentence(plan.origin().namespace()) + ". " + unsaved).strip();
         }

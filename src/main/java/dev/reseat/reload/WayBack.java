@@ -7,6 +7,7 @@ import dev.reseat.vault.Catalog;
 import dev.reseat.vault.Mount;
 import dev.reseat.vault.MountPath;
 import dev.reseat.vault.MountState;
+import dev.reseat.vault.NextStart;
 import dev.reseat.vault.PluginBuild;
 import dev.reseat.vault.Versions;
 import java.util.BitSet;
@@ -79,11 +80,9 @@ public final class WayBack {
 
     /// Returns true if the catalog has one file for two builds of a mount's plugin, so that the newer has overwritten the older.
     public static boolean sharesFile(
-            Catalog catalog, PlannedMount mount, PluginBuild one, PluginBuild other) {
+            Catalog catalog, MountPath mount, String plugin, PluginBuild one, PluginBuild other) {
         Function<PluginBuild, Optional<String>> file =
-                build ->
-                        catalog.row(mount.path().type(), mount.plugin(), build.version())
-                                .flatMap(catalog::file);
+                build -> catalog.row(mount.type(), plugin, build.version()).flatMap(catalog::file);
         return !one.version().equals(other.version())
                 && !one.sha256().equals(other.sha256())
                 && file.apply(one).isPresent()
@@ -125,7 +124,7 @@ public final class WayBack {
                 boolean newer =
                         goesBack(plan.choice())
                                 || Versions.LOWEST_FIRST.compare(other.version(), to.version()) > 0;
-                if (newer && sharesFile(catalog.get(), m, to, other)) {
+                if (newer && sharesFile(catalog.get(), m.path(), m.plugin(), to, other)) {
                     sentences.add(
                             "%s %s has overwritten the file of %s."
                                     .formatted(m.plugin(), other.label(), to.label()));
@@ -264,12 +263,21 @@ public final class WayBack {
                         .isPresent();
     }
 
-    /// Returns the version with which a mount starts a build again. Empty if it starts that anyway, or can't.
+    /// Returns the version with which a mount starts a build again. Empty if it starts that anyway, if it can't, or if
+    /// the version that it is set to has the same file.
     static Optional<String> to(Assessment now, Mount mount, PluginBuild build) {
         return now.snapshot()
                 .catalog()
                 .known()
                 .filter(c -> leads(c, mount, build))
+                .filter(c ->
+                        !(NextStart.of(mount, now.snapshot().catalog()) instanceof NextStart.Row set
+                                && sharesFile(
+                                        c,
+                                        mount.path(),
+                                        mount.plugin(),
+                                        build,
+                                        set.plugin().build())))
                 .map(_ -> build.version());
     }
 

@@ -20,7 +20,11 @@ public record OutsideAct(
         REMOVE_CAUSE,
         /// Makes sure that a step does no harm.
         CHECK_FILES,
+        /// Makes nodes reachable, so that the user needn't accept them as unseen.
+        REACH_NODES,
         RESTART_SERVER,
+        /// Reloads mounts of another namespace, which no plan of this one can name.
+        RELOAD_ELSEWHERE,
         /// Completes a disable or move of a mount.
         FINISH_DISABLE,
         /// Removes what keeps a step from being sent, such as a missing right.

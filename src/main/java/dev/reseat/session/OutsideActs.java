@@ -12,6 +12,7 @@ import dev.reseat.reload.PodCommands;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.RunTrouble;
+import dev.reseat.reload.Successors;
 import dev.reseat.session.OutsideAct.Kind;
 import dev.reseat.vault.Assessment;
 import dev.reseat.vault.ExternalMounts;
@@ -23,9 +24,12 @@ import dev.reseat.vault.PluginBuild;
 import dev.reseat.vault.PluginErrorGuide;
 import dev.reseat.vault.PluginErrorGuide.Advice;
 import dev.reseat.vault.Probe;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -52,10 +56,27 @@ final class OutsideActs {
 
     /// Names the cure of mounts that can't save, if no other node can take over.
     OutsideAct restart(List<MountPath> mounts) {
+        Successors others = new Successors(now.snapshot());
         return new OutsideAct(
-                Kind.RESTART_SERVER,
-                "Restart the server, so that %s can save again. No other node can take over."
-                        .formatted(Plurals.some(mounts.stream().map(MountPath::value).toList())));
+                others.alone() ? Kind.RESTART_SERVER : Kind.REMOVE_OBSTACLE,
+                "No other node can take over. For %s to save again, %s."
+                        .formatted(
+                                Plurals.some(mounts.stream().map(MountPath::value).toList()),
+                                others.cure()));
+    }
+
+    /// Names the mounts of each other namespace that need a reload there.
+    static List<OutsideAct> elsewhere(List<MountLocation> mounts) {
+        Map<Namespace, List<String>> paths = new LinkedHashMap<>();
+        mounts.forEach(m ->
+                paths.computeIfAbsent(m.namespace(), _ -> new ArrayList<>()).add(m.path().value()));
+        return paths.entrySet().stream()
+                .map(e ->
+                        new OutsideAct(
+                                Kind.RELOAD_ELSEWHERE,
+                                "Remove the cause, then reload what is down in the namespace %s: %s."
+                                        .formatted(e.getKey().label(), Plurals.some(e.getValue()))))
+                .toList();
     }
 
     Optional<OutsideAct> tainted() {

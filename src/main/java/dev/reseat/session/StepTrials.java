@@ -8,6 +8,7 @@ import dev.reseat.reload.FollowUp;
 import dev.reseat.reload.NextMove;
 import dev.reseat.reload.NextStep;
 import dev.reseat.reload.NextStep.Kind;
+import dev.reseat.reload.Plurals;
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadRun;
@@ -65,16 +66,24 @@ final class StepTrials {
         acts.tainted().ifPresent(instead::add);
         Recommendation best =
                 Recommendation.of(series, offers.stream().map(Offer::step).toList(), stopped);
-        boolean checks = best instanceof Recommendation.Check;
-        if (best instanceof Recommendation.Plan(FollowUp step)
-                && step.kind() == Kind.GO_BACK
-                && series.failedAgain()) {
-            notes.add("It has failed again in the same way.");
+        List<OutsideAct> elsewhere = OutsideActs.elsewhere(series.downElsewhere(now));
+        if (best instanceof Recommendation.Nothing && !elsewhere.isEmpty()) {
+            best = new Recommendation.Check();
         }
-        if (!checks) {
+        boolean checks = best instanceof Recommendation.Check;
+        if (best instanceof Recommendation.Plan(FollowUp step) && series.failedAgain()) {
+            notes.add(
+                    step.kind() == Kind.GO_BACK
+                            ? "It has failed again in the same way."
+                            : "It has failed again in the same way, so no reload helps until the cause is removed.");
+        }
+        if (checks) {
+            instead.addAll(elsewhere);
+        } else {
             instead.forEach(act -> notes.add(act.text()));
         }
-        offers.sort(Comparator.comparing(o -> !best.equals(new Recommendation.Plan(o.step()))));
+        Recommendation first = best;
+        offers.sort(Comparator.comparing(o -> !first.equals(new Recommendation.Plan(o.step()))));
         return new NextSteps(
                 best, offers, checks ? List.copyOf(instead) : List.of(), List.copyOf(notes));
     }
@@ -104,7 +113,19 @@ final class StepTrials {
             }
         }
         if (plan.sendable() && stops.isEmpty()) {
-            offers.add(new Offer(step, before(step, plan)));
+            Stream<OutsideAct> unseen =
+                    plan.unseen().stream()
+                            .map(c ->
+                                    new OutsideAct(
+                                            OutsideAct.Kind.REACH_NODES,
+                                            "Make %s reachable for Reseat, or accept that the result there stays unseen (%s)."
+                                                    .formatted(
+                                                            c.nodes().isEmpty()
+                                                                    ? "all nodes"
+                                                                    : Plurals.some(c.nodes()),
+                                                            c.code())));
+            offers.add(
+                    new Offer(step, Stream.concat(before(step, plan).stream(), unseen).toList()));
             return;
         }
         stopped.add(step);

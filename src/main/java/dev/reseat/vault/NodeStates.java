@@ -123,7 +123,7 @@ final class NodeStates {
         if (reported.stream().anyMatch(Row::cannotSave)) {
             return new MountState.CannotSave(
                     "It was down when the active node took over. It responds again, but can’t save anything until"
-                            + " another node is active.");
+                            + " another node is active. Without another node, restart the server.");
         }
         // The lists of the nodes can be older than the mount table. They count only if they agree
         // about the active node.

@@ -112,11 +112,12 @@ class CommandRunsTest {
                 failed::err);
 
         started.getLast().copyPrograms("bao-3");
-        next(user, failed, "HEAL").ends(0);
+        Result repaired = next(user, failed, "HEAL").ends(0);
+        assertEquals("CONTINUE", repaired.text("/next/0/kind"), "the rest of the move follows");
         assertEquals(
                 List.of("LEFT_SET"),
                 user.json("reload --due --yes").refused(3, "RISK_NOT_ACCEPTED").texts("/accept"));
-        assertEquals("it's 42", next(user, failed, "CONTINUE").ends(0).text("/plan/origin/note"));
+        assertEquals("it's 42", next(user, repaired, "CONTINUE").ends(0).text("/plan/origin/note"));
         user.run("reload --due --yes").ends(0).says("Nothing needs a reload.");
     }
 

@@ -230,7 +230,7 @@ class RunnerDamageTest {
         assertTrue(run.cells().at(0, 0).state().detail().contains("can’t save"));
         assertEquals(Word.PARTIAL, word(run));
         assertTrue(
-                run.verdict().orElseThrow().sentence().contains("sys/step-down"),
+                run.verdict().orElseThrow().sentence().contains("another node becomes active"),
                 run.verdict().get()::toString);
     }
 

@@ -11,6 +11,7 @@ import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.Risk;
 import dev.reseat.reload.Step;
+import dev.reseat.reload.Successors;
 import dev.reseat.reload.WayBack;
 import dev.reseat.vault.Assessment;
 import dev.reseat.vault.Catalog;
@@ -172,6 +173,7 @@ record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, Findi
         if (!plan.traits().hazards().revivedCannotSave()) {
             return;
         }
+        String cure = new Successors(snapshot()).cure();
         TreeSet<String> stuck = new TreeSet<>();
         for (ExternalMounts.Row row : snapshot().external().rows()) {
             if ((row.cannotSave() || row.down().contains("backend is nil")) && planned(row)) {
@@ -186,8 +188,9 @@ record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, Findi
                             + (stuck.size() == 1 ? " was" : " were")
                             + " down when this node became active. After a reload, "
                             + (stuck.size() == 1 ? "it responds" : "they respond")
-                            + " but can’t save anything until another node is active: step down"
-                            + " (sys/step-down).");
+                            + " but can’t save anything until you "
+                            + cure
+                            + ".");
         }
         List<String> failed =
                 plan.mounts().stream()
@@ -201,8 +204,9 @@ record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, Findi
                     Code.MAY_NOT_SAVE,
                     "The last reload of "
                             + Plurals.some(failed)
-                            + " failed. After this one, it may respond but not save anything. If so, step down"
-                            + " the active node (sys/step-down).");
+                            + " failed. After this one, it may respond but not save anything. If so, "
+                            + cure
+                            + ".");
         }
     }
 
@@ -321,7 +325,8 @@ record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, Findi
                                                 || WayBack.restoresPin(c, plan.choice(), m))
                         .isEmpty()) {
                     (before.version().isEmpty() ? unversioned : gone).add(build);
-                } else if (WayBack.sharesFile(catalog.orElseThrow(), m, before, to)) {
+                } else if (WayBack.sharesFile(
+                        catalog.orElseThrow(), m.path(), m.plugin(), before, to)) {
                     overwritten.add(build);
                 } else if (snapshot().rights().known().isPresent() && !lacks(undoing(m))) {
                     good.add(build);

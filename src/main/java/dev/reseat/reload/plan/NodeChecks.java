@@ -7,6 +7,7 @@ import dev.reseat.reload.Plurals;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.Risk;
+import dev.reseat.reload.Successors;
 import dev.reseat.vault.ClusterSnapshot;
 import dev.reseat.vault.Node;
 import dev.reseat.vault.NodeRole;
@@ -41,14 +42,7 @@ record NodeChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) {
     void stepDown() {
         active();
         rightToStepDown();
-        boolean successor =
-                nodes().stream()
-                        .anyMatch(n ->
-                                !n.active()
-                                        && !n.seal().closed()
-                                        && (n.troubled().isEmpty() || (n.unrouted() && !n.absent()))
-                                        && !cannotLead(n));
-        if (!successor) {
+        if (!new Successors(snapshot).any()) {
             found.stop(
                     Code.NO_SUCCESSOR, "No other node can take over. Restart the server instead.");
             return;
@@ -64,15 +58,6 @@ record NodeChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) {
         if (!plan.traits().othersRunPlugins()) {
             new StandbyFiles(snapshot, found).forStepDown(plan);
         }
-    }
-
-    /// A raft member leads only if it votes.
-    private boolean cannotLead(Node node) {
-        return snapshot.raft()
-                .known()
-                .flatMap(r -> r.server(node))
-                .filter(server -> !server.voter())
-                .isPresent();
     }
 
     private void rightToStepDown() {

@@ -20,6 +20,7 @@ final class NextStepsModel {
     private final ReadOnlyObjectWrapper<NextSteps> listed =
             new ReadOnlyObjectWrapper<>(NextSteps.NONE);
     private Optional<Question> asked = Optional.empty();
+    private boolean open;
 
     /// Compares by identity, because a run and a snapshot can be large.
     @SuppressWarnings("ReferenceEquality")
@@ -58,6 +59,7 @@ final class NextStepsModel {
             if (question.first()) {
                 listed.set(NextSteps.NONE);
             }
+            open = true;
             latest.ask(question);
         }
         return listed.get();
@@ -70,6 +72,11 @@ final class NextStepsModel {
             show(q, NextSteps.of(series, true, q.now(), c -> q.session().draft(q.now(), c)));
         }
         show(q, q.session().nextSteps(series, q.now()));
+        threads.fx()
+                .execute(() ->
+                        open &=
+                                asked.filter(a -> a.isAbout(q.session(), q.run()) && a.saw(q.now()))
+                                        .isEmpty());
     }
 
     private void show(Question q, NextSteps steps) {
@@ -79,6 +86,11 @@ final class NextStepsModel {
                         listed.set(steps);
                     }
                 });
+    }
+
+    /// Returns true while the list for the newest snapshot isn't there yet.
+    boolean planning() {
+        return open;
     }
 
     /// Changes when [#of] has another answer.
