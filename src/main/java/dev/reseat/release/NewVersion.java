@@ -72,7 +72,7 @@ public record NewVersion(PluginType type, String name, Assessment cluster) {
                     form.version().isBlank()
                             ? "%s has an entry without a version, which Reseat can’t renew. Follow the steps, or give this build a version."
                                     .formatted(name)
-                            : "%s is downloaded from an image and registered with -oci, which Reseat can’t do. Follow the steps, or give a file of your own another name."
+                            : "%s is downloaded from an image and registered with oci=true, which Reseat can’t do. Follow the steps, or give a file of your own another name."
                                     .formatted(name));
         }
         return form.problem(way())
@@ -119,7 +119,7 @@ public record NewVersion(PluginType type, String name, Assessment cluster) {
                                 .formatted(other.fullName(), block.file()));
     }
 
-    /// Returns true if only the servers' CLI can register a form: it renews an entry without a version, or needs `-oci`.
+    /// Returns true if only the servers' CLI can register a form: it renews an entry without a version, or needs `oci=true`.
     public boolean byHand(VersionForm form) {
         boolean unversioned = form.version().isBlank();
         boolean needed =

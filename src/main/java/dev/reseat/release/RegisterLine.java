@@ -1,31 +1,41 @@
 package dev.reseat.release;
 
 import dev.reseat.reload.ReloadTarget.CatalogEntry;
-import dev.reseat.vault.ServerTraits;
-import java.util.ArrayList;
-import java.util.List;
+import dev.reseat.vault.Product;
+import dev.reseat.vault.Rights;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Writes the command of the servers' CLI for an entry that Reseat can't register itself.
 final class RegisterLine {
     private RegisterLine() {}
 
-    /// Leaves out arguments and variables, because they can be secrets.
-    ///
-    /// @param downloaded true if the server has downloaded the file from an image
-    static String of(CatalogEntry entry, boolean downloaded, ServerTraits traits) {
-        List<String> words =
-                new ArrayList<>(List.of(traits.product().program(), "plugin", "register"));
-        if (downloaded) {
-            words.add("-oci");
-        }
-        words.add("-sha256=" + entry.build().sha256());
-        words.add("-command=" + entry.command());
-        if (!entry.build().version().isEmpty()) {
-            words.add("-version=" + entry.build().version());
-        }
-        words.addAll(List.of(entry.type().word(), entry.name()));
-        return words.stream().map(RegisterLine::quoted).collect(Collectors.joining(" "));
+    /// Writes it for an entry without a version. Leaves out arguments and variables, because they can be secrets.
+    static String unversioned(CatalogEntry entry, Product product) {
+        return line(
+                product.program(),
+                "plugin",
+                "register",
+                "-sha256=" + entry.build().sha256(),
+                "-command=" + entry.command(),
+                entry.type().word(),
+                entry.name());
+    }
+
+    /// Writes it for a file from an image. `plugin register` accepts `-oci` but doesn't send it (observed with OpenBao 2.7.2).
+    static String downloaded(CatalogEntry entry, Product product) {
+        return line(
+                product.program(),
+                "write",
+                Rights.entry(entry.type(), entry.name()),
+                "oci=true",
+                "sha256=" + entry.build().sha256(),
+                "command=" + entry.command(),
+                "version=" + entry.build().version());
+    }
+
+    private static String line(String... words) {
+        return Stream.of(words).map(RegisterLine::quoted).collect(Collectors.joining(" "));
     }
 
     private static String quoted(String word) {

@@ -3,6 +3,7 @@ package dev.reseat.release;
 import dev.reseat.vault.Plugin;
 import dev.reseat.vault.PluginBlock;
 import dev.reseat.vault.PluginType;
+import dev.reseat.vault.Product;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -47,19 +48,22 @@ public record VersionSteps(NewVersion rules, VersionForm form, boolean inPods) {
     }
 
     private List<Step> byHand() {
-        boolean downloaded = !form.version().isBlank();
-        Step register =
+        Product product = rules.cluster().snapshot().traits().product();
+        String run =
+                "Run this in the root namespace. Add %s if the plugin needs them, because the entry gets only what you give.";
+        if (form.version().isBlank()) {
+            return withFile(
+                    new Step(
+                            run.formatted("-args and -env"),
+                            RegisterLine.unversioned(form.entry(), product)));
+        }
+        return List.of(
                 new Step(
-                        "Run this in the root namespace. Add -args and -env if the plugin needs them, because the entry gets only what you give.",
-                        RegisterLine.of(
-                                form.entry(), downloaded, rules.cluster().snapshot().traits()));
-        return downloaded
-                ? List.of(
-                        new Step(
-                                "Let every node download the image of %s, in the same way as for the other versions."
-                                        .formatted(form.listedVersion())),
-                        register)
-                : withFile(register);
+                        "Let every node download the image of %s, in the same way as for the other versions."
+                                .formatted(form.listedVersion())),
+                new Step(
+                        run.formatted("args= and env="),
+                        RegisterLine.downloaded(form.entry(), product)));
     }
 
     private List<Step> withFile(Step register) {

@@ -4,7 +4,7 @@ package dev.reseat.vault;
 public enum EntrySource {
     /// Registered by a request.
     API,
-    /// Registered by a request with `-oci`, after OpenBao has downloaded the file from an image.
+    /// Registered by a request with `oci=true`, after OpenBao has downloaded the file from an image.
     REGISTERED_IMAGE,
     /// Declared by a `plugin` block in the server's configuration, with a file of the plugin directory.
     DECLARED_FILE,

@@ -218,8 +218,8 @@ class VersionStepsTest {
         assertTrue(rules.problem(form).isPresent());
         assertInOrder(
                 steps(rules, form, false),
-                "bao plugin register -oci",
-                "-command=auth-sso-v1.1.0 -version=v1.1.0 auth sso");
+                "bao write sys/plugins/catalog/auth/sso oci=true",
+                "command=auth-sso-v1.1.0 version=v1.1.0");
         assertEquals(Optional.empty(), rules.problem(with(form, "own-file", "")));
     }
 
