@@ -143,7 +143,7 @@ public final class ConfirmView extends Overlay {
         Visibility.show(unseen, !plan.unseen().isEmpty());
         guard.askFor(connection.filter(_ -> model.needsName(plan)));
         harmless = !plan.alarming();
-        action = harmless ? PlanWords.confirm(plan) : Messages.text("reload.action.anyway");
+        action = harmless ? PlanWords.brief(plan) : Messages.text("reload.action.anyway");
         PanelWidgets.emphasize(send, harmless ? "primary" : "danger-button");
         allow();
     }

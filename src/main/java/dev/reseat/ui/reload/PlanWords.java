@@ -41,7 +41,7 @@ public final class PlanWords {
     }
 
     /// Names the plan: `Reload 3 mounts of ledger`.
-    public static String title(ReloadPlan plan) {
+    static String title(ReloadPlan plan) {
         if (plan.choice().target() instanceof ReloadTarget.CatalogEntry e) {
             return Messages.text("reload.title.remove", e.label());
         }
@@ -82,11 +82,11 @@ public final class PlanWords {
         return Messages.text("reload.action", (plugins.getFirst() + " " + shared).strip());
     }
 
-    /// Labels the button of the confirmation, which has named the rest: `Move 3 mounts`.
-    static String confirm(ReloadPlan plan) {
+    /// Names the plan for a button with little room: `Move 3 mounts`.
+    public static String brief(ReloadPlan plan) {
         String key = plan.choice().version() == null ? "reload.action" : "reload.confirm.move";
         return plan.mounts().isEmpty()
-                ? action(plan)
+                ? title(plan)
                 : Messages.text(key, Plurals.of(plan.mounts().size(), "mount"));
     }
 

@@ -129,7 +129,7 @@ public final class SidePanel extends StackPane {
                         screen.getChildren(),
                         split.showDetailNodeProperty()));
         hidden.subscribe(p -> {
-            words.setText(p.map(PlanWords::title).map(title -> title + "…").orElse(""));
+            words.setText(p.map(PlanWords::brief).map(title -> title + "…").orElse(""));
             boolean ready =
                     p.filter(ReloadPlan::sendable)
                             .filter(r ->
