@@ -254,6 +254,8 @@ class ReleaseTest {
         "plugin.hcl, 'sha256sum = \"%s\"'",
         "vault-plugin-secrets-b2_1.2.0.sbom.json, '{\"sha256\": \"%s\"}'",
         "vault-plugin-auth-digest_1.2.0_manifest.json, '{}'",
+        "checksums.txt.intoto.jsonl, '{}'",
+        "SHA256SUMS.p7s, '-----BEGIN PKCS7-----'",
     })
     void aDocumentOfTheReleaseIsNoChecksumList(String name, String form) throws Exception {
         Item document = file(name, String.format(Locale.ROOT, form, OTHER_SUM));
