@@ -13,6 +13,19 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ServerAddressTest {
     @ParameterizedTest
+    @CsvSource({
+        "https://vault.example.com, HTTPS://Vault.Example.com:443/, true",
+        "http://[::1]:80/gate, http://[::1]/gate, true",
+        "https://vault.example.com, https://vault.example.com:80, false",
+        "https://vault.example.com, https://vault.example.com:8443, false",
+        "https://vault.example.com/eu, https://vault.example.com/EU, false",
+        "https://vault.example.com, v, false",
+    })
+    void caseAndTheDefaultPortAreOnlySpelling(String one, String other, boolean same) {
+        assertEquals(same, new NodeAddress(one).sameAs(new NodeAddress(other)));
+    }
+
+    @ParameterizedTest
     @ValueSource(
             strings = {
                 "https://vault.example.com:8200",
