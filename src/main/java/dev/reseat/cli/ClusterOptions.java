@@ -171,9 +171,11 @@ final class ClusterOptions {
         if (connection != null) {
             command.option("--connection", connection);
         } else if (reached.cluster().tunnel().orElse(null) instanceof Tunnel.Kubernetes pods) {
+            // Only the pods of a StatefulSet keep their names.
+            boolean lasting = Tunnel.Kubernetes.setOf(pods.pod()).isPresent();
             command.option("--kube-context", pods.context())
                     .option("--kube-namespace", pods.namespace())
-                    .option("--kube-pod", pod);
+                    .option("--kube-pod", lasting ? pods.pod() : pod);
         } else if (practice == null) {
             command.option("--address", reached.address());
         }

@@ -99,7 +99,8 @@ public final class Release {
     private static boolean signs(ShippedFile file) {
         return file.kind() == FileKind.SIGNATURE
                 || file.name()
-                        .matches("(?i).*\\.(?:sig|asc|pem|crt|cert|bundle|sigstore|p7s|att|intoto\\.jsonl)(?:\\.json)?");
+                        .matches(
+                                "(?i).*\\.(?:sig|asc|pem|crt|cert|bundle|sigstore|p7s|att|intoto\\.jsonl)(?:\\.json)?");
     }
 
     private static String noProgram(List<ShippedFile> others, List<ChecksumList> lists) {

@@ -82,7 +82,7 @@ class CommandSignalsRealTest {
             assertTrue(
                     shell.printed()
                             .contains(
-                                    "--kube-context staging --kube-namespace vault --namespace /"),
+                                    "--kube-context staging --kube-namespace vault --kube-pod vault-0 --namespace /"),
                     shell::printed);
             kubernetes.user().awaitNoneRunning();
         }
