@@ -362,7 +362,7 @@ final class Change {
         ReloadRun run = progress.run();
         boolean done = !AttentionNeeded.after(run) && run.finished();
         progress.notRecorded().lines().forEach(out::note);
-        RunText.print(run, true, out);
+        RunText.print(run, true, now.snapshot().catalog().known(), out);
         List<ReloadEvent> all = new ArrayList<>(events);
         out.document().remove(List.of("accept", "confirm"));
         out.document().putArray("next");

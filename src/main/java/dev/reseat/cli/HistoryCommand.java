@@ -78,7 +78,7 @@ final class HistoryCommand extends Subcommand {
             out.say("Ticket: " + origin.note());
         }
         PlanText.print(stored.plan(), false, out);
-        RunText.print(stored.run(), false, out);
+        RunText.print(stored.run(), false, Optional.empty(), out);
         return out.end(
                 Report.FORMAT,
                 Report.deliver(call, stored, report) ? ExitCode.DONE : ExitCode.STUCK);

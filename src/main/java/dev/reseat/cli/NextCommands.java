@@ -92,7 +92,7 @@ record NextCommands(
 
     /// Leaves out the advice that stands below the server's message already.
     private void printFirst(List<OutsideAct> acts, Output out) {
-        List<String> said = RunText.advice(after.run());
+        List<String> said = RunText.advice(after.run(), after.now().snapshot().catalog().known());
         List<OutsideAct> open = acts.stream().filter(a -> !said.contains(a.text())).toList();
         if (!open.isEmpty()) {
             out.say(Tone.STRONG, "First, outside Reseat:");

@@ -9,6 +9,7 @@ import dev.reseat.reload.Plurals;
 import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.RunId;
 import dev.reseat.reload.Verdict;
+import dev.reseat.vault.Catalog;
 import dev.reseat.vault.Namespace;
 import dev.reseat.vault.PluginErrorGuide;
 import java.util.LinkedHashMap;
@@ -39,7 +40,8 @@ final class RunText {
     }
 
     /// @param fresh true if the run has ended just now, and its progress is on the screen
-    static void print(ReloadRun run, boolean fresh, Output out) {
+    /// @param catalog names the files of programs; empty for a run of the past
+    static void print(ReloadRun run, boolean fresh, Optional<Catalog> catalog, Output out) {
         if (!fresh) {
             RunProgress.nodes(run, false).forEach(line -> out.say(line.tone(), line.text()));
         }
@@ -68,27 +70,37 @@ final class RunText {
                 .limit(QUOTED)
                 .forEach(message -> {
                     out.say("  " + Plurals.some(message.getValue()) + ": " + message.getKey());
-                    advice(run, message.getKey()).ifPresent(advice -> out.say("    " + advice));
+                    advice(run, catalog, message.getKey())
+                            .ifPresent(advice -> out.say("    " + advice));
                 });
     }
 
     /// Returns the advice that [#print] gives.
-    static List<String> advice(ReloadRun run) {
+    static List<String> advice(ReloadRun run, Optional<Catalog> catalog) {
         return messages(run).keySet().stream()
                 .limit(QUOTED)
-                .flatMap(words -> advice(run, words).stream())
+                .flatMap(words -> advice(run, catalog, words).stream())
                 .toList();
     }
 
     /// The next steps name the cure of a mount that can't save, because it depends on the other nodes.
-    private static Optional<String> advice(ReloadRun run, String words) {
+    private static Optional<String> advice(ReloadRun run, Optional<Catalog> catalog, String words) {
         boolean unsaved =
                 run.placedCells()
                         .anyMatch(p ->
                                 run.cannotSave(p.place())
                                         && flat(p.cell().state().detail()).equals(words));
+        List<Optional<String>> files =
+                run.placedCells()
+                        .filter(p -> flat(p.cell().state().detail()).equals(words))
+                        .map(p -> catalog.flatMap(p.mount()::file))
+                        .distinct()
+                        .toList();
         return PluginErrorGuide.explain(
-                        words, run.plan().traits().product(), run.plan().nodes().getFirst().asked())
+                        words,
+                        run.plan().traits().product(),
+                        run.plan().nodes().getFirst().asked(),
+                        files.size() == 1 ? files.getFirst() : Optional.empty())
                 .filter(_ -> !unsaved)
                 .map(PluginErrorGuide.Advice::sentences);
     }

@@ -1,10 +1,12 @@
 package dev.reseat.reload;
 
+import dev.reseat.vault.Catalog;
 import dev.reseat.vault.Databases;
 import dev.reseat.vault.MountPath;
 import dev.reseat.vault.MountReading;
 import dev.reseat.vault.PluginBuild;
 import dev.reseat.vault.TestRead;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// A mount that the plan reloads.
@@ -63,5 +65,21 @@ public record PlannedMount(
     /// Returns true if a reading can prove the reload.
     public boolean changes() {
         return expectation instanceof Expectation.Changes;
+    }
+
+    /// Returns the external build that it is expected to start. Empty for a builtin, and if that is unknown.
+    public Optional<PluginBuild> expected() {
+        return switch (expectation) {
+            case Expectation.Changes(var to) -> Optional.of(to);
+            case Expectation.SameBinary(var same) -> Optional.of(same);
+            case Expectation.Builtin _, Expectation.Unknown _ -> Optional.empty();
+        };
+    }
+
+    /// Finds the name of the file that it is expected to start.
+    public Optional<String> file(Catalog catalog) {
+        return expected()
+                .flatMap(to -> catalog.row(path.type(), plugin, to.version()))
+                .flatMap(catalog::file);
     }
 }

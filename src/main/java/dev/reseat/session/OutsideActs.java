@@ -3,7 +3,6 @@ package dev.reseat.session;
 import dev.reseat.reload.ConnectionResult;
 import dev.reseat.reload.ConnectionResults.AtNode;
 import dev.reseat.reload.Damage;
-import dev.reseat.reload.Expectation;
 import dev.reseat.reload.NextStep;
 import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.PlannedNode;
@@ -130,7 +129,7 @@ final class OutsideActs {
         }
         Optional<PlannedMount> mount = trouble.broken();
         Optional<PluginBuild> wanted =
-                mount.flatMap(OutsideActs::expected).filter(build -> !build.sha256().isEmpty());
+                mount.flatMap(PlannedMount::expected).filter(build -> !build.sha256().isEmpty());
         List<String> messages = trouble.causes();
         boolean usual = messages.isEmpty() && wanted.isPresent() && mount.orElseThrow().changes();
         Optional<String> file = mount.flatMap(this::file);
@@ -199,24 +198,9 @@ final class OutsideActs {
         return nodes.size() <= NAMED ? String.join(", ", nodes) : Plurals.of(nodes.size(), "node");
     }
 
-    private static Optional<PluginBuild> expected(PlannedMount mount) {
-        return switch (mount.expectation()) {
-            case Expectation.Changes(var to) -> Optional.of(to);
-            case Expectation.SameBinary(var same) -> Optional.of(same);
-            case Expectation.Builtin _, Expectation.Unknown _ -> Optional.empty();
-        };
-    }
-
     /// Finds the name of the file that a mount should start.
     private Optional<String> file(PlannedMount mount) {
-        return now.snapshot()
-                .catalog()
-                .known()
-                .flatMap(c ->
-                        expected(mount)
-                                .flatMap(to ->
-                                        c.row(mount.path().type(), mount.plugin(), to.version()))
-                                .flatMap(c::file));
+        return now.snapshot().catalog().known().flatMap(mount::file);
     }
 
     /// Adds the programs of mounts that went down without a request. A node that restarts all its plugins couldn't start these

@@ -94,6 +94,19 @@ class AftermathChecksTest {
     }
 
     @Test
+    void aNewBuildWithoutAVersionHasReplacedTheOldOne() {
+        assertSays(
+                local(
+                        Example.snapshot(
+                                BAO_2_7,
+                                List.of(mount("docs/", "docs", "", build("", "beef"))),
+                                List.of(row("docs/", "docs", build("", "cafe"))))),
+                WARNING,
+                Code.NO_WAY_BACK,
+                "no longer has the binary that runs now");
+    }
+
+    @Test
     void aPluginWithoutAVersionIsNotCalledGone() {
         Mount unversioned = mount("docs/", "docs", "v2.0.0", build("", "beef"));
         assertSays(

@@ -324,7 +324,8 @@ record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, Findi
                                         WayBack.inCatalog(c, m.path(), m.plugin(), before)
                                                 || WayBack.restoresPin(c, plan.choice(), m))
                         .isEmpty()) {
-                    (before.version().isEmpty() ? unversioned : gone).add(build);
+                    boolean getsVersion = before.version().isEmpty() && !to.version().isEmpty();
+                    (getsVersion ? unversioned : gone).add(build);
                 } else if (WayBack.sharesFile(
                         catalog.orElseThrow(), m.path(), m.plugin(), before, to)) {
                     overwritten.add(build);
