@@ -7,7 +7,6 @@ import dev.reseat.vault.Catalog;
 import dev.reseat.vault.Cluster;
 import dev.reseat.vault.EntrySource;
 import dev.reseat.vault.Plugin;
-import dev.reseat.vault.PluginBlock;
 import dev.reseat.vault.PluginType;
 import dev.reseat.vault.ServerTraits;
 import java.util.ArrayList;
@@ -109,14 +108,20 @@ public record NewVersion(PluginType type, String name, Assessment cluster) {
 
     /// A registration gets a warning for this in its plan. A block has no plan.
     private Optional<String> takenFile(VersionForm form) {
-        PluginBlock block = form.block();
-        return catalog().stream()
+        return rival(form)
                 .filter(_ -> entry(form.version()).isEmpty())
-                .flatMap(c -> c.rivals(block.file(), block.build().sha256()).stream())
-                .findFirst()
                 .map(other ->
                         "%s uses the file %s, so give the new file another name."
-                                .formatted(other.fullName(), block.file()));
+                                .formatted(other.fullName(), form.command().strip()));
+    }
+
+    /// Finds another entry whose file a form's program would overwrite.
+    Optional<Plugin> rival(VersionForm form) {
+        return catalog().stream()
+                .flatMap(c ->
+                        c.rivals(form.command().strip(), form.entry().build().sha256()).stream())
+                .filter(row -> !replaced(form).equals(Optional.of(row)))
+                .findFirst();
     }
 
     /// Returns true if only the servers' CLI can register a form: it renews an entry without a version, or needs `oci=true`.

@@ -25,13 +25,15 @@ public record VersionSteps(NewVersion rules, VersionForm form, boolean inPods) {
         }
     }
 
-    /// Returns the steps. Empty if the form is incomplete or wrong, or if a declared version is in the catalog already.
+    /// Returns the steps. Empty if the form is incomplete or wrong, the server keeps no versions, or a declared version is
+    /// in the catalog already.
     ///
     /// @param values false to write `VALUE` for each argument and variable of a block
     public List<Step> list(boolean values) {
         if (rules.byHand(form)) {
             return byHand();
-        } else if (rules.problem(form).isPresent()) {
+        } else if (rules.problem(form).isPresent()
+                || !rules.cluster().snapshot().traits().hasVersions()) {
             return List.of();
         }
         return rules.declaration(form).map(d -> declared(d, values)).orElseGet(this::registered);
@@ -69,12 +71,18 @@ public record VersionSteps(NewVersion rules, VersionForm form, boolean inPods) {
     private List<Step> withFile(Step register) {
         Optional<Plugin> replaced = rules.replaced(form);
         List<Step> all = new ArrayList<>();
+        rules.rival(form)
+                .ifPresent(other ->
+                        all.add(
+                                new Step(
+                                        "Choose another file name, unless %s may stop working: it uses %s too."
+                                                .formatted(other.fullName(), file()))));
         if (replaced.isPresent() && rules.file(replaced.get()).equals(Optional.of(file()))) {
             all.add(
                     new Step(
                             (inPods
-                                                    ? "Put the program into the pods’ image or init container in place of %s."
-                                                    : "Replace %s in the plugin directory of every node: copy the program there under another name, make it executable, and rename it.")
+                                                    ? "Put the unpacked program into the pods’ image or init container in place of %s."
+                                                    : "Replace %s in the plugin directory of every node: copy the unpacked program there under another name, make it executable, and rename it.")
                                             .formatted(file())
                                     + " There is no way back unless you keep the old file. Until the entry is renewed, a node with the new file can’t start the plugin."));
         } else {
@@ -102,8 +110,8 @@ public record VersionSteps(NewVersion rules, VersionForm form, boolean inPods) {
 
     private String place() {
         return (inPods
-                        ? "Put the program into the pods’ image or init container as %s, and keep the old version there. A file that you copy into a pod vanishes with it."
-                        : "Copy the program to the plugin directory of every node as %s, and make it executable.")
+                        ? "Put the unpacked program into the pods’ image or init container as %s, and keep the old version there. A file that you copy into a pod vanishes with it."
+                        : "Copy the unpacked program to the plugin directory of every node as %s, and make it executable.")
                 .formatted(file());
     }
 

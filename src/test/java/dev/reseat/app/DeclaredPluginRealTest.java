@@ -128,7 +128,7 @@ class DeclaredPluginRealTest {
         String block = "";
         for (String step : printed.split("(?m)^\\d\\. ", -1)) {
             Matcher copy =
-                    Pattern.compile("^Copy the program to .* of every node as (\\S+),")
+                    Pattern.compile("^Copy the unpacked program to .* of every node as (\\S+),")
                             .matcher(step);
             if (copy.find()) {
                 for (ServerNode node : cluster.nodes()) {

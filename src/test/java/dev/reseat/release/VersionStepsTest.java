@@ -134,6 +134,17 @@ class VersionStepsTest {
     }
 
     @Test
+    void theStepsWarnBeforeTheFileOfAnotherVersionIsOverwritten() throws ReleaseException {
+        NewVersion rules = after("v1.0.0", API, VAULT_1_20);
+        assertInOrder(
+                steps(rules, with(form(rules, "1.1.0"), "sso", ""), false),
+                "another file name",
+                "sso v1.0.0",
+                "Copy");
+        assertFalse(steps(rules, form(rules, "1.0.0"), false).contains("another file name"));
+    }
+
+    @Test
     void podsGetTheProgramFromTheirImageBeforeItIsRegistered() throws ReleaseException {
         NewVersion rules = after("v1.0.0", API, VAULT_1_20);
         VersionForm form = form(rules, "1.1.0");

@@ -6,6 +6,7 @@ import static dev.reseat.fakes.Shipped.elf;
 import static dev.reseat.fakes.Shipped.file;
 import static dev.reseat.fakes.Shipped.zip;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -14,11 +15,17 @@ import dev.reseat.fakes.SampleCluster;
 import dev.reseat.fakes.Shipped;
 import dev.reseat.reload.ReloadTarget.CatalogEntry;
 import dev.reseat.ui.kit.FileQuestion;
+import dev.reseat.vault.Catalog;
 import dev.reseat.vault.EntrySource;
+import dev.reseat.vault.Plugin;
+import dev.reseat.vault.PluginBuild;
 import dev.reseat.vault.PluginProgram;
+import dev.reseat.vault.PluginType;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import javafx.event.EventHandler;
 import javafx.scene.Node;
@@ -94,6 +101,34 @@ class ReleaseDialogTest {
             assertEquals("mine", fields(window).get(1));
             window.write("#version-sum", "ab".repeat(32));
             assertNull(window.laidOut().lookup("#version-release"), "it describes another program");
+        });
+    }
+
+    @Test
+    void anEntryWithoutAVersionGetsACommandAndNoRequest() {
+        Plugin old =
+                new Plugin(
+                        PluginType.AUTH,
+                        "corp-sso",
+                        new PluginBuild("", "cd".repeat(32)),
+                        false,
+                        "");
+        Catalog catalog =
+                new Catalog(List.of(old), List.of()).with(Map.of(old, "corp-sso"), Set.of());
+        Path program = file("corp-sso", PROGRAM).in(folder);
+        Toolkit.run(() -> {
+            SampleWindow window =
+                    dialog().show(SampleCluster.full().withCatalog(Example.known(catalog)));
+            Node root = answer(window, "#version-choose", program).laidOut();
+            String steps = root.lookup("#version-steps").getAccessibleText();
+            assertTrue(
+                    steps.contains(
+                            "bao plugin register -sha256="
+                                    + Shipped.sha256(PROGRAM)
+                                    + " -command=corp-sso "),
+                    steps);
+            assertFalse(root.lookup("#version-copy-command").isDisabled());
+            assertTrue(root.lookup("#version-register").isDisabled());
         });
     }
 

@@ -342,7 +342,7 @@ public final class NewVersionView extends Overlay {
         // In a low window, the card needs the room.
         Visibility.show(about, !shipped.isVisible() || way.declared() || model.simulated());
         List<Card> all = new ArrayList<>(mistakes(form, step));
-        Card steps = new StepsCard(model.steps(form)).card();
+        Card steps = new StepsCard(model.steps(form), !way.declared()).card();
         // A warning about a block comes before the block. A plan is about the last step.
         all.addAll(way.declared() ? showDeclaration(form) : List.of());
         all.addAll(steps.empty() ? List.of() : List.of(steps));
