@@ -113,6 +113,7 @@ class CalmResultTest {
             SampleWindow window = window(HELM, 1280, 800);
             RunEnds.down(RunEnds.begin(window, MOUNTS));
             assertEquals(1, texts(window).stream().filter(t -> t.contains(RunEnds.CAUSE)).count());
+            assertTrue(texts(window).stream().noneMatch(t -> t.startsWith("Look for the cause")));
             Bounds blue = place(find(window, "#run-page .primary"));
             assertTrue(place(find(window, "#run-page .card-quote")).getMaxY() < blue.getMinY());
             assertTrue(place(find(window, "#run-page")).contains(blue));
