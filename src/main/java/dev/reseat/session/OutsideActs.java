@@ -152,8 +152,10 @@ final class OutsideActs {
                     Kind.REMOVE_CAUSE,
                     quoted
                             ? "Fix the cause that the log of %s names.".formatted(named(nodes))
-                            : messages.isEmpty() ? lookInLog(named(nodes))
-                            : "Fix this cause on %s. The server log may say more.".formatted(named(nodes)));
+                            : messages.isEmpty()
+                                    ? lookInLog(named(nodes))
+                                    : "Fix this cause on %s. The server log may say more."
+                                            .formatted(named(nodes)));
         }
         Set<String> programs = new LinkedHashSet<>();
         mount.ifPresent(m -> programs.add(m.plugin() + " " + m.expectation().label()));

@@ -224,7 +224,7 @@ final class RunPage extends VBox {
         layout();
         // brings the beginning of the fold into sight
         double room = scroll.getViewportBounds().getHeight();
-        double hidden = details.getLayoutY() + Math.min(details.getHeight(), room / 3) - room;
+        double hidden = details.getLayoutY() + Math.min(details.getHeight(), room * 2 / 3) - room;
         if (chosen >= 0 && hidden > 0) {
             scroll.setVvalue(hidden / (scroll.getContent().getLayoutBounds().getHeight() - room));
         }

@@ -39,11 +39,19 @@ class NodeByNodePicturesTest {
         runs.stopped(Cause.BAD_SIGN, "Stopped early: a mount is down.").closed();
     }
 
+    private static void details(SampleWindow window) {
+        window.arrange();
+        window.press("#reload-details");
+    }
+
     @TestFactory
     Stream<DynamicTest> nodeByNode() {
         return Stream.of(
-                small("each-plan", w -> plan(w, "each"), "One node at a time, bao-1 first."),
-                whole("each-plan", w -> plan(w, "each"), "A problem stops the rest."),
+                small(
+                        "each-plan",
+                        w -> details(plan(w, "each")),
+                        "One node at a time, bao-1 first."),
+                whole("each-plan", w -> details(plan(w, "each")), "A problem stops the rest."),
                 picture(
                         "each-older-server",
                         () ->
@@ -51,7 +59,7 @@ class NodeByNodePicturesTest {
                                         SampleCluster.full().withTraits(Example.BAO_2_6)),
                         w -> plan(w, "each"),
                         "Restart bao-1, bao-2, bao-3: on this version"),
-                small("each-one-node", w -> plan(w, "local"), "On bao-0."),
+                small("each-one-node", w -> plan(w, "local"), "bao-0 · active"),
                 picture(
                         "each-confirm",
                         w -> plan(w, "each").parts.reload().review(),
