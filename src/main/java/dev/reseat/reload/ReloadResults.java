@@ -81,6 +81,9 @@ public record ReloadResults(
     }
 
     private static boolean succeeded(ReloadRun run, Placed p) {
+        if (run.verdict().filter(v -> v.word() == Verdict.Word.NOTHING_MATCHED).isPresent()) {
+            return false;
+        }
         boolean done = run.answer(run.stepOf(p.place())).orElse(null) instanceof Answer.Done;
         return p.cell().state() instanceof CellState.NotSeen
                 // The token or the route may never show more than the server's word.

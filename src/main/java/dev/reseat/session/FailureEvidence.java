@@ -53,6 +53,12 @@ final class FailureEvidence {
         return row(failure).filter(r -> !r.down().isEmpty()).isPresent();
     }
 
+    /// Returns true if an answer would end a failure, and no reading asks for one: builtin mounts aren't probed.
+    boolean needsProbe(FailedReload failure) {
+        Mount mount = here(failure) ? mounts.get(failure.mount().path()) : null;
+        return failure.sign() == FailedReload.Sign.DOWN && mount != null && !mount.external();
+    }
+
     /// Returns true if the snapshot shows a change that ends a failure.
     boolean ends(FailedReload failure) {
         if (replaced(failure) || nodeRemoved(failure)) {

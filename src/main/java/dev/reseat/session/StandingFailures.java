@@ -105,7 +105,7 @@ final class StandingFailures {
                 boolean due = first || (newReading && (looksEnded || recent(f)));
                 boolean unlisted = first && !f.mount().namespace().equals(snapshot.namespace());
                 if (due
-                        && (((looksEnded || unlisted) && endsNow(f, shown, snapshot))
+                        && (((looksEnded || unlisted || shown.needsProbe(f)) && endsNow(f, shown, snapshot))
                                 || restarts.since(f))) {
                     ended.add(f);
                 }

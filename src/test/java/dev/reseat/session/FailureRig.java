@@ -94,7 +94,7 @@ final class FailureRig implements AutoCloseable {
         List<ExternalMounts.Row> all = new ArrayList<>();
         for (Node node : nodes) {
             for (Mount m : mounts.values()) {
-                if (node.active() || traits.othersRunPlugins()) {
+                if (m.external() && (node.active() || traits.othersRunPlugins())) {
                     MountLocation at = new MountLocation(Namespace.ROOT, m.path());
                     all.add(
                             rows.apply(

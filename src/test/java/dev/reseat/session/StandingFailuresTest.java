@@ -24,7 +24,9 @@ import dev.reseat.reload.ReloadTarget;
 import dev.reseat.session.Health.Concern;
 import dev.reseat.vault.Answer;
 import dev.reseat.vault.Assessment;
+import dev.reseat.vault.ExternalMounts;
 import dev.reseat.vault.Mount;
+import dev.reseat.vault.MountLocation;
 import dev.reseat.vault.MountPath;
 import dev.reseat.vault.MountReading;
 import dev.reseat.vault.MountState;
@@ -174,6 +176,52 @@ class StandingFailuresTest {
         rig.rows(row -> row.withUnanswered("rate limited"));
         assertEquals(STANDS, rig.standing());
         rig.rows(row -> row);
+        assertEquals(List.of(), rig.standing());
+    }
+
+    @Test
+    void aBuiltinThatWasDownEndsByItsAnswerToo() throws JournalException {
+        rig.put(Example.mount(BILLING, "kv", Example.builtin()));
+        rig.record(
+                rig.plan(BILLING),
+                r -> r.sent(0).done(0).seen(0, 0, Example.builtin()).down(0, 0).closed());
+        Session window = rig.session();
+        rig.cluster.probing(RecordedCalls.DOWN);
+        assertEquals(1, window.read().failed());
+
+        rig.cluster.probing(RecordedCalls.SERVES);
+        assertEquals(List.of(), rig.standing());
+    }
+
+    @Test
+    void aReloadThatMatchedNothingEndsNothing() throws JournalException {
+        rig.failsToInitialize(BILLING);
+        Answer nothing = new Answer.Done(200, "", "", List.of("no plugins were reloaded"));
+        rig.record(rig.plan(BILLING), r -> r.sent(0).answered(0, nothing).seen(0, 0, NEW).closed());
+        assertEquals(STANDS, rig.standing());
+    }
+
+    @Test
+    void aFailureInAChildNamespaceCountsInItsParentUntilTheBuildChanges() throws JournalException {
+        Namespace team = new Namespace("team-a");
+        Session root = rig.session();
+        Session there = root.next(root.connection().in(team));
+        rig.record(
+                there.draft(there.read(), rig.choice(Pace.CAREFUL, BILLING)),
+                r -> r.sent(0).answered(0, FailureRig.failed(BILLING)).seen(0, 0, NEW).closed());
+        rig.rows(row ->
+                new ExternalMounts.Row(
+                        row.node(),
+                        new MountLocation(team, row.mount().path()),
+                        row.plugin(),
+                        row.running()));
+        rig.runs(BILLING, NEW);
+
+        Assessment now = alone();
+        assertEquals(List.of("team-a/billing/ on bao-0"), rig.standing());
+        assertEquals(List.of(Concern.LAST_RELOAD_FAILED), new Health(now).concerns());
+        assertFalse(billing(now).failed());
+        rig.runs(BILLING, OLD);
         assertEquals(List.of(), rig.standing());
     }
 
