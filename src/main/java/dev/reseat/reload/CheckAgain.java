@@ -317,14 +317,17 @@ public final class CheckAgain {
         if (open) {
             recorder.record((n, at) -> new ReloadEvent.Probed(n, at, place, probe, 0));
         }
-        if (probe instanceof Probe.Serves
-                && failed.getOrDefault(here, List.of()).stream()
-                        .filter(f -> !f.node().alone() || f.node().is(node.name(), node.asked()))
-                        .anyMatch(f ->
-                                !f.endedBy(seen, run.plan().traits())
-                                        && !f.endedBy(probe)
-                                        && !restarts.since(f))) {
-            impaired.add(mount.path() + " failed its last reload on " + node.name());
+        if (probe instanceof Probe.Serves) {
+            failed.getOrDefault(here, List.of()).stream()
+                    .filter(f -> !f.node().alone() || f.node().is(node.name(), node.asked()))
+                    .filter(f ->
+                            !f.endedBy(seen, run.plan().traits())
+                                    && !f.endedBy(probe)
+                                    && !restarts.since(f))
+                    .findFirst()
+                    .map(f -> f.suspected() ? " may have failed" : " failed")
+                    .ifPresent(did ->
+                            impaired.add(mount.path() + did + " its last reload on " + node.name()));
         }
         TestRead read = mount.testRead();
         if (read != null

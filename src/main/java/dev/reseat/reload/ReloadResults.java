@@ -9,8 +9,10 @@ import dev.reseat.vault.PluginBuild;
 import dev.reseat.vault.Probe;
 import dev.reseat.vault.ServerTraits;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -53,8 +55,12 @@ public record ReloadResults(
         List<FailedReload> failed = new ArrayList<>();
         List<FailedReload> unanswered = new ArrayList<>();
         List<Success> succeeded = new ArrayList<>();
+        Map<Integer, FailedReload> uninitialized = uninitialized(run, cells, explained);
         for (Placed p : cells) {
-            if (succeeded(run, p)) {
+            FailedReload followed = uninitialized.get(p.place().mount());
+            if (followed != null && hidesFailure(run, p)) {
+                failed.add(followed.suspectedAt(at(run, p)));
+            } else if (succeeded(run, p)) {
                 succeeded.add(
                         new Success(
                                 run.plan().locate(p.mount()),
@@ -73,6 +79,29 @@ public record ReloadResults(
         }
         return new ReloadResults(
                 List.copyOf(failed), List.copyOf(unanswered), List.copyOf(succeeded));
+    }
+
+    /// Finds the mounts whose new build may have started at the asked node, and failed afterwards. Standbys follow such a reload.
+    private static Map<Integer, FailedReload> uninitialized(
+            ReloadRun run, List<Placed> cells, Set<Integer> explained) {
+        Map<Integer, FailedReload> found = new HashMap<>();
+        for (Placed p : cells) {
+            int step = run.stepOf(p.place());
+            if (asked(run, p)
+                    && p.mount().changes()
+                    && !tainted(p)
+                    && !(run.answer(step).orElse(null) instanceof Answer.Done)) {
+                failure(run, p, explained.contains(step))
+                        .filter(f -> f.showed().stream().anyMatch(f::tried))
+                        .ifPresent(f -> found.put(p.place().mount(), f));
+            }
+        }
+        return found;
+    }
+
+    /// A standby whose initialization failed restarts its core, and then looks well.
+    private static boolean hidesFailure(ReloadRun run, Placed p) {
+        return !asked(run, p) && at(run, p).alone() && !p.cell().state().bad();
     }
 
     private static boolean tainted(Placed p) {

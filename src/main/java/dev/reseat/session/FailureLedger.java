@@ -27,7 +27,7 @@ final class FailureLedger {
         run.succeeded().forEach(s -> follow(s.mount(), s.build(), f -> s.reaches(f.node())));
         for (FailedReload later : run.failed()) {
             // A mere suspicion doesn't replace the server's words about this mount.
-            if (later.sign() != FailedReload.Sign.SUSPECTED) {
+            if (!later.suspected()) {
                 follow(
                         later.mount(),
                         later.tried(),

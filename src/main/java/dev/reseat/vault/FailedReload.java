@@ -39,7 +39,7 @@ public record FailedReload(
         DOWN,
         /// The mount responds, but the server's answer, its log or a test read shows the failure.
         NAMED,
-        /// A request for several mounts failed, and the server didn't say for which.
+        /// A request failed, and nothing tells whether it did for this mount at this node.
         SUSPECTED,
         /// The answer to a change of build was lost. That is no failure, and only decides which mount goes first next time.
         UNANSWERED
@@ -70,6 +70,16 @@ public record FailedReload(
 
     public FailedReload {
         showed = Set.copyOf(showed);
+    }
+
+    /// Returns the same for a node that may have failed alike. That counts only while it runs the build.
+    public FailedReload suspectedAt(At other) {
+        return new FailedReload(
+                mount, accessor, plugin, other, tried, Set.of(tried), Sign.SUSPECTED, at, words, run);
+    }
+
+    public boolean suspected() {
+        return sign == Sign.SUSPECTED;
     }
 
     /// Returns true if a node's own reading shows another mount, none, or another build.

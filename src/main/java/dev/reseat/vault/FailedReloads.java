@@ -53,11 +53,16 @@ public record FailedReloads(
     public static String sentence(List<FailedReload> failures) {
         FailedReload newest = failures.getFirst();
         List<String> nodes =
-                failures.stream().map(f -> f.node().name()).distinct().sorted().toList();
+                failures.stream()
+                        .filter(f -> f.suspected() == newest.suspected())
+                        .map(f -> f.node().name())
+                        .distinct()
+                        .sorted()
+                        .toList();
         return "Its last reload %s on %s on %s: %s"
                 .formatted(
-                        newest.sign() == FailedReload.Sign.SUSPECTED
-                                ? "was part of a request that failed"
+                        newest.suspected()
+                                ? "may have failed"
                                 : "failed",
                         NodeReports.joined(nodes),
                         newest.when(),

@@ -25,6 +25,7 @@ import dev.reseat.session.Health.Concern;
 import dev.reseat.vault.Answer;
 import dev.reseat.vault.Assessment;
 import dev.reseat.vault.ExternalMounts;
+import dev.reseat.vault.FailedReloads;
 import dev.reseat.vault.Mount;
 import dev.reseat.vault.MountLocation;
 import dev.reseat.vault.MountPath;
@@ -33,6 +34,7 @@ import dev.reseat.vault.MountState;
 import dev.reseat.vault.Namespace;
 import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.NodeRole;
+import dev.reseat.vault.PluginBuild;
 import dev.reseat.vault.PluginType;
 import dev.reseat.vault.ServerTraits;
 import java.io.IOException;
@@ -49,6 +51,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// A failure stands until something has changed.
 class StandingFailuresTest {
@@ -280,6 +284,55 @@ class StandingFailuresTest {
                         .map(PlannedNode::name)
                         .toList());
         rig.succeeds(at("bao-2"), NEW);
+        assertEquals(List.of(), rig.standing());
+    }
+
+    /// Records that a cluster-wide reload leaves `billing/` down at the active node, and that the standbys follow.
+    private void failsAtTheActiveNode(Answer answer, PluginBuild shown) throws JournalException {
+        on(Example.BAO_2_7);
+        rig.record(
+                rig.plan(BILLING),
+                r ->
+                        r.sent(0)
+                                .answered(0, answer)
+                                .seen(0, 0, shown)
+                                .down(0, 0)
+                                .seen(0, 1, NEW)
+                                .seen(0, 2, NEW)
+                                .closed());
+        rig.runs(BILLING, NEW);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void repairingTheActiveNodeLeavesTheStandbysThatFollowedItsFailedInitialization(boolean lost)
+            throws JournalException {
+        failsAtTheActiveNode(lost ? RecordedCalls.LOST : FailureRig.failed(BILLING), NEW);
+        rig.succeeds(at("bao-0"), NEW);
+
+        assertEquals(List.of("billing/ on bao-1", "billing/ on bao-2"), rig.standing());
+        String said = rig.plan(BILLING).failedBefore().getFirst().text();
+        assertTrue(said.contains("possibly for billing/ on bao-1"), said);
+        rig.succeeds(rig.plan(BILLING), NEW);
+        assertEquals(List.of(), rig.standing());
+    }
+
+    @Test
+    void aStandbyThatOnlyFollowedIsNotSaidToHaveFailed() throws JournalException {
+        failsAtTheActiveNode(FailureRig.failed(BILLING), NEW);
+        rig.rows(row ->
+                row.node().equals(Example.address("bao-0")) ? row.withDown("no backend") : row);
+
+        String plan = rig.plan(BILLING).failedBefore().getFirst().text();
+        String status = FailedReloads.sentence(rig.session().read().failures().standing());
+        assertTrue(plan.contains(", for billing/ on bao-0: "), plan);
+        assertTrue(status.contains("failed on bao-0 on "), status);
+    }
+
+    @Test
+    void aProgramThatDoesNotStartAtTheActiveNodeSaysNothingAboutStandbys() throws JournalException {
+        failsAtTheActiveNode(FailureRig.failed(BILLING), OLD);
+        rig.succeeds(at("bao-0"), NEW);
         assertEquals(List.of(), rig.standing());
     }
 

@@ -138,20 +138,18 @@ final class FailureChecks {
     /// Tells the newest failure of one build.
     private Check check(List<FailedReload> all, Instant time) {
         FailedReload newest = all.getFirst();
-        List<FailedReload> same = all.stream().filter(f -> f.run().equals(newest.run())).toList();
+        List<FailedReload> same = all.stream().filter(f -> f.run().equals(newest.run()) && f.suspected() == newest.suspected()).toList();
         List<String> nodes = same.stream().map(f -> f.node().name()).distinct().sorted().toList();
         List<String> mounts = same.stream().map(f -> f.mount().seenFrom(here)).distinct().toList();
         String text =
-                "%s %s failed on %s, for %s%s on %s: %s"
+                "%s %s failed on %s, %s %s on %s: %s"
                         .formatted(
                                 newest.plugin(),
                                 newest.tried().version().isEmpty() || newest.tried().builtin()
                                         ? "(" + newest.tried().label() + ")"
                                         : newest.tried().label(),
                                 newest.when(),
-                                newest.sign() == FailedReload.Sign.SUSPECTED
-                                        ? "at least one of "
-                                        : "",
+                                !newest.suspected() ? "for" : "possibly for",
                                 Plurals.some(mounts),
                                 Plurals.some(nodes),
                                 newest.words());
