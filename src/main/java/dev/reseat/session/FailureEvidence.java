@@ -59,6 +59,11 @@ final class FailureEvidence {
         return failure.sign() == FailedReload.Sign.DOWN && mount != null && !mount.external();
     }
 
+    /// Returns true if the same mount runs the build that its reload should start.
+    boolean runsTried(FailedReload reload) {
+        return !replaced(reload) && running(reload).filter(reload::tried).isPresent();
+    }
+
     /// Returns true if the snapshot shows a change that ends a failure.
     boolean ends(FailedReload failure) {
         if (replaced(failure) || nodeRemoved(failure)) {

@@ -40,6 +40,7 @@ final class Gaps {
         probes();
         otherLists();
         connections();
+        lostAnswers();
         if (!now.failures().unread().isEmpty()) {
             found.add(new Gap(Open.FAILED_RELOADS, now.failures().unread()));
         }
@@ -122,6 +123,23 @@ final class Gaps {
         List<String> rest = mounts.values().stream().skip(REASONS).flatMap(List::stream).toList();
         if (!rest.isEmpty()) {
             mayBeDown("Couldn’t check " + Plurals.some(rest) + " for other reasons.");
+        }
+    }
+
+    /// A lost answer is no failure, and nothing could replace it. So it is named, but is no concern.
+    private void lostAnswers() {
+        List<String> mounts =
+                now.failures().unanswered().stream()
+                        .map(f -> f.mount().seenFrom(snapshot.namespace()))
+                        .distinct()
+                        .toList();
+        if (!mounts.isEmpty()) {
+            found.add(
+                    new Gap(
+                            Open.FAILED_RELOADS,
+                            "The history has no answer to the reload of %s, so a failed initialization would be unseen. Reload again to be sure."
+                                    .formatted(Plurals.some(mounts)),
+                            true));
         }
     }
 

@@ -61,6 +61,7 @@ final class StandingFailures {
                             known.standing(),
                             known.old(),
                             known.past(),
+                            known.unanswered(),
                             "Reseat can’t tell whether a reload has failed, because the history can’t be read. "
                                     + e.getMessage());
             return;
@@ -76,7 +77,17 @@ final class StandingFailures {
             }
         }
         past.sort(Comparator.comparing(FailedReload::at).reversed());
-        known = new FailedReloads(standing, old, past, recorded.unread());
+        known = new FailedReloads(standing, old, past, unanswered(recorded, snapshot), recorded.unread());
+    }
+
+    private List<FailedReload> unanswered(RecordedFailures recorded, ClusterSnapshot snapshot) {
+        List<FailedReload> lost =
+                recorded.replaced().stream()
+                        .filter(f -> f.sign() == FailedReload.Sign.UNANSWERED && recent(f))
+                        .toList();
+        return lost.isEmpty()
+                ? lost
+                : lost.stream().filter(new FailureEvidence(snapshot)::runsTried).toList();
     }
 
     private boolean recent(FailedReload failure) {

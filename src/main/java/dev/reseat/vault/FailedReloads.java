@@ -8,18 +8,21 @@ import java.util.function.Predicate;
 /// @param standing recent failures since which nothing has changed
 /// @param old the same, but older than [FailedReload#RECENT], so that they are only notes
 /// @param past failures that say nothing about a mount here any more, although their version hasn't been reloaded there since
+/// @param unanswered recent changes of build whose answer is unknown, and whose mount runs that build now
 /// @param unread why failures may be missing, as a sentence; empty if none is
 public record FailedReloads(
         List<FailedReload> standing,
         List<FailedReload> old,
         List<FailedReload> past,
+        List<FailedReload> unanswered,
         String unread) {
-    public static final FailedReloads NONE = new FailedReloads(List.of(), List.of(), List.of(), "");
+    public static final FailedReloads NONE = new FailedReloads(List.of(), List.of(), List.of(), List.of(), "");
 
     public FailedReloads {
         standing = List.copyOf(standing);
         old = List.copyOf(old);
         past = List.copyOf(past);
+        unanswered = List.copyOf(unanswered);
     }
 
     /// Adds the failures of a mount to its state. What the cluster shows itself keeps its name.
@@ -44,7 +47,7 @@ public record FailedReloads(
     /// Leaves out the standing failures of some mounts.
     FailedReloads without(Predicate<MountLocation> mounts) {
         return new FailedReloads(
-                standing.stream().filter(f -> !mounts.test(f.mount())).toList(), old, past, unread);
+                standing.stream().filter(f -> !mounts.test(f.mount())).toList(), old, past, unanswered, unread);
     }
 
     /// Says that the last reload of one mount failed, where, when and with which words.

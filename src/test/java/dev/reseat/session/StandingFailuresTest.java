@@ -399,6 +399,28 @@ class StandingFailuresTest {
     }
 
     @Test
+    void aKilledMoveIsNamedAsUnknownForADayOrUntilAGoodReload() throws JournalException {
+        rig.record(rig.plan(BILLING), r -> r.sent(0));
+        assertEquals(List.of(), new Health(alone()).gaps());
+        rig.runs(BILLING, NEW);
+
+        Health health = new Health(rig.session().read());
+        assertEquals(List.of(), health.concerns());
+        assertEquals(
+                List.of(Health.Open.FAILED_RELOADS),
+                health.unknown().stream().map(Health.Gap::open).toList());
+        assertTrue(health.gaps().getFirst().contains(BILLING), health.gaps()::toString);
+
+        rig.pass(Duration.ofDays(1));
+        assertEquals(List.of(), new Health(rig.session().read()).gaps());
+        rig.runs(BILLING, OLD);
+        rig.record(rig.plan(BILLING), r -> r.sent(0));
+        rig.runs(BILLING, NEW);
+        rig.succeeds(rig.plan(BILLING), NEW);
+        assertEquals(List.of(), new Health(rig.session().read()).gaps());
+    }
+
+    @Test
     void anErrorThatNamesNoMountCountsForEachMountOfItsRequest() throws JournalException {
         rig.remove("crm/");
         rig.record(
