@@ -6,6 +6,7 @@ import dev.reseat.vault.FailedReload;
 import dev.reseat.vault.FailedReload.Sign;
 import dev.reseat.vault.MountLocation;
 import dev.reseat.vault.PluginBuild;
+import dev.reseat.vault.PluginErrorGuide;
 import dev.reseat.vault.Probe;
 import dev.reseat.vault.ServerTraits;
 import java.util.ArrayList;
@@ -88,20 +89,26 @@ public record ReloadResults(
         for (Placed p : cells) {
             int step = run.stepOf(p.place());
             if (asked(run, p)
-                    && p.mount().changes()
                     && !tainted(p)
                     && !(run.answer(step).orElse(null) instanceof Answer.Done)) {
                 failure(run, p, explained.contains(step))
-                        .filter(f -> f.showed().stream().anyMatch(f::tried))
+                        .filter(f -> mayHaveStarted(run, p, f))
                         .ifPresent(f -> found.put(p.place().mount(), f));
             }
         }
         return found;
     }
 
+    /// The same binary shows no start. There, words that no known cause explains are the plugin's own.
+    private static boolean mayHaveStarted(ReloadRun run, Placed p, FailedReload failure) {
+        return p.mount().changes()
+                ? failure.showed().stream().anyMatch(failure::tried)
+                : PluginErrorGuide.explain(failure.words(), run.plan().traits().product()).isEmpty();
+    }
+
     /// A standby whose initialization failed restarts its core, and then looks well.
     private static boolean hidesFailure(ReloadRun run, Placed p) {
-        return !asked(run, p) && at(run, p).alone() && !p.cell().state().bad();
+        return run.plan().traits().hazards().failureRestartsNode() && !asked(run, p) && at(run, p).alone() && !p.cell().state().bad();
     }
 
     private static boolean tainted(Placed p) {

@@ -58,6 +58,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class StandingFailuresTest {
     private static final String BILLING = "billing/";
     private static final List<String> STANDS = List.of("billing/ on bao-0");
+    private static final Answer NO_FILE =
+            new Answer.Failed(400, "fork/exec /plugins/docs: no such file or directory", List.of());
 
     @TempDir private Path folder;
     private FailureRig rig;
@@ -289,7 +291,6 @@ class StandingFailuresTest {
 
     /// Records that a cluster-wide reload leaves `billing/` down at the active node, and that the standbys follow.
     private void failsAtTheActiveNode(Answer answer, PluginBuild shown) throws JournalException {
-        on(Example.BAO_2_7);
         rig.record(
                 rig.plan(BILLING),
                 r ->
@@ -307,6 +308,7 @@ class StandingFailuresTest {
     @ValueSource(booleans = {false, true})
     void repairingTheActiveNodeLeavesTheStandbysThatFollowedItsFailedInitialization(boolean lost)
             throws JournalException {
+        on(Example.BAO_2_7);
         failsAtTheActiveNode(lost ? RecordedCalls.LOST : FailureRig.failed(BILLING), NEW);
         rig.succeeds(at("bao-0"), NEW);
 
@@ -319,6 +321,7 @@ class StandingFailuresTest {
 
     @Test
     void aStandbyThatOnlyFollowedIsNotSaidToHaveFailed() throws JournalException {
+        on(Example.BAO_2_7);
         failsAtTheActiveNode(FailureRig.failed(BILLING), NEW);
         rig.rows(row ->
                 row.node().equals(Example.address("bao-0")) ? row.withDown("no backend") : row);
@@ -331,9 +334,32 @@ class StandingFailuresTest {
 
     @Test
     void aProgramThatDoesNotStartAtTheActiveNodeSaysNothingAboutStandbys() throws JournalException {
+        on(Example.BAO_2_7);
         failsAtTheActiveNode(FailureRig.failed(BILLING), OLD);
         rig.succeeds(at("bao-0"), NEW);
         assertEquals(List.of(), rig.standing());
+    }
+
+    @Test
+    void aSecondRunOfTheSameJobKeepsTheStandbysOfTheFirst() throws JournalException {
+        on(Example.BAO_2_7);
+        failsAtTheActiveNode(FailureRig.failed(BILLING), NEW);
+        failsAtTheActiveNode(NO_FILE, NEW);
+        rig.succeeds(at("bao-0"), NEW);
+        assertEquals(List.of("billing/ on bao-1", "billing/ on bao-2"), rig.standing());
+    }
+
+    @Test
+    void withTheSameBinaryOnlyThePluginsOwnErrorConcernsStandbys() throws JournalException {
+        on(Example.BAO_2_7);
+        rig.runs(BILLING, NEW);
+        failsAtTheActiveNode(NO_FILE, NEW);
+        rig.succeeds(at("bao-0"), NEW);
+        assertEquals(List.of(), rig.standing());
+
+        failsAtTheActiveNode(FailureRig.failed(BILLING), NEW);
+        rig.succeeds(at("bao-0"), NEW);
+        assertEquals(List.of("billing/ on bao-1", "billing/ on bao-2"), rig.standing());
     }
 
     private ReloadPlan at(String node) {
