@@ -5,7 +5,7 @@ import dev.reseat.vault.Probe;
 /// The evidence that a node's own log gives for a cell.
 ///
 /// @param cause the first error that may concern the mount; empty if there is none
-/// @param coreRestarted true if the node has restarted all its plugins after that error
+/// @param coreRestarted true if the node has restarted all its plugins after that error, by its log or by [Judge#awaitsCoreRestart]
 public record CellLog(Restart restart, String cause, boolean coreRestarted) {
     static final CellLog NONE = new CellLog(Restart.NONE, "", false);
 
@@ -39,6 +39,10 @@ public record CellLog(Restart restart, String cause, boolean coreRestarted) {
     /// Drops a restart that can't be the one of this reload.
     CellLog withoutRestart() {
         return with(Restart.NONE);
+    }
+
+    CellLog withCoreRestart() {
+        return new CellLog(restart, cause, true);
     }
 
     private CellLog with(Restart now) {

@@ -12,6 +12,7 @@ final class Judge {
             "this node reports no sha256 for the plugin, so it couldn’t start it";
     private static final String CANNOT_SAVE =
             "it responds again, but can’t save anything until another node becomes active";
+    private static final String CAME_BACK = " had no backend after the reload and responds again, as after a failed initialization";
     private static final String LAGS = "this node hasn’t shown that it has received the reload";
 
     private final ReloadPlan plan;
@@ -56,8 +57,8 @@ final class Judge {
         if (coreRestarted(cell) && how instanceof StepState.Ended) {
             return new CellState.Failed(
                     plan.nodes().get(node).name()
-                            + " restarted all plugins after this error: "
-                            + cell.log().cause());
+                            + (cell.log().cause().isEmpty() ? CAME_BACK : " restarted all plugins after this error: "
+                            + cell.log().cause()));
         }
         if (facts.lags(step.number(), node, cell)) {
             return new CellState.Reloading();
@@ -73,6 +74,19 @@ final class Judge {
     /// failed shows the new build and responds afterwards. The line names no path, so it counts for each mount of the step.
     boolean coreRestarted(Cell cell) {
         return rules >= 11 && cell.log().coreRestarted() && !plan.traits().tuneRestartsStandbys();
+    }
+
+    /// Returns true if the reload has left a mount without a backend at a standby. That restarts its core next, which brings back
+    /// a mount whose initialization failed, and no other.
+    boolean awaitsCoreRestart(Cell cell, boolean asked) {
+        return rules >= 11
+                && !asked
+                && !activeChanged
+                && plan.traits().hazards().failureRestartsNode()
+                && !heals()
+                && !cell.hadNoBackend()
+                && cell.probe() instanceof Probe.Down d
+                && d.noBackend();
     }
 
     /// Adds the cause from the node's own log.

@@ -34,7 +34,7 @@ final class RunFold {
                     cell(e.place(), run.cells().at(e.place()).withTrouble(e), e);
             case ReloadEvent.Probed e ->
                     begun(e.place())
-                            ? cell(e.place(), run.cells().at(e.place()).withProbe(e.probe()), e)
+                            ? cell(e.place(), probed(e), e)
                             : cell(e.place(), before(run.cells().at(e.place()), e.probe()), e);
             case ReloadEvent.Tested e -> {
                 Cell old = run.cells().at(e.place());
@@ -73,6 +73,19 @@ final class RunFold {
                     (e.cause() == ReloadEvent.Cause.CRASH ? withoutOut(e) : run).unchangedBy(e);
             case ReloadEvent.Closed e -> run.with(ended(e), run.steps(), e);
         };
+    }
+
+    /// After the verdict, somebody may have repaired a mount that was down.
+    private Cell probed(ReloadEvent.Probed event) {
+        Cell old = run.cells().at(event.place());
+        Cell now = old.withProbe(event.probe());
+        return now.responds() && run.verdict().isEmpty() && new Judge(run).awaitsCoreRestart(old, asked(event.place()))
+                ? now.withLog(now.log().withCoreRestart())
+                : now;
+    }
+
+    private boolean asked(CellRef place) {
+        return place.node() == plan.askedNode(plan.steps().get(run.stepOf(place)));
     }
 
     /// Adds a line to the cells that it concerns. Only the restart of a core changes a state by itself; other lines add

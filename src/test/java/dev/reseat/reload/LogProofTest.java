@@ -1,7 +1,11 @@
 package dev.reseat.reload;
 
 import static dev.reseat.fakes.Example.BAO_2_7;
+import static dev.reseat.fakes.RecordedCalls.CANNOT_TELL;
+import static dev.reseat.fakes.RecordedCalls.DOWN;
+import static dev.reseat.fakes.RecordedCalls.SERVES;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -25,6 +29,7 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -188,6 +193,33 @@ class LogProofTest {
 
         assertEquals(Word.PARTIAL, SimulatedRun.word(run));
         assertInstanceOf(CellState.Failed.class, run.cells().at(0, 2).state());
+    }
+
+    /// Lets `bao-1` give these answers after the reload, without a log. The last one stays.
+    private ReloadRun standbyAnswers(Probe... answers) throws Exception {
+        ReloadPlan plan = named(SimulatedRun.global(1));
+        ScriptedCluster cluster = stage.cluster(plan);
+        AtomicInteger asked = new AtomicInteger();
+        cluster.probes((node, _, since) ->
+                since != null && node.equals("bao-1")
+                        ? answers[Math.min(asked.getAndIncrement(), answers.length - 1)]
+                        : SERVES);
+        return stage.run(cluster, plan);
+    }
+
+    @Test
+    void withoutALogAStandbyThatWasDownAndAnswersByItselfHasFailed() throws Exception {
+        ReloadRun run = standbyAnswers(DOWN, SERVES);
+
+        assertEquals(Word.PARTIAL, SimulatedRun.word(run));
+        assertInstanceOf(CellState.Failed.class, run.cells().at(0, 1).state());
+    }
+
+    @Test
+    void aRestartingCoreIsAwaitedSoThatItsLaterAnswerEndsNoFailure() throws Exception {
+        ReloadRun run = standbyAnswers(DOWN, CANNOT_TELL, CANNOT_TELL, CANNOT_TELL, SERVES);
+
+        assertFalse(ReloadResults.of(run).failed().getFirst().endedBy(SERVES));
     }
 
     @Test
