@@ -327,7 +327,8 @@ public final class CheckAgain {
                     .findFirst()
                     .map(f -> f.suspected() ? " may have failed" : " failed")
                     .ifPresent(did ->
-                            impaired.add(mount.path() + did + " its last reload on " + node.name()));
+                            impaired.add(
+                                    mount.path() + did + " its last reload on " + node.name()));
         }
         TestRead read = mount.testRead();
         if (read != null

@@ -12,7 +12,8 @@ final class Judge {
             "this node reports no sha256 for the plugin, so it couldn’t start it";
     private static final String CANNOT_SAVE =
             "it responds again, but can’t save anything until another node becomes active";
-    private static final String CAME_BACK = " had no backend after the reload and responds again, as after a failed initialization";
+    private static final String CAME_BACK =
+            " had no backend after the reload and responds again, as after a failed initialization";
     private static final String LAGS = "this node hasn’t shown that it has received the reload";
 
     private final ReloadPlan plan;
@@ -57,8 +58,10 @@ final class Judge {
         if (coreRestarted(cell) && how instanceof StepState.Ended) {
             return new CellState.Failed(
                     plan.nodes().get(node).name()
-                            + (cell.log().cause().isEmpty() ? CAME_BACK : " restarted all plugins after this error: "
-                            + cell.log().cause()));
+                            + (cell.log().cause().isEmpty()
+                                    ? CAME_BACK
+                                    : " restarted all plugins after this error: "
+                                            + cell.log().cause()));
         }
         if (facts.lags(step.number(), node, cell)) {
             return new CellState.Reloading();

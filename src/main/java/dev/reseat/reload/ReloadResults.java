@@ -103,12 +103,16 @@ public record ReloadResults(
     private static boolean mayHaveStarted(ReloadRun run, Placed p, FailedReload failure) {
         return p.mount().changes()
                 ? failure.showed().stream().anyMatch(failure::tried)
-                : PluginErrorGuide.explain(failure.words(), run.plan().traits().product()).isEmpty();
+                : PluginErrorGuide.explain(failure.words(), run.plan().traits().product())
+                        .isEmpty();
     }
 
     /// A standby whose initialization failed restarts its core, and then looks well.
     private static boolean hidesFailure(ReloadRun run, Placed p) {
-        return run.plan().traits().hazards().failureRestartsNode() && !asked(run, p) && at(run, p).alone() && !p.cell().state().bad();
+        return run.plan().traits().hazards().failureRestartsNode()
+                && !asked(run, p)
+                && at(run, p).alone()
+                && !p.cell().state().bad();
     }
 
     private static boolean tainted(Placed p) {

@@ -79,7 +79,9 @@ final class RunFold {
     private Cell probed(ReloadEvent.Probed event) {
         Cell old = run.cells().at(event.place());
         Cell now = old.withProbe(event.probe());
-        return now.responds() && run.verdict().isEmpty() && new Judge(run).awaitsCoreRestart(old, asked(event.place()))
+        return now.responds()
+                        && run.verdict().isEmpty()
+                        && new Judge(run).awaitsCoreRestart(old, asked(event.place()))
                 ? now.withLog(now.log().withCoreRestart())
                 : now;
     }

@@ -214,7 +214,8 @@ final class Watcher {
                 reader.test(mount);
             }
             if (told
-                    || !(cell.responds() || new Judge(recorder.run()).awaitsCoreRestart(cell, asked()))
+                    || !(cell.responds()
+                            || new Judge(recorder.run()).awaitsCoreRestart(cell, asked()))
                     || reader.silent()
                     || !waiting.lasts()
                     || clock.elapsed().compareTo(end) > 0) {

@@ -77,7 +77,9 @@ final class StandingFailures {
             }
         }
         past.sort(Comparator.comparing(FailedReload::at).reversed());
-        known = new FailedReloads(standing, old, past, unanswered(recorded, snapshot), recorded.unread());
+        known =
+                new FailedReloads(
+                        standing, old, past, unanswered(recorded, snapshot), recorded.unread());
     }
 
     private List<FailedReload> unanswered(RecordedFailures recorded, ClusterSnapshot snapshot) {
@@ -116,7 +118,8 @@ final class StandingFailures {
                 boolean due = first || (newReading && (looksEnded || recent(f)));
                 boolean unlisted = first && !f.mount().namespace().equals(snapshot.namespace());
                 if (due
-                        && (((looksEnded || unlisted || shown.needsProbe(f)) && endsNow(f, shown, snapshot))
+                        && (((looksEnded || unlisted || shown.needsProbe(f))
+                                        && endsNow(f, shown, snapshot))
                                 || restarts.since(f))) {
                     ended.add(f);
                 }

@@ -75,7 +75,16 @@ public record FailedReload(
     /// Returns the same for a node that may have failed alike. That counts only while it runs the build.
     public FailedReload suspectedAt(At other) {
         return new FailedReload(
-                mount, accessor, plugin, other, tried, Set.of(tried), Sign.SUSPECTED, at, words, run);
+                mount,
+                accessor,
+                plugin,
+                other,
+                tried,
+                Set.of(tried),
+                Sign.SUSPECTED,
+                at,
+                words,
+                run);
     }
 
     public boolean suspected() {

@@ -16,7 +16,8 @@ public record FailedReloads(
         List<FailedReload> past,
         List<FailedReload> unanswered,
         String unread) {
-    public static final FailedReloads NONE = new FailedReloads(List.of(), List.of(), List.of(), List.of(), "");
+    public static final FailedReloads NONE =
+            new FailedReloads(List.of(), List.of(), List.of(), List.of(), "");
 
     public FailedReloads {
         standing = List.copyOf(standing);
@@ -47,7 +48,11 @@ public record FailedReloads(
     /// Leaves out the standing failures of some mounts.
     FailedReloads without(Predicate<MountLocation> mounts) {
         return new FailedReloads(
-                standing.stream().filter(f -> !mounts.test(f.mount())).toList(), old, past, unanswered, unread);
+                standing.stream().filter(f -> !mounts.test(f.mount())).toList(),
+                old,
+                past,
+                unanswered,
+                unread);
     }
 
     /// Says that the last reload of one mount failed, where, when and with which words.
@@ -64,9 +69,7 @@ public record FailedReloads(
                         .toList();
         return "Its last reload %s on %s on %s: %s"
                 .formatted(
-                        newest.suspected()
-                                ? "may have failed"
-                                : "failed",
+                        newest.suspected() ? "may have failed" : "failed",
                         NodeReports.joined(nodes),
                         newest.when(),
                         newest.words());

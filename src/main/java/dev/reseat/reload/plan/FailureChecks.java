@@ -138,7 +138,11 @@ final class FailureChecks {
     /// Tells the newest failure of one build.
     private Check check(List<FailedReload> all, Instant time) {
         FailedReload newest = all.getFirst();
-        List<FailedReload> same = all.stream().filter(f -> f.run().equals(newest.run()) && f.suspected() == newest.suspected()).toList();
+        List<FailedReload> same =
+                all.stream()
+                        .filter(f ->
+                                f.run().equals(newest.run()) && f.suspected() == newest.suspected())
+                        .toList();
         List<String> nodes = same.stream().map(f -> f.node().name()).distinct().sorted().toList();
         List<String> mounts = same.stream().map(f -> f.mount().seenFrom(here)).distinct().toList();
         String text =
