@@ -120,7 +120,7 @@ final class RegisterCommand extends Subcommand {
 
     @Override
     int run(Invocation call) throws Failure {
-        Optional<PluginType> given = Words.parse("plugin type", type, PluginType.values());
+        Optional<PluginType> given = Words.pluginType(type);
         String values = values(call.host().environment());
         Optional<String> lines = arguments();
         if (name.isBlank() || MountPath.leadsElsewhere(name)) {

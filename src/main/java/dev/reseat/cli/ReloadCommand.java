@@ -154,7 +154,7 @@ final class ReloadCommand extends Subcommand {
                 Words.parse("scope", "local".equals(scope) ? "this-node" : scope, Scope.values());
         Optional<Pace> asked = Words.parse("pace", pace, Pace.values());
         Pace speed = asked.orElse(Choices.USUAL_PACE);
-        Optional<PluginType> kind = Words.parse("plugin type", type, PluginType.values());
+        Optional<PluginType> kind = Words.pluginType(type);
         Change change = Change.connect(call, where, approval).rehearsing(rehearse).paced(asked);
         if (stepDown) {
             checkActive(change.now());

@@ -24,15 +24,20 @@ class Words implements Iterable<String> {
     static <E extends Enum<E>> Optional<E> parse(String kind, @Nullable String typed, E[] constants)
             throws Failure {
         List<String> words = new Words(constants).all;
-        if ("kms".equalsIgnoreCase(typed) && constants instanceof PluginType[]) {
-            throw new Failure(
-                    Failure.Code.UNKNOWN_NAME,
-                    "No API registers or reloads a plugin of the type kms: copy the file to every node, change its plugin block in the configuration, and restart the nodes one by one, standbys first.");
-        }
         if (typed != null && !words.contains(typed)) {
             throw Failure.unknown(kind, typed, words);
         }
         return Optional.ofNullable(typed).map(word -> constants[words.indexOf(word)]);
+    }
+
+    /// Parses `--type`.
+    static Optional<PluginType> pluginType(@Nullable String typed) throws Failure {
+        if ("kms".equalsIgnoreCase(typed)) {
+            throw new Failure(
+                    Failure.Code.UNKNOWN_NAME,
+                    "No API registers or reloads a plugin of the type kms: copy the file to every node, change its plugin block in the configuration, and restart the nodes one by one, standbys first.");
+        }
+        return parse("plugin type", typed, PluginType.values());
     }
 
     @Override
