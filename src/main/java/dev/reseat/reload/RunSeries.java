@@ -123,12 +123,14 @@ public record RunSeries(List<ReloadRun> runs) {
         List<Reach> later =
                 after(run).filter(r -> setsTheSame(r, run)).map(Reach::planned).toList();
         List<BitSet> pending = new ArrayList<>();
+        BitSet lost = neverArrived(run);
         ReloadPlan plan = run.plan();
         for (int n = 0; n < plan.nodes().size(); n++) {
             String node = plan.nodes().get(n).name();
             BitSet rest = new BitSet();
             rest.set(0, plan.mounts().size());
             rest.andNot(run.mountsTouchedAt(n));
+            rest.or(lost);
             // A request that fails at the active node isn't passed on, so the standbys still need
             // it after the repair.
             boolean behind = !isLast(run) && run.cells().countsOf(n).unseen() > 0;
@@ -142,6 +144,23 @@ public record RunSeries(List<ReloadRun> runs) {
             pending.add(rest);
         }
         return pending;
+    }
+
+    /// Finds the mounts that are still only set to their version, by a check after a lost answer.
+    private static BitSet neverArrived(ReloadRun run) {
+        BitSet lost = new BitSet();
+        if (run.checkedAgain().isPresent()
+                && run.verdict().filter(v -> v.word() == Verdict.Word.UNKNOWN).isPresent()) {
+            Set<MountPath> onlySet =
+                    Leftovers.of(run).entries().stream()
+                            .filter(e -> e.pending() && e.by() != Leftovers.By.SOMEBODY_ELSE)
+                            .map(Leftovers.Entry::mount)
+                            .collect(Collectors.toSet());
+            for (int m = 0; m < run.plan().mounts().size(); m++) {
+                lost.set(m, onlySet.contains(run.plan().mounts().get(m).path()));
+            }
+        }
+        return lost;
     }
 
     /// Returns what a run has left down in its namespace, and no later one has reloaded.

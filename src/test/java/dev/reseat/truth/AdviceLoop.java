@@ -26,6 +26,7 @@ import tools.jackson.databind.JsonNode;
 /// seed that person does what is asked outside Reseat. With an odd one the cause stays.
 final class AdviceLoop {
     private static final int STEPS = 3;
+    private static final int SEALED = 503;
 
     private final Laboratory laboratory;
     private final RaftCluster cluster;
@@ -67,7 +68,12 @@ final class AdviceLoop {
         if (run.verdict().isEmpty() || (!AttentionNeeded.after(run) && run.finished())) {
             return Followed.NONE;
         }
-        CommandUser first = new CommandUser(folder).at(entry().announced(), token());
+        String address = run.plan().origin().address();
+        if (!serves(address)) {
+            System.out.println("  no advice is followed, because its address is gone or sealed");
+            return Followed.NONE;
+        }
+        CommandUser first = new CommandUser(folder).at(address, token());
         first.environment.put("VAULT_NAMESPACE", run.plan().origin().namespace().path());
         Result last = keep(first.run(host -> PrintedSteps.after(run.plan().id(), host)));
         Truth now = played.settled();
@@ -159,14 +165,18 @@ final class AdviceLoop {
         }
     }
 
-    private ServerNode entry() {
+    /// Makes the line to the run's address whole, which every printed command names. Returns false if no node serves there.
+    private boolean serves(String address) {
         cluster.nodes().forEach(node -> node.relay().harmNext(null));
-        ServerNode active = cluster.active();
+        Optional<ServerNode> entry =
+                cluster.nodes().stream()
+                        .filter(n -> laboratory.asked(n).equals(address) && n.running())
+                        .filter(n -> n.api().health() != SEALED)
+                        .findFirst();
         if (played.scenario().fault() instanceof Fault.Unreachable) {
-            // Without any way to the active node, there is no cluster to give advice about.
-            active.relay().open();
+            entry.ifPresent(n -> n.relay().open());
         }
-        return active;
+        return entry.isPresent();
     }
 
     /// The first token may have ended or lost a right.
