@@ -105,7 +105,7 @@ public record RunSeries(List<ReloadRun> runs) {
     }
 
     /// Returns true if the user has given up the move.
-    boolean wentBack() {
+    public boolean wentBack() {
         return runs.stream().anyMatch(r -> WayBack.goesBack(r.plan().choice()));
     }
 

@@ -153,8 +153,8 @@ public final class WayBack {
                 .toList();
     }
 
-    /// Returns the mounts that can go back after a run: those that its move set or changed, and those that are down since. Empty if the
-    /// user has gone back already.
+    /// Returns the mounts that can go back after a run: those that its move set or changed, and those that are down since. Once the
+    /// user has gone back, only those that are still set to the version that was given up.
     static Map<To, Set<MountPath>> after(RunSeries series, Assessment now) {
         Map<To, Set<MountPath>> ways = new TreeMap<>(ORDER);
         // A repair doesn't know how its move has changed the pin.
@@ -165,7 +165,11 @@ public final class WayBack {
                         .findFirst()
                         .orElse(series.last().plan());
         Optional<Catalog> catalog = now.snapshot().catalog().known();
-        if (catalog.isEmpty() || series.wentBack()) {
+        if (catalog.isEmpty()) {
+            return ways;
+        }
+        if (series.wentBack()) {
+            addStillSet(ways, series, now, catalog.get());
             return ways;
         }
 
@@ -212,6 +216,31 @@ public final class WayBack {
             }
         }
         return ways;
+    }
+
+    /// A mount that was set to the version before its move began would start it at the next restart.
+    private static void addStillSet(
+            Map<To, Set<MountPath>> ways, RunSeries series, Assessment now, Catalog catalog) {
+        ReloadRun first = series.runs().getFirst();
+        if (goesBack(first.plan().choice()) || AttentionNeeded.after(series.last())) {
+            return;
+        }
+        Set<MountPath> reloaded = series.reloadedSince(first);
+        Set<String> plugins =
+                series.current().getFirst().plan().mounts().stream()
+                        .map(PlannedMount::plugin)
+                        .collect(Collectors.toSet());
+        for (PlannedMount then : first.plan().mounts()) {
+            if (then.expectation() instanceof Expectation.Changes(var to)
+                    && plugins.contains(then.plugin())
+                    && !reloaded.contains(then.path())) {
+                now.mount(then.path())
+                        .map(Assessed::mount)
+                        .filter(is -> is.configuredVersion().equals(to.version()))
+                        .filter(is -> Objects.equals(is.running(), then.before()))
+                        .ifPresent(is -> add(ways, catalog, is, then.before()));
+            }
+        }
     }
 
     /// What a mount starts: the version that it is set to.

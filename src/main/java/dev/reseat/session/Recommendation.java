@@ -79,6 +79,7 @@ public sealed interface Recommendation {
         } else {
             best =
                     best.or(() -> first(reloads, Kind.CONTINUE))
+                            .or(() -> back.filter(_ -> series.wentBack()))
                             .or(() ->
                                     first(moves, Kind.CONTINUE)
                                             .filter(_ -> anyConnects(connections)));

@@ -1,0 +1,223 @@
+package dev.reseat.app;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.reseat.practice.BadDay;
+import dev.reseat.practice.Flavour;
+import dev.reseat.reload.ReloadRun;
+import dev.reseat.servers.Await;
+import dev.reseat.tour.ModelThread.Stuck;
+import dev.reseat.tour.TourStage;
+import dev.reseat.ui.reload.ListedSteps;
+import dev.reseat.ui.reload.ReloadState;
+import dev.reseat.ui.window.Toolkit;
+import dev.reseat.vault.Assessment;
+import dev.reseat.vault.MountPath;
+import dev.reseat.vault.MountState;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import javafx.application.Platform;
+import javafx.scene.Node;
+import javafx.scene.control.ButtonBase;
+import javafx.scene.control.CheckBox;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.api.parallel.ResourceAccessMode;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/// Reloads on each bad day of the practice cluster, and then presses only the blue button of each result.
+@Tag("slow") // waits for what a real server would take
+@Execution(ExecutionMode.CONCURRENT)
+@ResourceLock(value = "windows", mode = ResourceAccessMode.READ)
+class AdviceInPracticeTest {
+    private static final int STEPS = 3;
+
+    /// A reload of a mount that hangs takes 90 s.
+    private static final Duration RUN_ENDS = Duration.ofMinutes(4);
+
+    private static final String CHECK = "reload-check-again";
+    private static final List<MountPath> MOUNTS =
+            Stream.of("corp", "corp-partners", "corp-ci").map(MountPath::auth).toList();
+
+    @TempDir private Path folder;
+
+    @BeforeEach
+    void toolkit() {
+        Toolkit.start();
+    }
+
+    static Stream<Arguments> days() {
+        return Stream.concat(
+                Stream.of(BadDay.values()).map(day -> Arguments.of(flavour(day), day, true)),
+                Stream.of(
+                        Arguments.of(Flavour.OPENBAO_2_7_2, BadDay.ONE_NODE_FAILING, false),
+                        Arguments.of(Flavour.VAULT_2_0, BadDay.TAKEOVER_WITHOUT_BINARY, false)));
+    }
+
+    private static Flavour flavour(BadDay day) {
+        return switch (day) {
+            case TAKEOVER_WITHOUT_BINARY, VERSION_PINNED, STORAGE_STUCK -> Flavour.VAULT_2_0;
+            default -> Flavour.OPENBAO_2_7_2;
+        };
+    }
+
+    /// @param copies true if the user copies a missing program when asked to
+    @ParameterizedTest
+    @MethodSource("days")
+    void withinThreeStepsEveryMountWorks(Flavour flavour, BadDay day, boolean copies)
+            throws Exception {
+        try (App app = Toolkit.on(() -> OpenProgram.app(folder, Map.of(), Platform::runLater))) {
+            Window window = OpenProgram.window(app);
+            User user =
+                    new User(
+                            app,
+                            window,
+                            new TourStage(window.stage(), Platform::runLater, app.model(), folder));
+            Toolkit.run(() -> app.model().connect().startPractice(flavour.id(), day.id()));
+            user.stage.await("the cluster is read", () -> OpenProgram.hasRead(app.model()));
+            user.stage.run(() -> app.model().choice().set(MOUNTS));
+            user.send();
+
+            List<String> pressed = user.followAdvice(copies);
+            assertTrue(
+                    pressed.stream().filter(id -> !id.equals(CHECK)).count() <= STEPS,
+                    pressed::toString);
+            assertEquals(List.of(), user.broken(day), pressed::toString);
+            Toolkit.run(window::hide);
+        }
+    }
+
+    private record User(App app, Window window, TourStage stage) {
+        List<String> followAdvice(boolean copies) throws Stuck {
+            List<String> pressed = new ArrayList<>();
+            for (Optional<String> blue = blue(); blue.isPresent(); blue = blue()) {
+                boolean checks = blue.get().equals(CHECK);
+                if (pressed.size() > 2 * STEPS
+                        || (checks
+                                && pressed.lastIndexOf(CHECK) >= Math.max(0, pressed.size() - 1))) {
+                    break;
+                }
+                if (copies) {
+                    copyPrograms();
+                }
+                pressed.add(blue.get());
+                ReloadRun before = Toolkit.on(this::run);
+                stage.press(blue.get());
+                if (checks) {
+                    stage.await(
+                            "the check", () -> !run().checkedAgain().equals(before.checkedAgain()));
+                } else {
+                    send();
+                }
+            }
+            return pressed;
+        }
+
+        private ReloadRun run() {
+            return app.reload().shownProperty().get().orElseThrow().run();
+        }
+
+        private void copyPrograms() throws Stuck {
+            Optional<String> copy =
+                    Toolkit.on(() ->
+                            buttons(".button")
+                                    .filter(id -> id.startsWith("copy-program-"))
+                                    .findFirst());
+            if (copy.isPresent()) {
+                stage.press(copy.get());
+            }
+        }
+
+        /// Finds the blue button, once the window has read the cluster after the run.
+        private Optional<String> blue() throws Stuck {
+            read();
+            stage.await("the steps are listed", () -> ListedSteps.areCurrent(app.reload()));
+            return Toolkit.on(() -> buttons(".primary").findFirst());
+        }
+
+        private Assessment read() throws Stuck {
+            Instant ended = Toolkit.on(this::run).endedAt().orElseThrow();
+            stage.await(
+                    "the cluster is read again",
+                    () ->
+                            OpenProgram.hasRead(app.model())
+                                    && app.model()
+                                            .snapshots()
+                                            .shownProperty()
+                                            .get()
+                                            .filter(a -> a.snapshot().begunAt().isAfter(ended))
+                                            .isPresent());
+            return Toolkit.on(() -> app.model().snapshots().shownProperty().get().orElseThrow());
+        }
+
+        private Stream<String> buttons(String selector) {
+            Node panel = window.scene().lookup("#reload-panel");
+            return panel.lookupAll(selector).stream()
+                    .filter(n -> n instanceof ButtonBase && n.getId() != null && shown(n))
+                    .map(Node::getId);
+        }
+
+        private static boolean shown(Node node) {
+            return Stream.iterate(node, n -> n != null, Node::getParent).allMatch(Node::isVisible);
+        }
+
+        /// Confirms the plan, again if the cluster has changed meanwhile.
+        void send() throws Stuck {
+            do {
+                stage.await(
+                        "the plan",
+                        () -> state() instanceof ReloadState.Planning && !app.reload().planning());
+                stage.press("reload-review");
+                stage.run(() -> {
+                    if (window.scene().lookup("#reload-confirm-unseen") instanceof CheckBox box
+                            && shown(box)) {
+                        box.fire();
+                    }
+                });
+                stage.await(
+                        "it is sent",
+                        () -> {
+                            if (state() instanceof ReloadState.Confirming c) {
+                                String id = c.newer().isEmpty() ? "send" : "cancel";
+                                if (window.scene().lookup("#reload-confirm-" + id)
+                                        instanceof ButtonBase b) {
+                                    b.fire();
+                                }
+                            }
+                            return !(state() instanceof ReloadState.Confirming);
+                        });
+                Await.until("the verdict", RUN_ENDS, () -> !Toolkit.on(this::state).underWay());
+            } while (!(Toolkit.on(this::state) instanceof ReloadState.Ended));
+        }
+
+        private ReloadState state() {
+            return app.reload().stateProperty().get();
+        }
+
+        /// Lists the mounts that are down or can't save, and the reloaded ones that are only set to their version.
+        List<String> broken(BadDay day) throws Stuck {
+            return read().mounts().stream()
+                    .filter(m ->
+                            m.down()
+                                    || m.state() instanceof MountState.CannotSave
+                                    || (day != BadDay.TOKEN_DENIED
+                                            && MOUNTS.contains(m.mount().path())
+                                            && m.state() instanceof MountState.NeedsReload))
+                    .map(m -> m.mount().path() + ": " + m.state())
+                    .toList();
+        }
+    }
+}

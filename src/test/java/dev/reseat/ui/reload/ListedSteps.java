@@ -1,0 +1,10 @@
+package dev.reseat.ui.reload;
+
+/// Lets a test of the whole program wait for the steps after a run.
+public final class ListedSteps {
+    private ListedSteps() {}
+
+    public static boolean areCurrent(ReloadModel model) {
+        return !model.nextSteps().planning();
+    }
+}
