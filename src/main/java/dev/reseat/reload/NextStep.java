@@ -223,6 +223,7 @@ public record NextStep(
         }
         now.ifPresent(a -> healOthers(steps, run, a));
         now.ifPresent(a -> healEarlier(steps, series, a));
+        now.ifPresent(a -> healFollowers(steps, series, a));
         // What the reload itself broke comes first, then what went down beside it.
         Set<MountPath> planned =
                 run.plan().mounts().stream().map(PlannedMount::path).collect(Collectors.toSet());
@@ -349,6 +350,26 @@ public record NextStep(
                                     now.mount(path)
                                             .filter(a -> a.down() && !a.tainted())
                                             .isPresent())
+                            .toList());
+        }
+    }
+
+    /// Extends a repair that has worked to the nodes where the same mount's failure still stands, such as standbys that followed a
+    /// failed initialization. Waits for that repair, because a failure would take the mount down there.
+    private static void healFollowers(List<NextStep> steps, RunSeries series, Assessment now) {
+        ReloadRun run = series.last();
+        if (!steps.isEmpty() || series.earlier().isEmpty() || AttentionNeeded.after(run)) {
+            return;
+        }
+        for (Node node : now.snapshot().nodes().known().orElse(List.of())) {
+            heal(
+                    steps,
+                    PlannedNode.of(node),
+                    run.plan().mounts().stream()
+                            .filter(m ->
+                                    now.failuresOf(run.plan().locate(m)).stream()
+                                            .anyMatch(f -> f.node().alone() && f.node().is(node)))
+                            .map(PlannedMount::path)
                             .toList());
         }
     }

@@ -169,7 +169,14 @@ final class StepTrials {
             case HEAL, RETRY -> {
                 if (step instanceof NextStep reload
                         && NextStep.reopening(run).filter(reload::equals).isEmpty()) {
-                    yield List.of(acts.before(reload));
+                    // A repair that has worked shows that the cause is gone, unless a mount is down
+                    // elsewhere.
+                    boolean mended =
+                            !AttentionNeeded.after(run)
+                                    && reload.mounts().stream()
+                                            .flatMap(m -> now.mount(m).stream())
+                                            .noneMatch(Assessment.Assessed::down);
+                    yield mended ? List.of() : List.of(acts.before(reload));
                 }
                 yield connections.down().isEmpty()
                         ? List.of()

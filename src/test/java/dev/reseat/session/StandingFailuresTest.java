@@ -320,6 +320,22 @@ class StandingFailuresTest {
     }
 
     @Test
+    void afterTheActiveNodesRepairTheStandbysThatFollowedAreTheNextStep() throws JournalException {
+        on(Example.BAO_2_7);
+        failsAtTheActiveNode(FailureRig.failed(BILLING), NEW);
+        ReloadRun repair = rig.record(at("bao-0"), r -> r.sent(0).done(0).seen(0, 0, NEW).closed());
+
+        Session session = rig.session();
+        NextSteps next = session.nextSteps(session.series(repair), session.read());
+
+        NextStep step = (NextStep) next.recommended().orElseThrow().step();
+        assertEquals(NextStep.Kind.HEAL, step.kind());
+        assertEquals(
+                List.of("bao-1", "bao-2"), step.nodes().stream().map(PlannedNode::name).toList());
+        assertEquals(List.of(), next.recommended().orElseThrow().before());
+    }
+
+    @Test
     void aStandbyThatOnlyFollowedIsNotSaidToHaveFailed() throws JournalException {
         on(Example.BAO_2_7);
         failsAtTheActiveNode(FailureRig.failed(BILLING), NEW);
