@@ -34,7 +34,7 @@ import tools.jackson.databind.node.ArrayNode;
 @Command(
         name = "register",
         description =
-                "Add a version of a plugin to the catalog. Its program must be on the servers first: --dry-run prints the steps.",
+                "Add a version of a plugin to the catalog. Its program must be on the servers first; a dry run prints the steps.",
         footer = {
             "  reseat register corp-sso_1.2.0_linux_amd64.zip --type auth --name corp-sso",
             "  reseat register sso.zip SHA256SUMS --name sso --version v1.2.0 --env API_KEY"

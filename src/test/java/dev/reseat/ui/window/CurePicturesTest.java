@@ -37,7 +37,7 @@ class CurePicturesTest {
                             goBack(w);
                             w.parts.reload().review();
                         },
-                        "to v0.9.1 first."),
+                        "Move corp-sso to v0.9.1?"),
                 small(
                         "cure-checked-again",
                         w -> {
