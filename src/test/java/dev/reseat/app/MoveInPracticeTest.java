@@ -75,6 +75,10 @@ class MoveInPracticeTest {
                                 app.reload().stateProperty().get() instanceof ReloadState.Planning p
                                         && !p.plan().fails());
             }
+            // A plan that is still being made would outdate the confirmation.
+            stage.await(
+                    "the plan is current",
+                    () -> OpenProgram.hasRead(app.model()) && !app.reload().planning());
             stage.press("reload-review");
             stage.press("reload-confirm-send");
             stage.await(

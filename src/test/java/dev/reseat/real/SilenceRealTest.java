@@ -62,8 +62,7 @@ class SilenceRealTest {
                             }
                             """);
 
-    private final RaftCluster cluster =
-            RaftCluster.relayedForClients("silence", BaoBinary.standard());
+    private final RaftCluster cluster = RaftCluster.relayed("silence", BaoBinary.standard());
     private ServerNode active;
     private LabMove move;
 

@@ -44,7 +44,7 @@ class StandbyDelayBenchmark {
         List<Long> answers = new ArrayList<>();
         for (int i = 0; i < rounds; i++) {
             ServerNode active = cluster.active();
-            ServerNode standby = cluster.standbys().get(i % 2);
+            ServerNode standby = cluster.nodes().getLast();
             if (held) {
                 standby.raftRelay().hold();
             }

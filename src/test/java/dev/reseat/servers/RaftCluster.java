@@ -44,22 +44,16 @@ public final class RaftCluster implements AutoCloseable {
         return start(name, binary, extra, Layout.DIRECT);
     }
 
-    /// Starts a cluster whose nodes announce the addresses of relays, which can damage answers and delay raft.
+    /// Starts a cluster whose nodes announce the addresses of relays, which can damage answers, and delay raft on its way
+    /// to the last node.
     public static RaftCluster relayed(String name, ServerBinary binary) {
         return start(name, binary, "", Layout.RELAYED);
-    }
-
-    /// Starts a cluster whose raft passes no relay, so that a pause of this process can't cause an election.
-    public static RaftCluster relayedForClients(String name, ServerBinary binary) {
-        return start(name, binary, "", Layout.API_RELAYED);
     }
 
     /// The way by which clients reach the nodes. A test's own requests always go to a plain listener.
     enum Layout {
         DIRECT,
         RELAYED,
-        /// Only clients pass relays.
-        API_RELAYED,
         /// Pods with TLS that announce closed ports.
         PODS,
         /// Pods without TLS, behind relays, that announce closed ports.
@@ -68,7 +62,7 @@ public final class RaftCluster implements AutoCloseable {
         MACHINES;
 
         boolean relayed() {
-            return this == RELAYED || this == API_RELAYED || this == RELAYED_PODS;
+            return this == RELAYED || this == RELAYED_PODS;
         }
 
         boolean tls() {
@@ -114,7 +108,7 @@ public final class RaftCluster implements AutoCloseable {
         URI announced =
                 URI.create(
                         switch (layout) {
-                            case DIRECT, RELAYED, API_RELAYED -> "http://127.0.0.1:" + entry;
+                            case DIRECT, RELAYED -> "http://127.0.0.1:" + entry;
                             case PODS -> "https://127.0.0.1:" + LoopbackPorts.one();
                             case RELAYED_PODS -> "http://127.0.0.1:" + LoopbackPorts.one();
                             case MACHINES ->
@@ -125,6 +119,8 @@ public final class RaftCluster implements AutoCloseable {
                         ? NodeConfiguration.tlsListener(
                                 NodeCertificate.pair(), entry, LoopbackPorts.one())
                         : "";
+        // Raft reaches only the last node through its relay, so that a pause of this process costs
+        // no quorum.
         int clusterPort = ports.get(2 * index + 1);
         int raftPort = layout.relayed() ? LoopbackPorts.one() : clusterPort;
         String configuration =
@@ -134,10 +130,9 @@ public final class RaftCluster implements AutoCloseable {
                         index,
                         ports,
                         announced,
-                        layout == Layout.API_RELAYED ? clusterPort : raftPort,
+                        index == ports.size() / 2 - 1 ? raftPort : clusterPort,
                         listener + extra);
-        boolean here =
-                layout == Layout.DIRECT || layout == Layout.RELAYED || layout == Layout.API_RELAYED;
+        boolean here = layout == Layout.DIRECT || layout == Layout.RELAYED;
         if (!here) {
             // The charts leave this header off. The one with the raft ID stays, because the tests'
             // own requests need it.

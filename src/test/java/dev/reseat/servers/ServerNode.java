@@ -91,7 +91,7 @@ public final class ServerNode {
         return relays().api();
     }
 
-    /// The relay by which raft reaches it, in clusters that were started with relays.
+    /// The relay by which raft reaches it, if it is the last node of a cluster with relays.
     public TcpRelay raftRelay() {
         return relays().raft();
     }

@@ -141,6 +141,12 @@ final class Laboratory implements AutoCloseable {
     }
 
     private void mount(Scenario scenario) {
+        // Only the last node can lag, and only as a standby.
+        if (scenario.fault() instanceof Fault.Lags
+                && cluster.active() == cluster.nodes().getLast()) {
+            cluster.stepDown();
+            cluster.revive();
+        }
         ServerApi root = cluster.api();
         for (LabMount mount : scenario.mounts()) {
             in(root, mount).mount(mount.name(), mount.plugin().version(mount.running()));

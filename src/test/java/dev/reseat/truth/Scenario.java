@@ -53,7 +53,7 @@ record Scenario(
             case 0 ->
                     with(
                             new Fault.Lags(
-                                    standby,
+                                    Fault.Who.LAST_STANDBY,
                                     standbys
                                             ? List.of(Fault.Lag.values()).get(turn)
                                             : Fault.Lag.HARMLESS),

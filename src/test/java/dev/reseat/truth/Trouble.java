@@ -55,7 +55,7 @@ final class Trouble {
                     case Fault.BadProgram(var who, _, _) -> node(who);
                     case Fault.BadNode(var who, _, _) -> node(who);
                     case Fault.Hangs(var who, _) -> node(who);
-                    case Fault.Lags(var who, _) -> node(who);
+                    case Fault.Lags _ -> cluster.nodes().getLast();
                     case Fault.Unreachable(var who, _, _) -> node(who);
                     default -> active;
                 };
