@@ -1,7 +1,6 @@
 package dev.reseat.client;
 
 import dev.reseat.client.Answerers.Told;
-import dev.reseat.vault.Cluster;
 import dev.reseat.vault.FailedRequest;
 import dev.reseat.vault.Node;
 import dev.reseat.vault.Node.Way;
@@ -243,7 +242,7 @@ final class Routes {
                                 .filter(n -> told.filter(t -> t.excludes(n)).isEmpty()));
     }
 
-    /// Returns the nodes of which one answers at an entered address. See [Cluster#nodesAt].
+    /// Returns the nodes of which one answers at an entered address. See [dev.reseat.vault.Cluster#nodesAt].
     List<Node> nodesAt(NodeAddress entered, List<Node> nodes) {
         if (inPods) {
             return List.of();

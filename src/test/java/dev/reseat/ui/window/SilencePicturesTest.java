@@ -90,7 +90,7 @@ class SilencePicturesTest {
                         unseen::window,
                         unseen::review,
                         "Go on without checking bao-2",
-                        "unless Reseat sees it fail"),
+                        "it may not notice and go on"),
                 small(
                         "silence-confirm-unseen",
                         unseen::window,
