@@ -149,22 +149,21 @@ final class HeaderView extends HBox {
     }
 
     private double needed(List<Region> shown) {
+        // The place takes its room from product and token, before name or namespace is cut.
+        boolean whole = shown.contains(place) && shown.contains(token);
         double always =
                 getManagedChildren().stream()
                         .filter(c -> !givesWay.contains(c) && !c.equals(nodePart))
-                        .mapToDouble(c -> c.minWidth(-1) + getSpacing())
+                        .mapToDouble(c -> (whole ? c.prefWidth(-1) : c.minWidth(-1)) + getSpacing())
                         .sum();
-        // The place takes its room from product and token first.
-        double room = shown.contains(place) && shown.contains(token) ? 2 * LETTERS : LETTERS;
         return always
-                + letters(name, room)
-                + letters(namespace, room)
+                + (whole ? 0 : letters(name) + letters(namespace))
                 + shown.stream().mapToDouble(part -> part.prefWidth(-1) + getSpacing()).sum();
     }
 
     /// Returns the width for a few letters, beyond the minimum width.
-    private static double letters(Labeled words, double room) {
-        double some = Math.min(words.prefWidth(-1), room * words.getFont().getSize());
+    private static double letters(Labeled words) {
+        double some = Math.min(words.prefWidth(-1), LETTERS * words.getFont().getSize());
         return Math.max(0, some - words.minWidth(-1));
     }
 

@@ -2,6 +2,7 @@ package dev.reseat.ui.window;
 
 import static dev.reseat.ui.window.Gallery.picture;
 import static dev.reseat.ui.window.Gallery.small;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.reseat.fakes.FakeCluster;
 import dev.reseat.fakes.FakeKubectl;
@@ -16,12 +17,15 @@ import dev.reseat.vault.signin.EnvironmentDefaults;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import javafx.scene.Node;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /// Two Kubernetes contexts with the same release, whose connections an earlier Reseat has named.
 @Tag("pictures")
+@Headless
 class ContextPicturesTest {
     private static final String ADDRESS = "http://bao.secrets.svc:8200";
     private static final String PROD = "arn:aws:eks:eu-west-1:111122223333:cluster/payments-prod";
@@ -85,6 +89,17 @@ class ContextPicturesTest {
                                 "The token may not reload.");
         return SampleWindow.through(
                 past, saved("bao.secrets.svc 2", PROD), saved("bao.secrets.svc", TEST));
+    }
+
+    @Test
+    void theContextCutsNoNamespaceInTheHeader() {
+        Toolkit.run(() -> {
+            SampleWindow window = connected();
+            window.shown(1280, 800);
+            window.laidOut();
+            Node namespace = window.laidOut().lookup("#shell-namespace");
+            assertEquals(namespace.prefWidth(-1), namespace.getLayoutBounds().getWidth(), 1);
+        });
     }
 
     @TestFactory
