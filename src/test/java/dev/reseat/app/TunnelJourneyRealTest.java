@@ -40,10 +40,12 @@ import javafx.scene.control.TextInputControl;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /// From an empty Connect screen to *verified* on three real nodes with TLS, through the real kubectl and the real ssh.
 @RealServer
 @RealPlugins
+@ResourceLock("windows") // another window would get its clicks and keys
 class TunnelJourneyRealTest {
     private static final int MOST_CLICKS = 8;
 
