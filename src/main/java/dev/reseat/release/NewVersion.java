@@ -88,7 +88,8 @@ public record NewVersion(PluginType type, String name, Assessment cluster) {
         boolean programsSum =
                 !way().declared()
                         && !form.image().isBlank()
-                        && program.present()
+                        // A list can also hold the sum of an image, but not under a program's name.
+                        && (program.present() || FileNames.processor(program.name()).isPresent())
                         && program.sha256().equals(form.entry().build().sha256());
         return programsSum
                 ? Optional.of(
@@ -98,7 +99,7 @@ public record NewVersion(PluginType type, String name, Assessment cluster) {
 
     private Optional<String> imageProblem(VersionForm form) {
         ServerTraits traits = cluster.snapshot().traits();
-        return ImageReference.problem(form.image().strip(), form.listedVersion(), traits)
+        return ImageReference.problem(form.image().strip(), form.entry().build(), traits)
                 .or(() ->
                         Optional.of(
                                         "Enter the file’s name in the image, as binary_name in the blocks of the other versions. It can differ from the name of the download.")

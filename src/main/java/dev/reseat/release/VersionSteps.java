@@ -1,5 +1,6 @@
 package dev.reseat.release;
 
+import java.util.stream.Stream;
 import dev.reseat.vault.Plugin;
 import dev.reseat.vault.PluginBlock;
 import dev.reseat.vault.PluginType;
@@ -77,16 +78,12 @@ public record VersionSteps(NewVersion rules, VersionForm form, boolean inPods) {
                                 new Step(
                                         "Choose another file name, unless %s may stop working: it uses %s too."
                                                 .formatted(other.fullName(), file()))));
-        if (replaced.isPresent() && rules.file(replaced.get()).equals(Optional.of(file()))) {
-            all.add(
-                    new Step(
-                            (inPods
-                                                    ? "Put the unpacked program into the pods’ image or init container in place of %s."
-                                                    : "Replace %s in the plugin directory of every node: copy the unpacked program there under another name, make it executable, and rename it.")
-                                            .formatted(file())
-                                    + " There is no way back unless you keep the old file. Until the entry is renewed, a node with the new file can’t start the plugin."));
-        } else {
-            all.add(new Step(place()));
+        boolean overwrites = replaced.flatMap(rules::file).equals(Optional.of(file()));
+        all.add(new Step(overwrites ? overwrite() : place()));
+        if (inPods && overwrites) {
+            // A new pod can start the plugin only with the new entry. The old pods keep their processes.
+            all.addAll(List.of(register, new Step(REPLACE_PODS)));
+            return all;
         }
         if (inPods) {
             all.add(new Step(REPLACE_PODS));
@@ -106,6 +103,14 @@ public record VersionSteps(NewVersion rules, VersionForm form, boolean inPods) {
 
     private String file() {
         return form.entry().command();
+    }
+
+    private String overwrite() {
+        return (inPods
+                        ? "Put the unpacked program into the pods’ image or init container in place of %s, and replace no pod yet. %s"
+                        : "Replace %s in the plugin directory of every node: copy the unpacked program there under another name, make it executable, and rename it. %s")
+                        .formatted(file(), "There is no way back unless you keep the old file.")
+                + " While its file and the entry differ, a node can’t start the plugin.";
     }
 
     private String place() {
@@ -137,7 +142,17 @@ public record VersionSteps(NewVersion rules, VersionForm form, boolean inPods) {
                                                 : "Add this block to the configuration of every node",
                                         declaration.sibling().build().version()),
                         block.text());
-        return List.of(first, add, new Step(load(file)));
+        return Stream.of(Stream.of(first), digest(block).stream(), Stream.of(add, new Step(load(block))))
+                .flatMap(steps -> steps)
+                .toList();
+    }
+
+    private static Optional<Step> digest(PluginBlock block) {
+        return Optional.of(
+                        new Step(
+                                "Look up the digest of %s in the registry, and compare it with yours. Reseat can’t, and the server takes the digest whatever the tag says."
+                                        .formatted(block.build().version())))
+                .filter(_ -> block.image().contains("@"));
     }
 
     private static String image(PluginBlock block) {
@@ -149,14 +164,14 @@ public record VersionSteps(NewVersion rules, VersionForm form, boolean inPods) {
                                 : "as " + block.file());
     }
 
-    private String load(boolean file) {
+    private String load(PluginBlock block) {
         if (inPods) {
             return REPLACE_PODS
                     + " SIGHUP isn’t enough, because the Helm chart starts the server from a copy of its configuration.";
         }
-        return file
+        return block.image().isEmpty()
                 ? "Send SIGHUP to every node."
-                : "Without plugin_auto_download, run bao plugin init on every node. Send SIGHUP to every node."
-                        + " If a node logs that the download failed, remove the block before any restart.";
+                : "On every node, run bao plugin init -config=FILE as the server’s user. If that fails, remove the block before any restart."
+                        + " Otherwise, send SIGHUP to every node.";
     }
 }

@@ -1,5 +1,6 @@
 package dev.reseat.release;
 
+import java.nio.charset.StandardCharsets;
 import static dev.reseat.fakes.Example.BAO_2_6;
 import static dev.reseat.fakes.Example.BAO_2_7;
 import static dev.reseat.fakes.Example.VAULT_1_20;
@@ -41,6 +42,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// The steps for a new version fit its route, and nothing in them is guessed.
 class VersionStepsTest {
     private static final byte[] PROGRAM = elf(AMD64, "");
+
+    private static final String DIGEST =
+            "@sha256:0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef";
 
     @TempDir private Path folder;
 
@@ -183,6 +187,12 @@ class VersionStepsTest {
         "corp/sso:latest, false, false",
         "corp/sso:v1.1.0@sha256:abcd, false, false",
         "corp/sso@sha256:abcd, false, false",
+        "corp/sso:v1.1.0" + DIGEST + ", true, false",
+        "corp/sso" + DIGEST + ", true, false",
+        "corp/sso:latest" + DIGEST + ", true, false",
+        "corp/sso:v1.0.0" + DIGEST + ", false, false",
+        "corp/sso:v1.0, false, false",
+        "corp/sso:sha-4f2a91c, true, false",
         "https://ghcr.io/corp/sso, false, false",
     })
     void anImageThatMayBeOfAnotherVersionIsRefused(String image, boolean from27, boolean before)
@@ -254,5 +264,36 @@ class VersionStepsTest {
                 dynamic,
                 program("sso", elf.array()).findings().stream()
                         .anyMatch(f -> f.code() == Finding.Code.LINKED_DYNAMICALLY));
+    }
+
+    @Test
+    void aDigestIsComparedBeforeItsBlockIsAddedAndIsNeverTheProgramsSum() throws ReleaseException {
+        NewVersion rules = after("v1.0.0", DECLARED_IMAGE, BAO_2_7);
+        VersionForm form = form(rules, "1.1.0");
+        assertInOrder(
+                steps(rules, with(form, "", "corp/sso" + DIGEST), false),
+                "digest of v1.1.0",
+                "image = \"corp/sso" + DIGEST,
+                "bao plugin init",
+                "SIGHUP");
+        assertInOrder(
+                rules.problem(with(form, "", "corp/sso@sha256:" + form.sha256())).orElseThrow(),
+                "sha256 of the program");
+    }
+
+    @Test
+    void noPodIsReplacedWhileTheEntryHasTheSumOfTheOverwrittenFile() throws ReleaseException {
+        NewVersion rules = after("v1.0.0", API, VAULT_1_20);
+        assertInOrder(
+                steps(rules, form(rules, "1.0.0"), true), "in place of sso", "Register", "standbys first");
+    }
+
+    @Test
+    void aContainerIsNotRegisteredWithAProgramsSumFromAList() throws ReleaseException {
+        NewVersion rules = after("v1.0.0", API, VAULT_1_20);
+        byte[] list = ("ab".repeat(32) + "  sso_linux_amd64\n").getBytes(StandardCharsets.UTF_8);
+        Program listed = Release.read(List.of(file("SHA256SUMS", list).in(folder))).programs().getFirst();
+        VersionForm form = with(rules.form(listed, "1.1.0", Optional.empty()), "", "corp/sso");
+        assertInOrder(rules.problem(form, listed).orElseThrow(), "sha256 of the image");
     }
 }

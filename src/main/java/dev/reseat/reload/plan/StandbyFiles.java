@@ -183,8 +183,7 @@ final class StandbyFiles {
                                             Check.Level.NOTE,
                                             Code.NEEDS_FILE,
                                             List.of(),
-                                            "Every pod needs the program first. "
-                                                    + PluginErrorGuide.IN_PODS,
+                                            "Every pod needs the program from its image or init container.",
                                             pods.checksum(
                                                     addresses(),
                                                     "PLUGIN_DIRECTORY/" + file,
