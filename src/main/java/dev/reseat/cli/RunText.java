@@ -90,17 +90,20 @@ final class RunText {
                         .anyMatch(p ->
                                 run.cannotSave(p.place())
                                         && flat(p.cell().state().detail()).equals(words));
-        List<Optional<String>> files =
+        List<String> files =
                 run.placedCells()
                         .filter(p -> flat(p.cell().state().detail()).equals(words))
-                        .map(p -> catalog.flatMap(p.mount()::file))
+                        .map(ReloadRun.Placed::mount)
+                        .map(m ->
+                                catalog.flatMap(m::file)
+                                        .orElse(PluginErrorGuide.fileOf(m.plugin(), m.expected())))
                         .distinct()
                         .toList();
         return PluginErrorGuide.explain(
                         words,
                         run.plan().traits().product(),
                         run.plan().nodes().getFirst().asked(),
-                        files.size() == 1 ? files.getFirst() : Optional.empty())
+                        files.stream().findFirst().filter(_ -> files.size() == 1))
                 .filter(_ -> !unsaved)
                 .map(PluginErrorGuide.Advice::sentences);
     }

@@ -39,6 +39,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -360,17 +361,27 @@ final class MarkdownReport {
 
     /// Explains the words with which servers reported failures.
     private void explained() {
+        record Failure(String words, Optional<String> file) {}
         List<String> causes =
                 Stream.concat(
                                 run.placedCells()
-                                        .map(p -> p.cell().state())
-                                        .filter(CellState::bad)
-                                        .map(CellState::detail),
-                                run.outside().down().stream().map(ReloadEvent.DownMount::words))
+                                        .filter(p -> p.cell().state().bad())
+                                        .map(p ->
+                                                new Failure(
+                                                        p.cell().state().detail(),
+                                                        Optional.of(
+                                                                PluginErrorGuide.fileOf(
+                                                                        p.mount().plugin(),
+                                                                        p.mount().expected())))),
+                                run.outside().down().stream()
+                                        .map(d -> new Failure(d.words(), Optional.empty())))
                         .distinct()
-                        .flatMap(s ->
+                        .flatMap(f ->
                                 PluginErrorGuide.explain(
-                                        s, plan.traits().product(), plan.nodes().getFirst().asked())
+                                        f.words(),
+                                        plan.traits().product(),
+                                        plan.nodes().getFirst().asked(),
+                                        f.file())
                                         .stream())
                         .map(PluginErrorGuide.Advice::sentences)
                         .distinct()

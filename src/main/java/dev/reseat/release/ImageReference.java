@@ -1,8 +1,8 @@
 package dev.reseat.release;
 
-import java.util.Objects;
 import dev.reseat.vault.PluginBuild;
 import dev.reseat.vault.ServerTraits;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -33,7 +33,8 @@ final class ImageReference {
         String repository = parts.group(1);
         String tag = Objects.requireNonNullElse(parts.group(2), "");
         if (repository.equals(image)) {
-            return Optional.of("The server takes the version for the image’s tag, and a tag can’t have a +.")
+            return Optional.of(
+                            "The server takes the version for the image’s tag, and a tag can’t have a +.")
                     .filter(_ -> build.version().contains("+"));
         }
         if (!traits.takesFullImages()) {
@@ -56,9 +57,11 @@ final class ImageReference {
     /// No server reveals the digests of its blocks, so only the registry knows the version of one.
     private static Optional<String> digestProblem(String digest, PluginBuild build) {
         if (!DIGEST.matcher(digest).matches()) {
-            return Optional.of("An image’s digest is sha256: and 64 hexadecimal digits in lower case.");
+            return Optional.of(
+                    "An image’s digest is sha256: and 64 hexadecimal digits in lower case.");
         }
-        return Optional.of("That digest is the sha256 of the program. Enter the image’s own, or none.")
+        return Optional.of(
+                        "That digest is the sha256 of the program. Enter the image’s own, or none.")
                 .filter(_ -> digest.equals("sha256:" + build.sha256()));
     }
 }

@@ -1,6 +1,5 @@
 package dev.reseat.release;
 
-import java.util.stream.Stream;
 import dev.reseat.vault.Plugin;
 import dev.reseat.vault.PluginBlock;
 import dev.reseat.vault.PluginType;
@@ -8,6 +7,7 @@ import dev.reseat.vault.Product;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Lists what the user does to get a new version into the catalog, in an order that leaves every node able to restart. The
 /// window and the command both show this list. Pure.
@@ -81,7 +81,8 @@ public record VersionSteps(NewVersion rules, VersionForm form, boolean inPods) {
         boolean overwrites = replaced.flatMap(rules::file).equals(Optional.of(file()));
         all.add(new Step(overwrites ? overwrite() : place()));
         if (inPods && overwrites) {
-            // A new pod can start the plugin only with the new entry. The old pods keep their processes.
+            // A new pod can start the plugin only with the new entry. The old pods keep their
+            // processes.
             all.addAll(List.of(register, new Step(REPLACE_PODS)));
             return all;
         }
@@ -107,8 +108,8 @@ public record VersionSteps(NewVersion rules, VersionForm form, boolean inPods) {
 
     private String overwrite() {
         return (inPods
-                        ? "Put the unpacked program into the pods’ image or init container in place of %s, and replace no pod yet. %s"
-                        : "Replace %s in the plugin directory of every node: copy the unpacked program there under another name, make it executable, and rename it. %s")
+                                ? "Put the unpacked program into the pods’ image or init container in place of %s, and replace no pod yet. %s"
+                                : "Replace %s in the plugin directory of every node: copy the unpacked program there under another name, make it executable, and rename it. %s")
                         .formatted(file(), "There is no way back unless you keep the old file.")
                 + " While its file and the entry differ, a node can’t start the plugin.";
     }
@@ -142,7 +143,10 @@ public record VersionSteps(NewVersion rules, VersionForm form, boolean inPods) {
                                                 : "Add this block to the configuration of every node",
                                         declaration.sibling().build().version()),
                         block.text());
-        return Stream.of(Stream.of(first), digest(block).stream(), Stream.of(add, new Step(load(block))))
+        return Stream.of(
+                        Stream.of(first),
+                        digest(block).stream(),
+                        Stream.of(add, new Step(load(block))))
                 .flatMap(steps -> steps)
                 .toList();
     }

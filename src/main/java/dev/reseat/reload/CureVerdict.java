@@ -73,16 +73,20 @@ final class CureVerdict {
                                 r.held() ? VerdictSentences.HELD : ""));
             }
             case Answer.Failed f -> {
-                boolean registers =
+                Optional<ReloadTarget.CatalogEntry> registered =
                         plan.choice().target() instanceof ReloadTarget.CatalogEntry entry
-                                && !entry.removes();
+                                        && !entry.removes()
+                                ? Optional.of(entry)
+                                : Optional.empty();
                 String cure =
                         PluginErrorGuide.explain(
                                         f.words(),
                                         plan.traits().product(),
                                         plan.nodes().getFirst().asked(),
-                                        Optional.empty(),
-                                        registers
+                                        registered
+                                                .map(ReloadTarget.CatalogEntry::command)
+                                                .filter(file -> !file.isEmpty()),
+                                        registered.isPresent()
                                                 ? PluginErrorGuide.Request.REGISTRATION
                                                 : PluginErrorGuide.Request.OTHER)
                                 .map(PluginErrorGuide.Advice::sentences)

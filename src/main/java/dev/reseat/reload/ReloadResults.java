@@ -92,19 +92,18 @@ public record ReloadResults(
                     && !tainted(p)
                     && !(run.answer(step).orElse(null) instanceof Answer.Done)) {
                 failure(run, p, explained.contains(step))
-                        .filter(f -> mayHaveStarted(run, p, f))
+                        .filter(f -> mayHaveStarted(p, f))
                         .ifPresent(f -> found.put(p.place().mount(), f));
             }
         }
         return found;
     }
 
-    /// The same binary shows no start. There, words that no known cause explains are the plugin's own.
-    private static boolean mayHaveStarted(ReloadRun run, Placed p, FailedReload failure) {
+    /// The same binary shows no start. There, only the words tell.
+    private static boolean mayHaveStarted(Placed p, FailedReload failure) {
         return p.mount().changes()
                 ? failure.showed().stream().anyMatch(failure::tried)
-                : PluginErrorGuide.explain(failure.words(), run.plan().traits().product())
-                        .isEmpty();
+                : PluginErrorGuide.mayBePluginsOwn(failure.words());
     }
 
     /// A standby whose initialization failed restarts its core, and then looks well.

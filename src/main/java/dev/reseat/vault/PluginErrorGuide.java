@@ -32,18 +32,32 @@ public final class PluginErrorGuide {
     /// @param cure `{path}` stands for the path of the plugin's program, `{cli}` for the server's own program, `{uid}` for its user, `{pods}` for
     ///     how to change a file in Kubernetes, `{again}` for repeating the request
     /// @param after the requests for which it holds
-    private record Known(Pattern text, String cause, String cure, Set<Request> after) {
+    private record Known(Pattern text, String cause, String cure, Set<Request> after, Fault fault) {
         Known(String text, String cause, String cure) {
             this(
                     Pattern.compile(text, Pattern.CASE_INSENSITIVE),
                     cause,
                     cure,
-                    Set.of(Request.values()));
+                    Set.of(Request.RELOAD, Request.REGISTRATION, Request.REHEARSAL),
+                    Fault.OTHER);
         }
 
         Known only(Request... requests) {
-            return new Known(text, cause, cure, Set.of(requests));
+            return new Known(text, cause, cure, Set.of(requests), fault);
         }
+
+        Known is(Fault kind) {
+            return new Known(text, cause, cure, after, kind);
+        }
+    }
+
+    /// Sorts the causes for rules, which read no sentences.
+    private enum Fault {
+        /// The node has no file, or not the right one.
+        LACKS_PROGRAM,
+        /// The program has started, and reports a trouble of its own.
+        PLUGINS_OWN,
+        OTHER
     }
 
     /// The request that failed. The same words can have another cause in each.
@@ -70,9 +84,10 @@ public final class PluginErrorGuide {
             List.of(
                     // seen on Vault 2.0.1 and OpenBao 2.7.2
                     new Known(
-                            "route entry (or namespace )?is tainted",
-                            "Somebody began to disable or move this mount, and that hasn’t finished. No reload cures it.",
-                            "The server’s log says what stopped it. Fix that, then repeat that disable or move. A disable deletes the mount’s data."),
+                                    "route entry (or namespace )?is tainted",
+                                    "Somebody began to disable or move this mount, and that hasn’t finished. No reload cures it.",
+                                    "The server’s log says what stopped it. Fix that, then repeat that disable or move. A disable deletes the mount’s data.")
+                            .only(Request.values()),
                     // signal(7)
                     new Known(
                             "signal: killed",
@@ -81,13 +96,13 @@ public final class PluginErrorGuide {
                                     + " server’s service or container. Then {again} again."),
                     // fork(2)
                     new Known(
-                            "fork/exec \\S+ cannot allocate memory|out of memory",
+                            "fork/exec \\S+ cannot allocate memory|runtime: out of memory",
                             "The node has too little memory for the program.",
                             "Free some there, or raise the limit of the server’s service or container. Then {again} again."),
                     // support.hashicorp.com 115012787688, hashicorp/vault#19856
                     new Known(
-                            "cannot allocate memory|mlock|lock memory",
-                            "The plugin may not lock its memory.",
+                            "cannot allocate memory|(?<![\\w/-])mlock(all)?(?![\\w/-])|\\block memory",
+                            "Most often, the plugin may not lock its memory.",
                             "Allow it on that node: sudo setcap cap_ipc_lock=+ep {path}. Repeat this after each update"
                                     + " of the file.{pods}"),
                     // hashicorp/vault#14129, sethvargo/vault-secrets-gen#39
@@ -98,9 +113,10 @@ public final class PluginErrorGuide {
                                     + " server."),
                     // ld.so(8)
                     new Known(
-                            "GLIBC\\w*_[\\d.]+\\S* not found",
-                            "The program needs a newer C library than that node has.",
-                            "Copy a static build (CGO_ENABLED=0) to {path}, or one made on the same system.{pods}"),
+                                    "GLIBC\\w*_[\\d.]+\\S* not found",
+                                    "The program needs a newer C library than that node has.",
+                                    "Copy a static build (CGO_ENABLED=0) to {path}, or one made on the same system.{pods}")
+                            .is(Fault.LACKS_PROGRAM),
                     // hashicorp/vault#11684
                     new Known(
                             "symbol not found|error loading shared librar",
@@ -110,13 +126,14 @@ public final class PluginErrorGuide {
                     new Known(
                             "checksums did not match",
                             "The file on that node isn’t the one that is registered.",
-                            "Compare the sha256sum of {path} with the catalog, then copy the right file or register this one.{pods}"
-                                    + " The catalog needs the sum of the program, not of its archive."),
+                            "Compare the sha256sum of {path} with the catalog, and put the registered build there.{pods}"
+                                    + " For a new build, New version… or reseat register has the steps. The catalog needs the sum of the program, not of its archive."),
                     // seen on OpenBao 2.6.1
                     new Known(
-                            "exec format error",
-                            "The program is built for another processor.",
-                            "Copy the build for that node’s architecture (uname -m) to {path}.{pods}"),
+                                    "exec format error",
+                                    "The file is no program for that node: it’s built for another processor or system, or still packed.",
+                                    "Copy the unpacked build for that node (uname -sm) to {path}, and register its sha256.{pods}")
+                            .is(Fault.LACKS_PROGRAM),
                     // execve(2)
                     new Known(
                             "text file busy",
@@ -152,12 +169,13 @@ public final class PluginErrorGuide {
                             "On that node: chmod go-w {path}.{pods}"),
                     // seen on OpenBao 2.6.2 and 2.7.2
                     new Known(
-                            "(checksum: open|lstat) \\S+ no such file",
-                            "The program is missing on that node, or the folder in which it belongs.",
-                            "Copy it there, so that {path} exists.{pods}"),
+                                    "(checksum: open|lstat) \\S+ no such file",
+                                    "The program is missing on that node, or the folder in which it belongs.",
+                                    "Copy it there, so that {path} exists.{pods}")
+                            .is(Fault.LACKS_PROGRAM),
                     // errno(3)
                     new Known(
-                            "stale (NFS )?file handle|input/output error",
+                            "stale (NFS )?file handle|(fork/exec|open|read|lstat) /\\S+ input/output error",
                             "That node can’t read the drive with the program.",
                             "Mount the drive again or repair it, then {again} again."),
                     // execve(2)
@@ -180,9 +198,10 @@ public final class PluginErrorGuide {
                     // hashicorp/go-plugin, client.go: also where its folder for sockets can't be
                     // written
                     new Known(
-                            "no space left on device|read-only file system|mkdir \\S+ permission denied",
-                            "The server can’t write to its disk, or to the folder for temporary files.",
-                            "Free space on that node, or set TMPDIR to a folder that the server may write to."),
+                                    "no space left on device|read-only file system|mkdir \\S+ permission denied",
+                                    "A write has failed, most often to the node’s disk or to its folder for temporary files.",
+                                    "Free space on that node, or set TMPDIR to a folder that the server may write to.")
+                            .only(Request.values()),
                     // docs.docker.com; plugins with an image run in containers
                     new Known(
                             "No such image|pull access denied",
@@ -218,18 +237,18 @@ public final class PluginErrorGuide {
                     new Known(
                             "panic: |segmentation fault|SIGSEGV",
                             "The program crashed, which is a fault of the plugin.",
-                            "Go back to the version that ran before, and send the server’s log to the plugin’s authors."),
+                            "Use another build, and send the server’s log to the plugin’s authors."),
                     // hashicorp/vault#3483, sethvargo/vault-secrets-gen#39
                     new Known(
                             "unrecognized remote plugin message|plugin exited before we could connect",
-                            "The program started and ended before it spoke to the server.",
+                            "The program ended before it spoke to the server, or printed something else first.",
                             "On that node, run ldd on {path}: a library may be missing. If the server locks its memory, also run"
                                     + " sudo setcap cap_ipc_lock=+ep on it. Otherwise, start it by hand as the server’s user and read its first line."),
                     // hashicorp/vault, builtin/plugin/backend.go
                     new Known(
                             "mismatch on mounted backend and plugin backend|unknown service",
                             "This version isn’t the kind of plugin that was mounted.",
-                            "Go back to the version that ran before, or mount this one at another path."),
+                            "Check that {path} is the right plugin. One of another kind needs a mount of its own."),
                     // hashicorp/vault, vault/mount.go
                     new Known(
                             "nil backend of type",
@@ -254,9 +273,10 @@ public final class PluginErrorGuide {
                             "Register it ({cli} plugin register), or set the mount to a version that the catalog has."),
                     // hashicorp/vault#23159; seen on OpenBao 2.6.2
                     new Known(
-                            "cannot write to storage during setup",
-                            "The plugin was down when this node became active, so it can’t save anything now.",
-                            "Let another node lead: step the active one down."),
+                                    "cannot write to storage during setup",
+                                    "The plugin can’t save anything, usually because it was down when this node became active.",
+                                    "Let another node lead: step the active one down. If there is no other, restart the server.")
+                            .only(Request.RELOAD),
                     // seen on OpenBao 2.7.2
                     new Known(
                             "backend is nil",
@@ -282,16 +302,18 @@ public final class PluginErrorGuide {
                             .only(Request.REGISTRATION, Request.REHEARSAL),
                     // crypto/x509; the plugin's own words about a server that it needs
                     new Known(
-                            "x509: |certificate signed by unknown authority",
-                            "The plugin doesn’t accept the certificate of a server that it needs.",
-                            "Renew the certificate if it has expired, or use an address that it names. If its CA is unknown, add"
-                                    + " that to the plugin’s configuration or to that node’s trusted ones."),
+                                    "x509: |certificate signed by unknown authority",
+                                    "The plugin doesn’t accept the certificate of a server that it needs.",
+                                    "Renew the certificate if it has expired, or use an address that it names. If its CA is unknown, add"
+                                            + " that to the plugin’s configuration or to that node’s trusted ones.")
+                            .is(Fault.PLUGINS_OWN),
                     // net; the plugin's own words about a server that it needs
                     new Known(
-                            "dial \\w+ \\S+ (connect: |lookup .*no such host|i/o timeout)|dial tcp: lookup"
-                                    + "|connection reset by peer|\"https?://\\S+\": context deadline exceeded",
-                            "The plugin can’t reach a server that it needs.",
-                            "Check from that node that the address in the message answers."),
+                                    "dial \\w+ \\S+ (connect: |lookup .*no such host|i/o timeout)|dial tcp: lookup"
+                                            + "|connection reset by peer|\"https?://\\S+\": context deadline exceeded",
+                                    "The plugin can’t reach a server that it needs.",
+                                    "Check from that node that the address in the message answers.")
+                            .is(Fault.PLUGINS_OWN),
                     // seen on OpenBao 2.6.1
                     new Known(
                                     "context deadline exceeded",
@@ -318,9 +340,27 @@ public final class PluginErrorGuide {
         return program.find() ? Optional.of(program.group(1)) : Optional.empty();
     }
 
+    /// Names a file by its version, where no catalog is at hand. The history keeps no file names.
+    public static String fileOf(String plugin, Optional<PluginBuild> build) {
+        return ("the file of " + plugin + " " + build.map(PluginBuild::version).orElse("")).strip();
+    }
+
     /// Returns true if the cure is to copy the program to the node.
     public static boolean lacksProgram(String words) {
-        return explain(words, Product.OPENBAO).filter(a -> a.cure().startsWith("Copy")).isPresent();
+        return known(words, Request.RELOAD)
+                .filter(k -> k.fault() == Fault.LACKS_PROGRAM)
+                .isPresent();
+    }
+
+    /// Returns true if the words may come from a program that has started. Unknown words may.
+    public static boolean mayBePluginsOwn(String words) {
+        return known(words, Request.RELOAD).filter(k -> k.fault() != Fault.PLUGINS_OWN).isEmpty();
+    }
+
+    private static Optional<Known> known(String words, Request request) {
+        return ALL.stream()
+                .filter(k -> k.after().contains(request) && k.text().matcher(words).find())
+                .findFirst();
     }
 
     /// Explains a server's words. Empty if they are unknown.
@@ -358,9 +398,7 @@ public final class PluginErrorGuide {
         String path = program(words).or(() -> file).orElse("the program");
         Matcher uid = UID.matcher(words);
         String user = uid.find() ? uid.group(1) : "USER";
-        return ALL.stream()
-                .filter(k -> k.after().contains(request) && k.text().matcher(words).find())
-                .findFirst()
+        return known(words, request)
                 .map(k ->
                         new Advice(
                                 k.cause(),

@@ -1,6 +1,5 @@
 package dev.reseat.release;
 
-import java.nio.charset.StandardCharsets;
 import static dev.reseat.fakes.Example.BAO_2_6;
 import static dev.reseat.fakes.Example.BAO_2_7;
 import static dev.reseat.fakes.Example.VAULT_1_20;
@@ -28,6 +27,7 @@ import dev.reseat.vault.PluginType;
 import dev.reseat.vault.ServerTraits;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -285,14 +285,18 @@ class VersionStepsTest {
     void noPodIsReplacedWhileTheEntryHasTheSumOfTheOverwrittenFile() throws ReleaseException {
         NewVersion rules = after("v1.0.0", API, VAULT_1_20);
         assertInOrder(
-                steps(rules, form(rules, "1.0.0"), true), "in place of sso", "Register", "standbys first");
+                steps(rules, form(rules, "1.0.0"), true),
+                "in place of sso",
+                "Register",
+                "standbys first");
     }
 
     @Test
     void aContainerIsNotRegisteredWithAProgramsSumFromAList() throws ReleaseException {
         NewVersion rules = after("v1.0.0", API, VAULT_1_20);
         byte[] list = ("ab".repeat(32) + "  sso_linux_amd64\n").getBytes(StandardCharsets.UTF_8);
-        Program listed = Release.read(List.of(file("SHA256SUMS", list).in(folder))).programs().getFirst();
+        Program listed =
+                Release.read(List.of(file("SHA256SUMS", list).in(folder))).programs().getFirst();
         VersionForm form = with(rules.form(listed, "1.1.0", Optional.empty()), "", "corp/sso");
         assertInOrder(rules.problem(form, listed).orElseThrow(), "sha256 of the image");
     }

@@ -166,4 +166,37 @@ class PluginErrorGuideTest {
         String advice = after(Request.REGISTRATION, words);
         assertFalse(advice.toLowerCase(Locale.ROOT).contains("reload"), advice);
     }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    RELOAD | failed to reload hemlock/: no database
+                    RELOAD | failed to reload mlock-demo/: no database
+                    RELOAD | pq: out of memory
+                    RELOAD | pq: could not read block 7: Input/output error
+                    OTHER | dial tcp 10.0.0.5:8500: connect: connection refused
+                    OTHER | x509: certificate has expired or is not yet valid
+                    """)
+    void wordsThatAllowAnotherCauseGetNone(Request request, String words) {
+        assertEquals("", after(request, words));
+    }
+
+    @Test
+    void noCureSendsTheUserBackBecauseOnlyAPlanKnowsIfThereIsAWay() {
+        assertFalse(after(Request.RELOAD, "panic: index out of range").contains("back"));
+        assertFalse(after(Request.REHEARSAL, "unknown service pb.Backend").contains("back"));
+    }
+
+    @Test
+    void rulesTellAMissingProgramFromOneThatHasStarted() {
+        String missing = "error verifying checksum: open /opt/corp: no such file or directory";
+        String own = "dial tcp 10.0.0.5:5432: connect: connection refused";
+        assertTrue(PluginErrorGuide.lacksProgram(missing));
+        assertFalse(PluginErrorGuide.lacksProgram(own));
+        assertTrue(PluginErrorGuide.mayBePluginsOwn(own));
+        assertTrue(PluginErrorGuide.mayBePluginsOwn("no database"));
+        assertFalse(PluginErrorGuide.mayBePluginsOwn(missing));
+    }
 }

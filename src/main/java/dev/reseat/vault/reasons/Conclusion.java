@@ -31,7 +31,10 @@ record Conclusion(Evidence e) {
                             .active()
                             .map(n ->
                                     PluginErrorGuide.explain(
-                                            e.serverError(), e.traits().product(), n.asked()))
+                                            e.serverError(),
+                                            e.traits().product(),
+                                            n.asked(),
+                                            file()))
                             .orElseGet(() ->
                                     PluginErrorGuide.explain(e.serverError(), e.traits().product()))
                             .map(PluginErrorGuide.Advice::sentences)
@@ -45,6 +48,12 @@ record Conclusion(Evidence e) {
             case MountState.Unanswered u -> u.sentence();
             case MountState.InOrder _ -> inOrder();
         };
+    }
+
+    private Optional<String> file() {
+        return e.assessed().next() instanceof NextStart.Row row
+                ? e.snapshot().catalog().known().flatMap(c -> c.file(row.plugin()))
+                : Optional.empty();
     }
 
     private String reload() {
