@@ -120,7 +120,7 @@ class LeftRunTest {
                     program.app.handedOver(StartRequest.of(new Options(), Map.of()));
                     return stages().getFirst();
                 });
-        until(() -> banner(next).contains("goes on in the background"));
+        until(() -> banner(next).contains("continues in the background"));
         server.letGo();
         until(() -> banner(next).contains("ended: verified"));
         assertFalse(program.ended.isDone());

@@ -51,7 +51,7 @@ record StageCard(BoardState board, Runnable close, Runnable openEvidence) {
 
     private BadgeText progress(RunView shown) {
         String time = NodeFact.seconds(shown.elapsed(board.model().now()));
-        String so = Messages.text("board.stage.count", RunCount.progress(shown.run()), time);
+        String so = Messages.text("board.pair", RunCount.progress(shown.run()), time);
         int down = shown.damage().mounts().size();
         return new BadgeText(
                 shown.run().plan().mounts().isEmpty() ? "" : CellStatus.RELOADING.word(),

@@ -119,9 +119,9 @@ final class Comparison {
             return build.label();
         }
         return Messages.text(
-                "changes.build",
+                "board.pair",
                 build.label(),
-                build.sha256().isEmpty() ? Messages.text("changes.noSha") : build.shortSha());
+                build.sha256().isEmpty() ? Messages.text("board.noSha256") : build.shortSha());
     }
 
     private static String asks(String version) {
@@ -154,7 +154,7 @@ final class Comparison {
     private static String binary(Plugin row) {
         return row.build().sha256().isEmpty()
                 ? row.build().label()
-                : Messages.text("changes.sha", row.build().shortSha());
+                : Messages.text("board.sha256", row.build().shortSha());
     }
 
     /// Skips added and removed connections where a list is incomplete, because that doesn't prove which exist. Also skips those of
@@ -246,7 +246,7 @@ final class Comparison {
     }
 
     private static String votes(Raft.Server server) {
-        return Messages.text(server.voter() ? "changes.voter" : "changes.nonVoter");
+        return Messages.text(server.voter() ? "nodes.raft.voter" : "nodes.raft.noVote");
     }
 
     /// Maps items by a key. Ignores repeated keys.

@@ -427,7 +427,7 @@ public final class ConnectModel {
                             .filter(_ -> !form.keepSecret().get())
                             .map(t -> Messages.text("connect.ended.offered", t.from()))
                             .orElse(Messages.text("connect.ended.about"));
-            attempt.show(new Problem(Messages.text("connect.ended"), "", advice, ""));
+            attempt.show(new Problem(Messages.text("shell.token.ended"), "", advice, ""));
         } else {
             signInIfComplete();
         }

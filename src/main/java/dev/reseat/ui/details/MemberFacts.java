@@ -81,9 +81,9 @@ record MemberFacts(String name, BadgeText mark, List<Fact> facts, String why) im
 
     private static String role(Raft.Server server) {
         if (server.leader()) {
-            return Messages.text("details.raft.leader");
+            return Messages.text("nodes.raft.leader");
         }
-        return Messages.text(server.voter() ? "details.raft.voter" : "details.raft.nonVoter");
+        return Messages.text(server.voter() ? "details.raft.voter" : "nodes.raft.noVote");
     }
 
     @Override

@@ -57,7 +57,7 @@ final class MountHistory extends BackgroundQuery<MountHistory.Told> {
                 return card;
             }
             if (runs.isEmpty()) {
-                String none = Messages.text(read ? "details.past.none" : "details.past.reading");
+                String none = Messages.text(read ? "details.past.none" : "past.reading");
                 return card.with(Line.muted(trouble.isEmpty() ? none : trouble));
             }
             return card.with(panel.some("details-past-more", runs, 4, run -> row(panel, run)));
@@ -108,7 +108,7 @@ final class MountHistory extends BackgroundQuery<MountHistory.Told> {
             return new Told(Optional.of(what), true, runs, "", ranWell(what, runs));
         } catch (JournalException e) {
             LOG.log(System.Logger.Level.WARNING, "the journal could not be asked", e);
-            String trouble = Messages.text("details.past.trouble", String.valueOf(e.getMessage()));
+            String trouble = Messages.text("past.trouble", String.valueOf(e.getMessage()));
             return new Told(Optional.of(what), true, List.of(), trouble, List.of());
         }
     }

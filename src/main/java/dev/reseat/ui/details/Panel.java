@@ -99,7 +99,7 @@ record Panel(DetailsModel model, Predicate<String> open) {
     Action upgrade(MountPath mount, String version) {
         return Action.plain(
                 "details-upgrade",
-                Messages.text("details.upgrade", version),
+                Messages.text("details.successor", version),
                 () -> model.host().move(List.of(mount), version));
     }
 

@@ -204,8 +204,7 @@ record PluginFacts(
         String title =
                 urgent.isEmpty()
                         ? ""
-                        : Messages.text(
-                                down ? "details.plugin.down" : "details.plugin.due", urgent.size());
+                        : Messages.text(down ? "details.plugin.down" : "shell.due", urgent.size());
         String missing =
                 unnamed(mounts)
                         ? Messages.text("details.plugin.unnamed")

@@ -105,7 +105,7 @@ record AllNamespacesFacts(
         String sentence =
                 Messages.text(
                         "namespaces.all.kind",
-                        rest == 0 ? names : Messages.text("namespaces.all.more", names, rest),
+                        rest == 0 ? names : Messages.text("node.more", names, rest),
                         some.getFirst().kind().mark().word());
         return new Notice(sentence, first.advice(), Tone.ATTENTION);
     }

@@ -165,7 +165,7 @@ public final class AllNamespacesModel {
                                         : "")
                         .filter(s -> !s.isEmpty())
                         .reduce((a, b) -> a + " · " + b)
-                        .orElse(Messages.text("namespaces.all.reading")));
+                        .orElse(Messages.text("namespaces.looking")));
     }
 
     /// Marks the data as older than the last reload.

@@ -12,7 +12,7 @@ import java.util.OptionalLong;
 /// @param behind number of log entries it lacks; -1 if unknown
 record Membership(String text, long behind) {
     static Membership of(Node node, Part<Raft> part) {
-        Membership unknown = new Membership(Messages.text("nodes.raft.unknown"), -1);
+        Membership unknown = new Membership(Messages.text("mounts.nothing"), -1);
         return part.known()
                 .flatMap(raft -> raft.server(node).map(server -> of(server, raft.lag(server))))
                 .orElse(unknown);

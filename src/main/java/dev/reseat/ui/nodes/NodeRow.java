@@ -28,7 +28,7 @@ record NodeRow(Node node, String echo, BadgeText seen, Membership raft, String p
 
     private static String echo(Node node, Instant now) {
         Instant last = node.lastEcho();
-        return last == null ? Messages.text("nodes.noEcho") : Durations.text(last, now);
+        return last == null ? Messages.text("mounts.nothing") : Durations.text(last, now);
     }
 
     /// The API address, with the address used for requests if that differs.

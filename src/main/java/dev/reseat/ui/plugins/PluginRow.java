@@ -47,7 +47,7 @@ record PluginRow(
         Integer running = running();
         String count =
                 running == null
-                        ? Messages.text("plugins.noMounts")
+                        ? Messages.text("mounts.nothing")
                         : plugin.type() == PluginType.DATABASE
                                 ? Messages.text("plugins.connections", running)
                                 : String.valueOf(running);

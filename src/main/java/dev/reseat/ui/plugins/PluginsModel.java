@@ -100,7 +100,7 @@ public final class PluginsModel {
 
     private static List<View> views() {
         return List.of(
-                View.of(Messages.text("plugins.facet.external"), "external", ColumnFilters.NONE),
+                View.of(Messages.text("mounts.external"), "external", ColumnFilters.NONE),
                 View.of(Messages.text("plugins.used"), USED, ColumnFilters.NONE),
                 View.of(
                         Messages.text("plugins.view.ending"),
@@ -114,9 +114,7 @@ public final class PluginsModel {
         return List.of(
                 new Facet<>("all", Messages.text("plugins.all"), _ -> true),
                 new Facet<>(
-                        "external",
-                        Messages.text("plugins.facet.external"),
-                        r -> !r.plugin().builtin()),
+                        "external", Messages.text("mounts.external"), r -> !r.plugin().builtin()),
                 new Facet<>(USED, Messages.text("plugins.used"), PluginRow::used));
     }
 

@@ -96,7 +96,7 @@ public record LiveText(BadgeText pill, String little, String line) {
     private static String word(LiveState.Failing f) {
         return switch (f.why()) {
             case VaultFailure.TokenRefused _ ->
-                    Messages.text(f.tokenOver() ? "live.tokenOver" : "live.tokenRefused");
+                    Messages.text(f.tokenOver() ? "shell.token.over" : "live.tokenRefused");
             case VaultFailure.Sealed _ -> Messages.text("live.sealed");
             case VaultFailure.Standby _ -> Messages.text("live.noLeader");
             case VaultFailure.RateLimited _ -> Messages.text("live.rateLimit");

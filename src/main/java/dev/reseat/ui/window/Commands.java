@@ -129,7 +129,7 @@ final class Commands {
 
     private void picture() {
         group = Messages.text("commands.picture");
-        add("commands.refresh", Icon.RELOAD, connected(model::refresh), "F5");
+        add("shell.refresh", Icon.RELOAD, connected(model::refresh), "F5");
         AllNamespacesModel all = model.navigation().all();
         Doing cancel = connected(all::running, all::cancel);
         add("commands.namespaces.cancel", Icon.CLOSE, cancel, "Shift+F5");
@@ -152,7 +152,7 @@ final class Commands {
         Doing due = connected(() -> !due().isEmpty(), () -> model.choice().set(due()));
         add("commands.choose.due", Icon.WARNING, due);
         BooleanSupplier any = () -> !model.choice().mounts().isEmpty();
-        add("palette.chooseNone", Icon.CLOSE, connected(any, model.choice()::clear));
+        add("commands.table.none", Icon.CLOSE, connected(any, model.choice()::clear));
         for (Scope scope : Scope.values()) {
             String title = Messages.text("reload.scope.is", scope.label());
             add("scope." + scope.name(), Icon.NODES, title, inside(w -> set(w, scope, title)));

@@ -53,7 +53,7 @@ class ConnectionTransferTest {
     void whatIsMissingIsAddedAndNothingIsChanged() {
         SavedConnection mine = saved.add(of("eu", "https://eu", "me"));
         assertEquals(
-                "2 connections added, 1 was there already.",
+                "2 connections added, 1 already existed.",
                 add(
                         of("eu", "https://eu", "you"),
                         of("us", "https://us", ""),
@@ -62,7 +62,7 @@ class ConnectionTransferTest {
                 List.of(mine, of("us", "https://us", ""), of("eu 2", "https://other", "")),
                 saved.all());
         assertEquals(
-                "No connections added, 2 were there already.",
+                "No connections added, 2 already existed.",
                 add(of("renamed", "https://us", ""), of("eu", "https://eu", "you")));
         assertEquals("1 connection added.", add(of("asia", "https://asia", "")));
     }
@@ -73,11 +73,11 @@ class ConnectionTransferTest {
         SavedConnection limited =
                 SavedConnection.of(
                         Map.of("name", "eu", "address", "https://eu", "readOnly", "yes"));
-        assertEquals("1 connection added, 1 was there already.", add(eu, limited));
+        assertEquals("1 connection added, 1 already existed.", add(eu, limited));
         assertEquals(List.of(limited), saved.all());
         saved.replace(limited, eu);
         assertEquals(
-                "No connections added, 1 was there already. Read-only in shared.json, but not here: eu.",
+                "No connections added, 1 already existed. Read-only in shared.json, but not here: eu.",
                 add(limited));
         assertEquals(List.of(eu), saved.all());
     }

@@ -34,9 +34,10 @@ class FoldedFieldsTest {
 
     @Test
     void onlyTheTrustThatCountsIsNamed() {
-        assertEquals("trusted as on this computer", FoldedFields.certificates(typed("user", "a")));
+        assertEquals("system trust store", FoldedFields.certificates(typed("user", "a")));
         assertEquals(
-                "trusted by corp.pem", FoldedFields.certificates(typed("ca", "/etc/ssl/corp.pem")));
+                "CA certificate corp.pem",
+                FoldedFields.certificates(typed("ca", "/etc/ssl/corp.pem")));
         assertEquals(
                 "only the one with SHA-256 7D:01:02:03…",
                 FoldedFields.certificates(

@@ -83,7 +83,7 @@ class LoginTest {
                 KeychainSecrets.entry(kept));
 
         Remedy back = remedy(refused).orElseThrow();
-        assertEquals("Sign in in team-a", back.label());
+        assertEquals("Sign in to namespace team-a", back.label());
         back.change().accept(model.form());
         assertNull(model.form().login().namespace());
     }
@@ -195,7 +195,7 @@ class LoginTest {
         model.form().extras().signInNamespace().set("https://vault.example.com/team-a");
         model.signIn();
         assertEquals(
-                "“https://vault.example.com/team-a” is no namespace. Write its path, for example team-a/dev.",
+                "“https://vault.example.com/team-a” isn’t a valid namespace. Enter its path, for example team-a/dev.",
                 problem());
     }
 }

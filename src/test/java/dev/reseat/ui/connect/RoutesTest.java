@@ -129,7 +129,7 @@ class RoutesTest {
         model.reachThrough(SavedRoute.KUBERNETES);
 
         assertEquals(
-                "This namespace has several clusters: platform-transit, platform-vault. Select a pod of the one that you mean.",
+                "This namespace has several clusters: platform-transit, platform-vault. Select a pod of the one you want.",
                 line(model));
         signIn(model);
         assertEquals(List.of(), screen.server().tokens());
@@ -141,8 +141,7 @@ class RoutesTest {
         ConnectModel model = screen.model();
 
         model.reachThrough(SavedRoute.KUBERNETES);
-        assertEquals(
-                "Reseat found no Vault or OpenBao by itself. Enter its namespace.", line(model));
+        assertEquals("Reseat couldn’t find Vault or OpenBao. Enter its namespace.", line(model));
         model.form().route().namespace().set("secrets");
         model.pods().namespaceChanged();
         assertEquals("You may not list. Enter the name of one pod.", line(model));

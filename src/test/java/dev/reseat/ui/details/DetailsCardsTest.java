@@ -230,7 +230,7 @@ class DetailsCardsTest extends DetailsSetup {
     void aMountOfAnotherNamespaceIsNotMistakenForOneHere() {
         assertEquals(
                 """
-                No longer there
+                No longer exists
                 There is no mount at auth/elsewhere/ in the namespace team-payments. It was removed or moved, or this \
                 token can no longer see it.\
                 """,

@@ -32,13 +32,13 @@ class MemberTest extends DetailsSetup {
         assertTrue(bao4.why().contains("not from the node itself"), bao4.why());
         assertEquals(
                 List.of(
-                        "Raft id: bao-4",
+                        "Raft ID: bao-4",
                         "Raft: follower, voter",
                         "Behind by: 292 entries",
                         "Autopilot: not healthy",
                         "Last contact: 38 s before the leader’s last check",
                         "Cluster address: bao-4.eu.example.com:8201",
-                        "Raft was read: " + SampleCluster.READ),
+                        "Last checked: " + SampleCluster.READ),
                 bao4.facts().stream().map(f -> f.name() + ": " + f.value()).toList());
         assertEquals(List.of(), bao4.topics());
     }

@@ -194,7 +194,7 @@ class RunCardsTest {
                 Warning: Don’t write to a mount that is down. That can crash bao-3.
                 Warning: auth/corp-partners/ is set to v0.9.2 but doesn’t run it. The next restart or change of the active node starts it.
 
-                OTHER WAYS ON
+                OTHER OPTIONS
                 Continue with 2 mounts…\
                 """,
                 text(cards));

@@ -177,7 +177,7 @@ class BannersTest {
                             .withToken(new Part.Unreadable<>(refused)));
             window.pass(60);
             assertEquals(
-                    List.of("Your token has expired or was revoked. Your selection stays."),
+                    List.of("Your token has expired or was revoked. Your selection is kept."),
                     shown(window));
 
             window.press("#shell-sign-in-again");
@@ -261,7 +261,7 @@ class BannersTest {
             end(window, PastRun.partial().run());
             assertTrue(shown(window).getFirst().contains("ended: partial."));
             window.press("#run-left-close");
-            assertTrue(shown(window).getFirst().contains("goes on in the background"));
+            assertTrue(shown(window).getFirst().contains("continues in the background"));
         });
     }
 

@@ -43,7 +43,7 @@ class ExternalRequestTest {
                 "A link from outside Reseat asks for the connection “production”.",
                 said().sentence());
         assertEquals(
-                "No saved connection has this name. Anyone can write such a link, so don’t rely on its words.",
+                "No saved connection has this name. Anyone can write such a link, so don’t trust what it says.",
                 said().advice());
         SavedConnection saved = save("production");
         asked.link("reseat://connect/production");

@@ -67,7 +67,7 @@ class NodeByNodePicturesTest {
                 small("each-run", w -> middle(begin(w)), "1 of 5 nodes"),
                 picture("each-run-board", w -> middle(begin(w.go(Screen.BOARD))), "on bao-2"),
                 small("each-failed", w -> failed(begin(w)), "Not reached: bao-3, bao-4, bao-0"),
-                picture("each-failed", w -> failed(begin(w)), "other way"),
+                picture("each-failed", w -> failed(begin(w)), "other option"),
                 picture(
                         "each-failed-board",
                         w -> {

@@ -181,7 +181,7 @@ class PlanPanelTest {
             assertEquals(
                     List.of(
                             "Your token lacks update on sys/plugins/reload/backend, so the server will refuse the reload.",
-                            "Ask for a policy with this right, or sign in with another token."),
+                            "Ask for a policy that allows this, or sign in with another token."),
                     said);
             Node reload = scene.lookup("#reload-review");
             assertFalse(reload.isDisabled(), "only the server knows for certain");

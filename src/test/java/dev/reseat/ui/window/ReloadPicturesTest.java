@@ -128,7 +128,7 @@ class ReloadPicturesTest {
                             w.begin(THREE).runs.sent(0);
                             leave(w, w.runs.run(), false);
                         },
-                        "goes on in the background",
+                        "continues in the background",
                         "Stop after this step"),
                 picture("left-crash", ReloadPicturesTest::left, "Nothing will be sent again."),
                 small(

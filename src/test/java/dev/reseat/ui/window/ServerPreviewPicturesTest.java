@@ -64,7 +64,7 @@ class ServerPreviewPicturesTest {
                                 "refused",
                                 REFUSED,
                                 look,
-                                "Not tried: TLS handshake, HTTP answer, Vault or OpenBao"),
+                                "Not tried: TLS handshake, HTTP response, Vault or OpenBao"),
                         both(
                                 "refused-twice",
                                 REFUSED,
@@ -75,7 +75,7 @@ class ServerPreviewPicturesTest {
                                 untrusted(),
                                 look,
                                 "is signed by an authority that isn’t trusted here."),
-                        both("other", otherProgram(), look, "HTTP answer: status 404"))
+                        both("other", otherProgram(), look, "HTTP response: status 404"))
                 .flatMap(tests -> tests);
     }
 

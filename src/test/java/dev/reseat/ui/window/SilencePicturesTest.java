@@ -89,13 +89,13 @@ class SilencePicturesTest {
                         "silence-confirm-unseen",
                         unseen::window,
                         unseen::review,
-                        "Go on without checking bao-2",
+                        "Continue without checking bao-2",
                         "it may not notice and go on"),
                 small(
                         "silence-confirm-unseen",
                         unseen::window,
                         unseen::review,
-                        "Go on without checking bao-2"),
+                        "Continue without checking bao-2"),
                 picture(
                         "silence-confirm-standbys",
                         vault::window,

@@ -16,7 +16,7 @@ public record RunBadge(CellStatus standing, BadgeText mark, String time) {
         return new RunBadge(
                 together,
                 new BadgeText(
-                        mounts.words(), together.tone(), mounts.sentence("board.stage.group")));
+                        mounts.words(), together.tone(), mounts.sentence("board.stage.node")));
     }
 
     public boolean reloading() {
