@@ -507,9 +507,9 @@
                             </arguments>
                         </configuration>
                     </execution>
-                    <!-- mvn -q test-compile exec:exec@table-benchmark -->
+                    <!-- mvn -q test-compile exec:exec@benchmark -Dbench=Table -->
                     <execution>
-                        <id>table-benchmark</id>
+                        <id>benchmark</id>
                         <configuration>
                             <classpathScope>test</classpathScope>
                             <arguments combine.self="override">
@@ -518,77 +518,7 @@
                                 <argument>--enable-native-access=ALL-UNNAMED</argument>
                                 <argument>-classpath</argument>
                                 <classpath />
-                                <argument>dev.reseat.bench.TableBenchmark</argument>
-                                <argument>${bench.mounts}</argument>
-                            </arguments>
-                        </configuration>
-                    </execution>
-                    <!-- mvn -q test-compile exec:exec@refresh-benchmark -->
-                    <execution>
-                        <id>refresh-benchmark</id>
-                        <configuration>
-                            <classpathScope>test</classpathScope>
-                            <arguments combine.self="override">
-                                <argument>-Dglass.platform=Headless</argument>
-                                <argument>-Dprism.order=sw</argument>
-                                <argument>--enable-native-access=ALL-UNNAMED</argument>
-                                <argument>-classpath</argument>
-                                <classpath />
-                                <argument>dev.reseat.bench.RefreshBenchmark</argument>
-                                <argument>${bench.mounts}</argument>
-                            </arguments>
-                        </configuration>
-                    </execution>
-                    <!-- packaging/image.sh && mvn -q test-compile exec:exec@status-benchmark -->
-                    <execution>
-                        <id>status-benchmark</id>
-                        <configuration>
-                            <classpathScope>test</classpathScope>
-                            <arguments combine.self="override">
-                                <argument>-classpath</argument>
-                                <classpath />
-                                <argument>dev.reseat.bench.StatusBenchmark</argument>
-                                <argument>${bench.mounts}</argument>
-                            </arguments>
-                        </configuration>
-                    </execution>
-                    <!-- mvn -q test-compile exec:exec@nodes-benchmark -->
-                    <execution>
-                        <id>nodes-benchmark</id>
-                        <configuration>
-                            <classpathScope>test</classpathScope>
-                            <arguments combine.self="override">
-                                <argument>-classpath</argument>
-                                <classpath />
-                                <argument>dev.reseat.bench.NodesBenchmark</argument>
-                                <argument>${bench.mounts}</argument>
-                            </arguments>
-                        </configuration>
-                    </execution>
-                    <!-- mvn -q test-compile exec:exec@forwards-benchmark -->
-                    <execution>
-                        <id>forwards-benchmark</id>
-                        <configuration>
-                            <classpathScope>test</classpathScope>
-                            <arguments combine.self="override">
-                                <argument>-classpath</argument>
-                                <classpath />
-                                <argument>dev.reseat.bench.ForwardsBenchmark</argument>
-                            </arguments>
-                        </configuration>
-                    </execution>
-                    <!-- mvn -q test-compile exec:exec@board-benchmark -->
-                    <execution>
-                        <id>board-benchmark</id>
-                        <configuration>
-                            <classpathScope>test</classpathScope>
-                            <arguments combine.self="override">
-                                <argument>-Dglass.platform=Headless</argument>
-                                <argument>-Dprism.order=sw</argument>
-                                <argument>--enable-native-access=ALL-UNNAMED</argument>
-                                <argument>-classpath</argument>
-                                <classpath />
-                                <argument>dev.reseat.bench.BoardBenchmark</argument>
+                                <argument>dev.reseat.bench.${bench}Benchmark</argument>
                                 <argument>${bench.mounts}</argument>
                             </arguments>
                         </configuration>

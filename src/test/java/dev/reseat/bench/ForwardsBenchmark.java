@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /// Compares the time from *Sign in* to all nodes with three forwards by hand and `curl`, on the same pods and in turns.
 ///
-/// `mvn -q test-compile exec:exec@forwards-benchmark`
+/// `mvn -q test-compile exec:exec@benchmark -Dbench=Forwards`
 public final class ForwardsBenchmark {
     /// Opens a forward to each pod and reads its health and its mounts. `$1` is `;` for one after the other, `&` for all at once.
     private static final String BY_HAND =
