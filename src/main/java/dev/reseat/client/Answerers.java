@@ -117,7 +117,7 @@ final class Answerers {
             return Optional.of(
                     new Told(
                             active,
-                            NodeList.hostAndPort(
+                            HaStatusParser.hostAndPort(
                                     leader.path("leader_cluster_address").asString("")),
                             active
                                     ? ""

@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import okhttp3.HttpUrl;
 
 /// Receives the browser when it comes back from the identity provider.
 final class BrowserCallback implements AutoCloseable {
@@ -96,8 +97,7 @@ final class BrowserCallback implements AutoCloseable {
                                     exchange.getRequestBody().readNBytes(LARGEST),
                                     StandardCharsets.US_ASCII)
                             : String.valueOf(exchange.getRequestURI().getRawQuery());
-            boolean ours =
-                    !state.isEmpty() && OidcLogin.parameter(parameters, "state").equals(state);
+            boolean ours = !state.isEmpty() && parameter(parameters, "state").equals(state);
             String page =
                     ours
                             ? PAGE.formatted("Back to Reseat", "You can close this page.")
@@ -117,5 +117,13 @@ final class BrowserCallback implements AutoCloseable {
     @Override
     public void close() {
         servers.forEach(server -> server.stop(0));
+    }
+
+    /// Returns a parameter of an address, of its query alone or of a form; empty if it isn't there.
+    static String parameter(String address, String name) {
+        String query = address.strip().replaceFirst("^[^?=&]*\\?", "");
+        HttpUrl url = HttpUrl.parse("http://localhost/?" + query);
+        String value = url == null ? null : url.queryParameter(name);
+        return value == null ? "" : value;
     }
 }

@@ -76,7 +76,7 @@ final class ConnectionErrors {
     /// Describes why a connection failed, as a clause for the user. Redacts tokens, because the exception's message can
     /// contain a non-HTTP answer that echoes the request.
     static String words(IOException trouble, TokenRedactor redactor) {
-        return ErrorBody.cut(redactor.out(told(trouble)), LONGEST);
+        return TokenRedactor.cut(redactor.out(told(trouble)), LONGEST);
     }
 
     private static String told(IOException trouble) {

@@ -11,9 +11,6 @@ import tools.jackson.databind.JsonNode;
 /// @param texts in the server's order, unredacted; may be empty (404 of a read that found nothing)
 /// @param redactor redacts and shortens them for display
 record ErrorBody(boolean shaped, List<String> texts, TokenRedactor redactor) {
-    /// In characters.
-    static final int LONGEST = 16 * 1024;
-
     private static final Pattern FRAME = Pattern.compile("^(\\d+) errors? occurred:\\n\\t\\* ");
 
     static ErrorBody of(ByteString body, TokenRedactor redactor) {
@@ -40,15 +37,6 @@ record ErrorBody(boolean shaped, List<String> texts, TokenRedactor redactor) {
     /// The same text, redacted and shortened for display.
     String words() {
         return redactor.fit(bare());
-    }
-
-    /// Shortens a very long text, because journals, reports and labels contain it.
-    static String cut(String words, int longest) {
-        if (words.length() <= longest) {
-            return words;
-        }
-        int end = Character.isHighSurrogate(words.charAt(longest - 1)) ? longest - 1 : longest;
-        return words.substring(0, end) + "… (cut)";
     }
 
     boolean framed() {

@@ -43,9 +43,6 @@ record HttpClients(
     /// Maximum size of a list, in bytes.
     static final long LARGEST = 256L * 1024 * 1024;
 
-    /// Maximum size of the answer to a single read, in bytes.
-    static final long LARGEST_SINGLE = 4L * 1024 * 1024;
-
     private static final int IDLE_LINES = 8;
 
     /// How long a connection waits for the next probe, in seconds. Proxies close idle ones after five, which only a repetition would

@@ -139,37 +139,16 @@ final class NodeList {
                 .failed(new VaultFailure.AddressShared(tried));
     }
 
-    /// Parses the rows of `sys/ha-status`.
-    static List<Node> parse(JsonNode rows) {
-        List<Node> named = new ArrayList<>();
-        for (JsonNode n : rows) {
-            String address = n.path("api_address").asString("");
-            if (!address.isEmpty() && ServerJson.whole(address)) {
-                named.add(
-                        Node.listed(
-                                n.path("hostname").asString(address),
-                                new NodeAddress(address),
-                                n.path("active_node").asBoolean(false)
-                                        ? NodeRole.ACTIVE
-                                        : NodeRole.STANDBY,
-                                n.path("version").asString(""),
-                                ReadResponse.instant(n.path("last_echo").asString("")),
-                                hostAndPort(n.path("cluster_address").asString(""))));
-            }
-        }
-        return named;
-    }
-
-    static String hostAndPort(String url) {
-        return url.replaceFirst("^https?://", "");
-    }
-
     /// Adds the address to the names of nodes that share a host name, as on one machine or in similar containers.
     private static List<Node> distinct(List<Node> named) {
         return named.stream()
                 .map(n ->
                         named.stream().filter(o -> o.name().equals(n.name())).count() > 1
-                                ? n.named(n.name() + " at " + hostAndPort(n.apiAddress().value()))
+                                ? n.named(
+                                        n.name()
+                                                + " at "
+                                                + HaStatusParser.hostAndPort(
+                                                        n.apiAddress().value()))
                                 : n)
                 .toList();
     }

@@ -33,7 +33,7 @@ record OidcLogin(LoginClient client, String mount, String nonce) {
             if (page.has("poll_interval")) {
                 return polled(page);
             }
-            String state = parameter(link, "state");
+            String state = BrowserCallback.parameter(link, "state");
             callback.expect(state);
             CompletableFuture<String> asked =
                     client.asker().apply(new SignInQuestion.OpenPage(link, callback.portOwner()));
@@ -70,7 +70,8 @@ record OidcLogin(LoginClient client, String mount, String nonce) {
         JsonNode page = offer(role, address);
         String link = page.path("auth_url").asString("");
         boolean direct = page.has("poll_interval");
-        if (!link.isEmpty() && !(direct && parameter(link, "redirect_uri").equals(address))) {
+        if (!link.isEmpty()
+                && !(direct && BrowserCallback.parameter(link, "redirect_uri").equals(address))) {
             return page;
         }
         String there = callbackOfServer();
@@ -117,23 +118,23 @@ record OidcLogin(LoginClient client, String mount, String nonce) {
 
     /// Hands the provider's answer to the server, which issues the token.
     private JsonNode exchange(String answer, String state) throws RequestFailedException {
-        String error = parameter(answer, "error");
+        String error = BrowserCallback.parameter(answer, "error");
         if (!error.isEmpty()) {
             throw client.refused(
                     path("callback"),
                     "the identity provider refused the sign-in",
                     "Try again, or ask who runs the identity provider.",
-                    (error + " " + parameter(answer, "error_description")).strip());
+                    (error + " " + BrowserCallback.parameter(answer, "error_description")).strip());
         }
-        if (!parameter(answer, "state").equals(state)) {
+        if (!BrowserCallback.parameter(answer, "state").equals(state)) {
             throw client.refused(
                     path("callback"),
                     "this address doesn’t belong to this sign-in",
                     "Paste the complete address from the browser’s address bar.",
                     "");
         }
-        String code = parameter(answer, "code");
-        String identity = parameter(answer, "id_token");
+        String code = BrowserCallback.parameter(answer, "code");
+        String identity = BrowserCallback.parameter(answer, "id_token");
         if (!identity.isEmpty()) {
             client.post(
                     path("callback"), Map.of("state", state, "code", code, "id_token", identity));
@@ -144,13 +145,5 @@ record OidcLogin(LoginClient client, String mount, String nonce) {
                                 .query("state", state)
                                 .query("code", code)
                                 .query("client_nonce", nonce)));
-    }
-
-    /// Returns a parameter of an address, of its query alone or of a form; empty if it isn't there.
-    static String parameter(String address, String name) {
-        String query = address.strip().replaceFirst("^[^?=&]*\\?", "");
-        HttpUrl url = HttpUrl.parse("http://localhost/?" + query);
-        String value = url == null ? null : url.queryParameter(name);
-        return value == null ? "" : value;
     }
 }

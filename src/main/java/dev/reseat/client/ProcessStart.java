@@ -45,7 +45,7 @@ final class ProcessStart {
     }
 
     private static Optional<Instant> find(InputStream in) throws IOException {
-        InputStream some = new CountedStream(in, HttpClients.LARGEST_SINGLE);
+        InputStream some = new CountedStream(in, ServerJson.LARGEST_SINGLE);
         BufferedReader lines =
                 new BufferedReader(new InputStreamReader(some, StandardCharsets.UTF_8));
         for (String line = lines.readLine(); line != null; line = lines.readLine()) {

@@ -207,7 +207,7 @@ final class ReadClient {
                 question,
                 response.code(),
                 response.headers(),
-                ByteString.of(new CountedStream(in, HttpClients.LARGEST_SINGLE).readAllBytes()),
+                ByteString.of(new CountedStream(in, ServerJson.LARGEST_SINGLE).readAllBytes()),
                 response.handshake(),
                 redactor);
     }
@@ -313,7 +313,8 @@ final class ReadClient {
     /// Reads the cluster's list of nodes, and remembers their addresses.
     List<Node> nodes(NodeAddress at, Namespace namespace) throws RequestFailedException {
         List<Node> published =
-                NodeList.parse(ask(ReadRequest.get(at, NODES).in(namespace)).data().path("nodes"));
+                HaStatusParser.parse(
+                        ask(ReadRequest.get(at, NODES).in(namespace)).data().path("nodes"));
         published.forEach(n -> addresses.mention(Node.identified(n.clusterAddress())));
         if (pods().isEmpty()) {
             addresses.list(published.stream().map(Node::apiAddress).toArray(NodeAddress[]::new));

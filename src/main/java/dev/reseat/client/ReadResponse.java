@@ -98,6 +98,6 @@ record ReadResponse(
 
     /// The beginning of the body, so that the user can recognize who answered.
     String excerpt() {
-        return ErrorBody.cut(redactor.out(body.utf8()).strip(), 200);
+        return TokenRedactor.cut(redactor.out(body.utf8()).strip(), 200);
     }
 }

@@ -20,6 +20,9 @@ import tools.jackson.databind.json.JsonMapper;
 /// Reads a server's JSON. Its texts come without tokens and hidden characters, and are cut where no honest server's name
 /// ends. So no view, journal or report needs to care.
 record ServerJson(TokenRedactor redactor) {
+    /// Maximum size of the answer to a single read, in bytes.
+    static final long LARGEST_SINGLE = 4L * 1024 * 1024;
+
     /// Longest name, version or description, in characters. Longer ones would block the window while it lays them out.
     static final int LONGEST = 1000;
 
@@ -36,8 +39,8 @@ record ServerJson(TokenRedactor redactor) {
                             .disable(TokenStreamFactory.Feature.CANONICALIZE_PROPERTY_NAMES)
                             .streamReadConstraints(
                                     StreamReadConstraints.builder()
-                                            .maxStringLength((int) HttpClients.LARGEST_SINGLE * 8)
-                                            .maxNameLength((int) HttpClients.LARGEST_SINGLE)
+                                            .maxStringLength((int) LARGEST_SINGLE * 8)
+                                            .maxNameLength((int) LARGEST_SINGLE)
                                             .build())
                             .build());
 
@@ -84,7 +87,7 @@ record ServerJson(TokenRedactor redactor) {
 
     /// Makes a text fit for one line.
     String line(String text) {
-        return ErrorBody.cut(named(text), LONGEST);
+        return TokenRedactor.cut(named(text), LONGEST);
     }
 
     private String named(String text) {

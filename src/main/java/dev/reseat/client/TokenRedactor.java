@@ -40,6 +40,9 @@ final class TokenRedactor {
     /// Shortest own secret to look for in names, in characters.
     private static final int SHORTEST = 12;
 
+    /// Longest text to show or store, in characters.
+    private static final int LONGEST = 16 * 1024;
+
     private final List<String> secrets;
 
     TokenRedactor(@Nullable Token token) {
@@ -89,6 +92,15 @@ final class TokenRedactor {
 
     /// Redacts tokens and shortens the text for display and storage.
     String fit(String words) {
-        return ErrorBody.cut(out(words), ErrorBody.LONGEST);
+        return cut(out(words), LONGEST);
+    }
+
+    /// Shortens a very long text, because journals, reports and labels contain it.
+    static String cut(String words, int longest) {
+        if (words.length() <= longest) {
+            return words;
+        }
+        int end = Character.isHighSurrogate(words.charAt(longest - 1)) ? longest - 1 : longest;
+        return words.substring(0, end) + "… (cut)";
     }
 }

@@ -11,7 +11,7 @@ final class CatalogRoutes {
     static Answer overview(ApiCall call) throws InterruptedException {
         call.node().starter().awaitStart();
         var rows = call.cluster().catalog().rows();
-        var data = Replies.object();
+        var data = JsonAnswers.object();
         for (var type : List.of("auth", "database", "secret")) {
             var names = data.putArray(type);
             rows.stream()
@@ -55,7 +55,7 @@ final class CatalogRoutes {
         if (call.behaviour().has(Trait.OCI_IN_CATALOG) && !row.builtin()) {
             refuseWithoutFile(call, row.command());
         }
-        var data = Replies.object();
+        var data = JsonAnswers.object();
         data.put("name", row.id().name())
                 .put("version", row.id().version())
                 .put("builtin", row.builtin());
@@ -78,7 +78,7 @@ final class CatalogRoutes {
         var id = id(call, call.text("version"));
         var sha = call.text("sha256");
         call.cluster().catalog().register(new CatalogRow(id, sha, command, ""));
-        return Replies.nothing();
+        return JsonAnswers.nothing();
     }
 
     private static void refuseWithoutFile(ApiCall call, String command) {
@@ -98,6 +98,6 @@ final class CatalogRoutes {
             throw new Refused(500, ErrorEnvelope.around("cannot delete a pinned version"));
         }
         call.cluster().catalog().deregister(id);
-        return Replies.nothing();
+        return JsonAnswers.nothing();
     }
 }

@@ -19,7 +19,7 @@ final class ClusterRoutes {
             return sealedHealth(call);
         }
         boolean standby = !call.node().isActive();
-        var body = Replies.object();
+        var body = JsonAnswers.object();
         body.put("initialized", true);
         body.put("sealed", false);
         body.put("standby", standby);
@@ -33,26 +33,26 @@ final class ClusterRoutes {
         body.put("cluster_name", "practice");
         body.put("cluster_id", call.cluster().id());
         int usual = standby ? call.behaviour().statuses().standby() : 200;
-        return Replies.raw(status(call, "standbycode", usual), body);
+        return JsonAnswers.raw(status(call, "standbycode", usual), body);
     }
 
     /// From Vault Enterprise's documents, for a cluster that replicates with no other.
     static Answer replication(ApiCall call) {
-        var body = Replies.object();
+        var body = JsonAnswers.object();
         var data = body.putObject("data");
         data.putObject("dr").put("mode", "disabled");
         data.putObject("performance").put("mode", "disabled");
-        return Replies.raw(200, body);
+        return JsonAnswers.raw(200, body);
     }
 
     private static Answer sealedHealth(ApiCall call) {
-        var body = Replies.object().put("initialized", true).put("sealed", true);
+        var body = JsonAnswers.object().put("initialized", true).put("sealed", true);
         body.put("standby", true);
         call.behaviour().describe("health", body);
         body.put("replication_performance_mode", "unknown").put("replication_dr_mode", "unknown");
         body.put("server_time_utc", Instant.now().getEpochSecond());
         body.put("version", call.behaviour().version());
-        return Replies.raw(status(call, "sealedcode", 503), body);
+        return JsonAnswers.raw(status(call, "sealedcode", 503), body);
     }
 
     private static int status(ApiCall call, String parameter, int usual) {
@@ -60,7 +60,7 @@ final class ClusterRoutes {
     }
 
     static Answer sealStatus(ApiCall call) {
-        var body = Replies.object();
+        var body = JsonAnswers.object();
         body.put("type", "shamir")
                 .put("initialized", true)
                 .put("sealed", call.node().has(Fault.SEALED));
@@ -71,12 +71,12 @@ final class ClusterRoutes {
         if (!call.node().has(Fault.SEALED)) {
             body.put("cluster_name", "practice").put("cluster_id", call.cluster().id());
         }
-        return Replies.raw(200, body);
+        return JsonAnswers.raw(200, body);
     }
 
     static Answer leader(ApiCall call) {
         var leading = call.cluster().leading();
-        var body = Replies.object();
+        var body = JsonAnswers.object();
         body.put("ha_enabled", true).put("is_self", call.node().isActive());
         body.put("leader_address", leading.map(node -> node.address().toString()).orElse(""));
         body.put("leader_cluster_address", leading.map(ClusterRoutes::clusterAddress).orElse(""));
@@ -87,7 +87,7 @@ final class ClusterRoutes {
             call.behaviour().describe("follower", body);
         }
         body.put("raft_committed_index", LAST_INDEX).put("raft_applied_index", LAST_INDEX);
-        return Replies.raw(200, body);
+        return JsonAnswers.raw(200, body);
     }
 
     private static String clusterAddress(Node node) {
@@ -95,7 +95,7 @@ final class ClusterRoutes {
     }
 
     static Answer haStatus(ApiCall call) {
-        var data = Replies.object();
+        var data = JsonAnswers.object();
         var nodes = data.putArray("nodes");
         var core = call.behaviour().release();
         for (var node : call.cluster().nodes()) {
@@ -119,7 +119,7 @@ final class ClusterRoutes {
 
     static Answer stepDown(ApiCall call) {
         call.cluster().stepDown();
-        return Replies.nothing();
+        return JsonAnswers.nothing();
     }
 
     /// Answers like OpenBao 2.7.2 without `telemetry` in its configuration, which is the default.
@@ -133,7 +133,7 @@ final class ClusterRoutes {
     }
 
     static Answer members(ApiCall call) {
-        var data = Replies.object();
+        var data = JsonAnswers.object();
         var config = data.putObject("config");
         var servers = config.putArray("servers");
         for (var node : call.cluster().nodes()) {
@@ -151,7 +151,7 @@ final class ClusterRoutes {
     static Answer autopilot(ApiCall call) {
         var nodes = call.cluster().nodes();
         long well = nodes.stream().filter(node -> !node.has(Fault.SEALED)).count();
-        var data = Replies.object();
+        var data = JsonAnswers.object();
         data.put("failure_tolerance", Math.max(0, well - nodes.size() / 2 - 1));
         data.put("healthy", well == nodes.size());
         data.put("leader", call.cluster().leading().map(Node::name).orElse(""));
@@ -183,7 +183,7 @@ final class ClusterRoutes {
         if (names.isEmpty()) {
             throw new Refused(404);
         }
-        var data = Replies.object();
+        var data = JsonAnswers.object();
         var infos = data.putObject("key_info");
         for (var name : names) {
             var path = call.namespace().isEmpty() ? name : call.namespace() + "/" + name;

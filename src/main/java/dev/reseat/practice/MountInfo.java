@@ -12,7 +12,7 @@ final class MountInfo {
                         ? call.node()
                         : call.cluster().active();
         var running = showing.backend(mount).running();
-        var info = Replies.object();
+        var info = JsonAnswers.object();
         info.put("accessor", mount.accessor());
         config(behaviour, mount, info.putObject("config"));
         call.cluster()

@@ -26,7 +26,7 @@ final class MountRoutes {
 
     static Answer table(ApiCall call) throws InterruptedException {
         waitAsLists(call);
-        var data = Replies.object();
+        var data = JsonAnswers.object();
         call.mounts().all().stream()
                 .filter(mount -> mount.auth() == call.ofAuthTable())
                 .forEach(mount ->
@@ -83,7 +83,7 @@ final class MountRoutes {
     /// The settings of a mount, with a warning if a pin overrides its version.
     static Answer tuned(ApiCall call) {
         var mount = call.mount("cannot fetch sysview for path \"" + call.mountPath() + "\"");
-        var data = Replies.object();
+        var data = JsonAnswers.object();
         data.put("description", mount.description());
         data.put("default_lease_ttl", LEASE).put("max_lease_ttl", LEASE);
         data.put("force_no_cache", false);
@@ -104,14 +104,14 @@ final class MountRoutes {
     /// The mounts that a sign-in page shows without a token.
     static Answer visible(ApiCall call) throws InterruptedException {
         waitAsLists(call);
-        var data = Replies.object();
+        var data = JsonAnswers.object();
         data.set("auth", visible(call, true));
         data.set("secret", visible(call, false));
         return Replies.data(call, data);
     }
 
     private static ObjectNode visible(ApiCall call, boolean auth) {
-        var data = Replies.object();
+        var data = JsonAnswers.object();
         call.mounts().all().stream()
                 .filter(mount -> mount.auth() == auth && mount.visible())
                 .forEach(mount -> {

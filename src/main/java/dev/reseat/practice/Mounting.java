@@ -28,7 +28,7 @@ final class Mounting {
         }
         call.mounts().put(mount);
         call.cluster().nodes().forEach(node -> node.backend(mount));
-        return Replies.nothing();
+        return JsonAnswers.nothing();
     }
 
     private static void refuseBesidePin(String type, String version, PluginId pin) {
@@ -58,7 +58,7 @@ final class Mounting {
             var tuned = mount.tunedTo(call.text("plugin_version"));
             refuseWithoutRow(call, tuned);
             call.mounts().put(tuned);
-            return Replies.nothing();
+            return JsonAnswers.nothing();
         } finally {
             lock.unlock();
         }
@@ -76,6 +76,6 @@ final class Mounting {
         var gone = call.mounts().at(path);
         call.mounts().remove(path);
         gone.ifPresent(mount -> call.cluster().nodes().forEach(node -> node.forget(mount.full())));
-        return Replies.nothing();
+        return JsonAnswers.nothing();
     }
 }

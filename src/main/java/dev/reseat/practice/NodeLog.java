@@ -1,6 +1,7 @@
 package dev.reseat.practice;
 
 import dev.reseat.practice.http.Answer;
+import dev.reseat.practice.http.Line;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -23,9 +24,7 @@ final class NodeLog {
     private final Set<BlockingQueue<String>> clients = ConcurrentHashMap.newKeySet();
 
     /// Sends lines until the client disconnects.
-    static Answer stream(ApiCall call) throws InterruptedException {
-        var clients = call.node().log().clients;
-        var line = call.request().line();
+    Answer stream(Line line) throws InterruptedException {
         var waiting = new ArrayBlockingQueue<String>(BUFFER);
         clients.add(waiting);
         try {
@@ -83,7 +82,7 @@ final class NodeLog {
     }
 
     private static ObjectNode line(String level, String message, String module) {
-        return Replies.object()
+        return JsonAnswers.object()
                 .put("@level", level)
                 .put("@message", message)
                 .put("@module", module)

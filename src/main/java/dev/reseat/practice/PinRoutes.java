@@ -14,7 +14,7 @@ final class PinRoutes {
     }
 
     static Answer list(ApiCall call) {
-        var data = Replies.object();
+        var data = JsonAnswers.object();
         var pinned = data.putArray("pinned_versions");
         pins(call).all().forEach(pin -> describe(pin, pinned.addObject()));
         return Replies.data(call, data);
@@ -28,7 +28,7 @@ final class PinRoutes {
                                 new Refused(
                                         404,
                                         ErrorEnvelope.around("no pinned version for this plugin")));
-        return Replies.data(call, describe(pin, Replies.object()));
+        return Replies.data(call, describe(pin, JsonAnswers.object()));
     }
 
     private static ObjectNode describe(PluginId pin, ObjectNode row) {

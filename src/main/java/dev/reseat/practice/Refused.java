@@ -10,7 +10,7 @@ final class Refused extends RuntimeException {
 
     Refused(int status, String... errors) {
         super("status " + status);
-        this.answer = Replies.errors(status, errors);
+        this.answer = JsonAnswers.errors(status, errors);
     }
 
     Answer answer() {

@@ -38,9 +38,9 @@ final class ReloadRoutes {
         boolean matched = matches(call, plugin);
         var error = run(call, call.node(), call.request().line());
         if (error.isPresent()) {
-            return Replies.errors(call.behaviour().statuses().failedReload(), error.get());
+            return JsonAnswers.errors(call.behaviour().statuses().failedReload(), error.get());
         }
-        var body = Replies.frame(call, Replies.object());
+        var body = Replies.frame(call, JsonAnswers.object());
         var id = body.get("request_id").asString();
         body.putObject("data").put("reload_id", id);
         if (reachesAll(call)) {
@@ -50,7 +50,8 @@ final class ReloadRoutes {
         if (!matched && call.behaviour().has(Trait.WARNS_IF_NOTHING_MATCHES)) {
             body.putArray("warnings").add("no plugins were reloaded");
         }
-        return Replies.raw(isGlobal(call) ? call.behaviour().statuses().globalReload() : 200, body);
+        return JsonAnswers.raw(
+                isGlobal(call) ? call.behaviour().statuses().globalReload() : 200, body);
     }
 
     private static boolean matches(ApiCall call, String plugin) {
@@ -139,7 +140,7 @@ final class ReloadRoutes {
             throw Refused.unsupportedPath();
         }
         var id = call.request().query("reload_id").orElse("");
-        var data = Replies.object();
+        var data = JsonAnswers.object();
         data.put("reload_id", id);
         ObjectNode results = data.putObject("results");
         call.cluster()

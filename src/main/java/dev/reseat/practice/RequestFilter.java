@@ -117,9 +117,9 @@ final class RequestFilter implements Handler {
     /// Parses a JSON body. Returns an empty object if there is none.
     private static ObjectNode body(Request request) {
         return !request.body().isBlank()
-                        && Replies.JSON.readTree(request.body()) instanceof ObjectNode fields
+                        && JsonAnswers.JSON.readTree(request.body()) instanceof ObjectNode fields
                 ? fields
-                : Replies.object();
+                : JsonAnswers.object();
     }
 
     private static String operation(Request request) {

@@ -15,7 +15,7 @@ final class Requests {
     private Requests() {}
 
     private static Answer help(ApiCall call) {
-        var body = Replies.object();
+        var body = JsonAnswers.object();
         body.put("help", "Practice cluster: this mount answers.");
         var openapi = body.putObject("openapi");
         openapi.put("openapi", "3.0.2");
@@ -29,7 +29,7 @@ final class Requests {
         openapi.putObject("paths");
         openapi.putObject("components");
         body.putNull("see_also");
-        return Replies.raw(200, body);
+        return JsonAnswers.raw(200, body);
     }
 
     static Answer answer(ApiCall call) throws InterruptedException {
@@ -48,7 +48,7 @@ final class Requests {
                 return help(call);
             }
             if (mount.type().equals("database")) {
-                return call.cluster().databases().answer(call, mount);
+                return DatabaseRoutes.answer(call, mount);
             }
             if (process == null) {
                 throw Refused.unsupportedPath();
@@ -65,7 +65,7 @@ final class Requests {
             }
             return Replies.data(
                     call,
-                    Replies.object()
+                    JsonAnswers.object()
                             .put("pid", process.pid())
                             .put("version", backend.running().version()));
         } finally {
@@ -94,7 +94,7 @@ final class Requests {
                 instanceof PluginFile.Trouble.ReadingFails(var text)) {
             throw new Refused(500, ErrorEnvelope.around(text));
         }
-        return Replies.data(call, Replies.object().put("max_ttl", 3600));
+        return Replies.data(call, JsonAnswers.object().put("max_ttl", 3600));
     }
 
     /// Stores nothing, but shows if the storage accepts writes.
@@ -102,7 +102,7 @@ final class Requests {
         if (backend.wasDeadFromStart() && call.behaviour().has(Trait.STORAGE_STAYS_STUCK)) {
             throw new Refused(500, ErrorEnvelope.around("cannot write to storage during setup"));
         }
-        return Replies.nothing();
+        return JsonAnswers.nothing();
     }
 
     private static Mount mount(ApiCall call, String path) {

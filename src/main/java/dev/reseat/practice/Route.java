@@ -52,7 +52,10 @@ record Route(Pattern pattern, Where where, Action action) {
                 of("read sys/replication/status", ANY_NODE_ANYBODY, ClusterRoutes::replication),
                 of("read sys/ha-status", ACTIVE_ONLY, ClusterRoutes::haStatus),
                 of("update sys/step-down", ACTIVE_ONLY, ClusterRoutes::stepDown),
-                of("read sys/monitor", STANDBYS_TOO, NodeLog::stream),
+                of(
+                        "read sys/monitor",
+                        STANDBYS_TOO,
+                        call -> call.node().log().stream(call.request().line())),
                 of("read sys/metrics", STANDBYS_TOO, ClusterRoutes::metrics),
                 of("read sys/storage/raft/configuration", STANDBYS_TOO, ClusterRoutes::members),
                 of("read sys/storage/raft/autopilot/state", ACTIVE_ONLY, ClusterRoutes::autopilot),

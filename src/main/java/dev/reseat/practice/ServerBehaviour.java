@@ -166,7 +166,7 @@ record ServerBehaviour(
                             """));
 
     private static JsonNode json(String fields) {
-        return Replies.JSON.readTree(fields);
+        return JsonAnswers.JSON.readTree(fields);
     }
 
     boolean has(Trait trait) {

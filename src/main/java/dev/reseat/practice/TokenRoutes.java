@@ -14,7 +14,7 @@ final class TokenRoutes {
     static Answer lookup(ApiCall call) {
         var token = call.cluster().token();
         boolean root = !token.readOnly();
-        var data = Replies.object();
+        var data = JsonAnswers.object();
         data.put("accessor", token.accessor())
                 .put("creation_time", token.issued().getEpochSecond());
         data.put("creation_ttl", root ? 0 : LIFE.toSeconds());
@@ -35,7 +35,7 @@ final class TokenRoutes {
     }
 
     static Answer capabilities(ApiCall call) {
-        var data = Replies.object();
+        var data = JsonAnswers.object();
         for (var path : call.texts("paths")) {
             call.cluster().token().capabilities().forEach(data.putArray(path)::add);
         }

@@ -16,6 +16,6 @@ class OidcLoginTest {
                 "state=s1&error_description=Shall+we+try+again?"
             })
     void theStateIsFoundInEveryForm(String answer) {
-        assertEquals("s1", OidcLogin.parameter(answer, "state"));
+        assertEquals("s1", BrowserCallback.parameter(answer, "state"));
     }
 }

@@ -66,7 +66,7 @@ class ProcessStartTest {
     @Test
     void whatComesAfterTheLineIsNotTakenIn() {
         String endless = "vault_route_read_count 1\n".repeat(400_000);
-        assertTrue(endless.length() > HttpClients.LARGEST_SINGLE);
+        assertTrue(endless.length() > ServerJson.LARGEST_SINGLE);
 
         assertTrue(asked(200, BEFORE + LINE + endless).known().isPresent());
         assertInstanceOf(VaultFailure.TooLarge.class, why(asked(200, BEFORE + endless + LINE)));

@@ -109,7 +109,7 @@ class VerbatimTest {
         played.answer(
                 "sys/mounts",
                 "{\"data\":{\"a/\":{\"type\":\"pki\"},"
-                        + " ".repeat((int) HttpClients.LARGEST_SINGLE)
+                        + " ".repeat((int) ServerJson.LARGEST_SINGLE)
                         + "\"team/kv/\":{\"type\":\"kv\"}},\"team/kv/\":{\"type\":\"kv\"}}");
 
         List<RawJson> said =

@@ -76,8 +76,16 @@ public final class BoardState {
         if (!reloads()) {
             return cards.of(element, this);
         }
-        CardStatus status = CardStatus.of(element, this);
+        CardStatus status = status(element);
         return new DrawnCard(status, cards.lines(element, status, this));
+    }
+
+    /// Returns the status of an element. A mount that is down says so, whatever a reload has shown before.
+    public CardStatus status(Element element) {
+        // The states at a hovered node are about that node only.
+        boolean atNode = pointedAt().filter(Element.OfNode.class::isInstance).isPresent();
+        return CardStatus.of(
+                element, sign(element).filter(s -> atNode || !element.down() || s.reloading()));
     }
 
     /// Creates a new layout for changed content. Keeps the scroll position. While a reload is shown, cards don't shrink, so that

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 public record ElementTooltip(BoardState board) {
     /// Lists the reload's state first, then the element's own, then recent changes.
     public String of(Element element) {
-        CardStatus status = CardStatus.of(element, board);
+        CardStatus status = board.status(element);
         // connections may be older than the rest
         String age = element.part() ? board.model().connectionsAge() : "";
         return Stream.of(

@@ -179,7 +179,7 @@ class RunOverlayTest {
     }
 
     private static String badge(BoardState board, String name) {
-        return CardStatus.of(element(board, name), board).badge().orElseThrow().word();
+        return board.status(element(board, name)).badge().orElseThrow().word();
     }
 
     /// Neither a plugin's card nor a mount may show a good result beside a mount that is down.
@@ -193,7 +193,7 @@ class RunOverlayTest {
         runs.closed();
         assertEquals("v0.9.2 ✓", badge(board, "auth/corp/"));
         assertEquals("down on bao-3", badge(board, "auth/corp-ci/"));
-        assertTrue(CardStatus.of(element(board, "corp-sso"), board).run().isEmpty());
+        assertTrue(board.status(element(board, "corp-sso")).run().isEmpty());
         assertEquals("1 of 3 down", board.card(element(board, "corp-sso")).lines().get(1).text());
     }
 
