@@ -9,6 +9,7 @@ import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.Remark;
 import dev.reseat.reload.Remark.Topic;
+import dev.reseat.reload.Rules;
 import dev.reseat.reload.Verdict;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,9 +20,6 @@ import tools.jackson.databind.node.ObjectNode;
 
 /// Finds the facts that older journals have only as words. These are the words of those releases: never change them.
 final class OldWords {
-    /// The first version of the rules whose runs store all these facts.
-    private static final int WITH_CODES = 8;
-
     private static final String RESTART = "it takes on a changed version only when it restarts";
     private static final Pattern SHARE =
             Pattern.compile("(\\d{1,9}) nodes share its address, so any of them may respond");
@@ -68,7 +66,7 @@ final class OldWords {
         List<ReloadEvent> all = new ArrayList<>(events);
         for (int i = 0; i < all.size(); i++) {
             if (all.get(i) instanceof ReloadEvent.Closed c
-                    && c.rules() < WITH_CODES
+                    && !new Rules(c.rules()).storesCodes()
                     && !c.verdict().beside().isEmpty()) {
                 all.set(
                         i,
@@ -126,7 +124,8 @@ final class OldWords {
     /// Returns true if the run has ended under a release that stored only words.
     static boolean endedWithoutCodes(List<ReloadEvent> events) {
         return events.stream()
-                .anyMatch(e -> e instanceof ReloadEvent.Closed c && c.rules() < WITH_CODES);
+                .anyMatch(e ->
+                        e instanceof ReloadEvent.Closed c && !new Rules(c.rules()).storesCodes());
     }
 
     /// Removes what was found in an event's words, so that the export of an old run stays as it was.

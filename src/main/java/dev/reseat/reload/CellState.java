@@ -4,6 +4,9 @@ import dev.reseat.vault.PluginBuild;
 
 /// State of one mount at one node. The user sees these seven words. Each view has one `switch` over them.
 public sealed interface CellState {
+    /// The reason for an unknown cell while no node is active, as a clause.
+    String NO_ACTIVE_NODE = "Reseat finds no active node";
+
     record Waiting() implements CellState {}
 
     /// The request is in flight, or it was answered and this node shows no effect yet.

@@ -213,7 +213,7 @@ public final class CheckAgain {
         Succession succession = new Succession(cluster, recorder, clock);
         Optional<Node> active = succession.active();
         if (active.isEmpty()) {
-            untold.add(Succession.NONE);
+            untold.add(CellState.NO_ACTIVE_NODE);
             return List.of();
         }
         if (leftOpen(run) && !succession.isShown(active.get())) {

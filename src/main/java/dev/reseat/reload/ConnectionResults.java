@@ -20,9 +20,6 @@ import java.util.TreeSet;
 /// @param all the worst result of each connection, the worst first
 /// @param untold a clause for each engine that may have more connections
 public record ConnectionResults(List<AtNode> all, List<String> untold) {
-    /// Earlier rules didn't look at connections.
-    private static final int FIRST_RULES = 9;
-
     /// A result with the name of its node.
     public record AtNode(ConnectionResult result, String node) {}
 
@@ -66,7 +63,7 @@ public record ConnectionResults(List<AtNode> all, List<String> untold) {
     static Set<MountPath> engines(ReloadRun run) {
         Set<MountPath> engines = new TreeSet<>();
         List<PlannedMount> mounts = run.plan().mounts();
-        for (int m = 0; m < mounts.size() && run.rules() >= FIRST_RULES; m++) {
+        for (int m = 0; m < mounts.size() && run.rules().checksConnections(); m++) {
             if (mounts.get(m).hasConnections() && run.touched(m)) {
                 engines.add(mounts.get(m).path());
             }

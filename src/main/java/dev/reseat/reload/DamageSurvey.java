@@ -112,7 +112,7 @@ final class DamageSurvey {
     /// Probes all external mounts at all nodes that run plugins.
     void everything() {
         // A node that is about to restart its core still answers for a moment.
-        clock.pause(Watcher.HEARD);
+        clock.pause(WaitTimes.FOR_STANDBYS);
         ExternalMounts external = cluster.readExternalMounts();
         ReloadPlan plan = recorder.run().plan();
         Set<MountLocation> mounts = new TreeSet<>(plan.interrupted());
@@ -151,7 +151,7 @@ final class DamageSurvey {
                         new ConcurrentLinkedQueue<>(gaps),
                         ConcurrentHashMap.newKeySet(),
                         new AtomicInteger(),
-                        clock.elapsed().plus(Watcher.LATE_AFTER_TROUBLE));
+                        clock.elapsed().plus(WaitTimes.AFTER_TROUBLE));
         boolean activeOnly = recorder.run().plan().followsActive();
         Set<String> names = nodes.stream().map(PlannedNode::name).collect(Collectors.toSet());
         recorder.run().outside().down().stream()
@@ -246,7 +246,7 @@ final class DamageSurvey {
                         .findFirst();
         while (any.isPresent()
                 && cluster.readMount(node.asked(), any.get()) instanceof MountReading.Forwarded
-                && clock.elapsed().minus(begun).compareTo(Watcher.LATE) < 0) {
+                && clock.elapsed().minus(begun).compareTo(WaitTimes.FOR_CHANGE) < 0) {
             clock.pause(LOOK_AGAIN);
         }
     }
@@ -257,7 +257,7 @@ final class DamageSurvey {
         String name = run.nodes().get(column).name();
         mute.remove(name);
         Patience patience = new Patience();
-        Duration end = clock.elapsed().plus(Watcher.LATE_AFTER_TROUBLE);
+        Duration end = clock.elapsed().plus(WaitTimes.AFTER_TROUBLE);
         for (Step step : run.plan().steps()) {
             if (step.number() < until
                     && step.nodes().contains(column)
@@ -265,7 +265,8 @@ final class DamageSurvey {
                     && !new Watcher(cluster, recorder, clock, threads, step, column)
                             .again(end, patience)) {
                 mute.add(name);
-                if (!patience.lasts() || clock.elapsed().compareTo(end.plus(Watcher.LATE)) > 0) {
+                if (!patience.lasts()
+                        || clock.elapsed().compareTo(end.plus(WaitTimes.FOR_CHANGE)) > 0) {
                     // Each further step would wait as long.
                     return;
                 }

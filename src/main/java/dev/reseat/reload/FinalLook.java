@@ -46,7 +46,7 @@ record FinalLook(
         if (plan.everywhere() && !plan.lasting().isEmpty()) {
             // After a change of the active node, the cluster lists its standbys only a moment
             // later.
-            clock.pause(Watcher.HEARD);
+            clock.pause(WaitTimes.FOR_STANDBYS);
         }
         Part<List<Node>> listed = new RateLimit(clock).part(cluster::readNodes);
         List<Node> nodes = listed.known().orElse(List.of());

@@ -19,7 +19,7 @@ final class Judge {
     private final ReloadPlan plan;
     private final StepFacts facts;
     private final boolean activeChanged;
-    private final int rules;
+    private final Rules rules;
 
     Judge(ReloadRun run) {
         this.plan = run.plan();
@@ -76,13 +76,15 @@ final class Judge {
     /// Returns true if the node has logged that it restarts its core, where only a failure causes that. A mount whose initialization
     /// failed shows the new build and responds afterwards. The line names no path, so it counts for each mount of the step.
     boolean coreRestarted(Cell cell) {
-        return rules >= 11 && cell.log().coreRestarted() && !plan.traits().tuneRestartsStandbys();
+        return rules.seesCoreRestart()
+                && cell.log().coreRestarted()
+                && !plan.traits().tuneRestartsStandbys();
     }
 
     /// Returns true if the reload has left a mount without a backend at a standby. That restarts its core next, which brings back
     /// a mount whose initialization failed, and no other.
     boolean awaitsCoreRestart(Cell cell, boolean asked) {
-        return rules >= 11
+        return rules.seesCoreRestart()
                 && !asked
                 && !activeChanged
                 && plan.traits().hazards().failureRestartsNode()
@@ -149,21 +151,12 @@ final class Judge {
                 && (revived(cell) || (cell.log().proves() && cell.responds()))) {
             return new CellState.Proved(cell.seen());
         }
-        // A mount that is dead or hangs can show the new build too, and a node that hasn't received
-        // the
-        // reload yet looks done.
+        // A dead or hanging mount can show the new build too, and a lagging node looks done.
         boolean good = state.settled() && !state.bad();
-        return good && !cell.responds() && neededProbe(state, asked)
+        boolean verified = state instanceof CellState.Proved;
+        return good && !cell.responds() && rules.needsProbe(verified, asked, plan.followsActive())
                 ? new CellState.Reloading()
                 : state;
-    }
-
-    /// Returns false where the rules of an earlier release trusted a reading alone.
-    private boolean neededProbe(CellState state, boolean asked) {
-        return rules >= 7
-                || (state instanceof CellState.Proved
-                        ? rules >= 5 && (!asked || plan.followsActive())
-                        : rules >= 3 && !asked);
     }
 
     /// Returns true if the mount answers again where only a successful reload revives it.
@@ -181,9 +174,8 @@ final class Judge {
                         || cell.probe() instanceof Probe.CannotSave);
     }
 
-    /// Earlier rules took every missing sha256 for a failure.
     private boolean failed(PluginBuild seen) {
-        return rules >= 9 ? plan.traits().failed(seen) : seen.withoutSum();
+        return rules.weighsMissingSum() ? plan.traits().failed(seen) : seen.withoutSum();
     }
 
     private CellState byReading(PlannedMount planned, Cell cell) {
@@ -248,7 +240,10 @@ final class Judge {
         // their own failure.
         boolean cleared = named.complete() && named.cause(planned).isEmpty();
         boolean suspect =
-                heals() || (rules >= 11 && !cleared && (!asked || !failed.items().isEmpty()));
+                heals()
+                        || (rules.suspectsStandbys()
+                                && !cleared
+                                && (!asked || !failed.items().isEmpty()));
         if (serves && shows(planned, cell, seen)) {
             return spared || !suspect ? new CellState.Proved(seen) : looksAlike(seen);
         }
@@ -266,7 +261,7 @@ final class Judge {
             if (asked
                     && step.byName()
                     && step.mounts().size() > 1
-                    && (failed.items().isEmpty() || rules < 11)) {
+                    && (failed.items().isEmpty() || !rules.matchesNamedMounts())) {
                 return new CellState.Failed(
                         "still runs "
                                 + seen.label()

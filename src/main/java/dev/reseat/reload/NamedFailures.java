@@ -21,9 +21,7 @@ record NamedFailures(Map<String, String> causes, boolean complete) {
     }
 
     /// After a reload by name, Vault's source after 2.0.1 names auth mounts without `auth/`.
-    ///
-    /// @param rules earlier ones took each name as it stands
-    static NamedFailures of(ReloadPlan plan, Step step, Answer.Failed failed, int rules) {
+    static NamedFailures of(ReloadPlan plan, Step step, Answer.Failed failed, Rules rules) {
         Set<String> paths =
                 step.mounts().stream()
                         .map(m -> plan.mounts().get(m).path().value())
@@ -35,7 +33,7 @@ record NamedFailures(Map<String, String> causes, boolean complete) {
         for (List<Answer.Item> items : byName.values()) {
             Answer.Item item = items.getFirst();
             List<String> fitting =
-                    (step.byName() && rules >= 11
+                    (step.byName() && rules.matchesNamedMounts()
                                     ? Stream.of(item.mount(), "auth/" + item.mount())
                                     : Stream.of(item.mount()))
                             .filter(paths::contains)
@@ -43,7 +41,7 @@ record NamedFailures(Map<String, String> causes, boolean complete) {
             if (fitting.size() <= items.size()) {
                 fitting.forEach(path -> causes.put(path, item.cause()));
             }
-            complete &= fitting.size() == items.size() || rules < 11;
+            complete &= fitting.size() == items.size() || !rules.matchesNamedMounts();
         }
         return new NamedFailures(causes, complete);
     }

@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
 /// Reads and probes the mounts of a step at one node. Journals only new results. Several threads can use it, each
 /// for other mounts.
 final class NodeReader {
+    /// Reason why a reading is not about the planned mount.
+    static final String ANOTHER = "another mount is at this path now";
+
     static final String NO_MOUNT = "this node has no such mount";
     static final String FORWARDED = "passes questions on to the active node";
 
@@ -123,7 +126,7 @@ final class NodeReader {
             CellRef place, PlannedMount mount, MountReading seen, long tookMillis) {
         return switch (seen) {
             case MountReading.Own own when mount.isNot(own) ->
-                    notRead(place, Trouble.ANOTHER_MOUNT, Watcher.ANOTHER);
+                    notRead(place, Trouble.ANOTHER_MOUNT, ANOTHER);
             case MountReading.Own own ->
                     (n, at) -> new ReloadEvent.Read(n, at, place, own.running(), tookMillis);
             case MountReading.Forwarded _ -> notRead(place, Trouble.FORWARDED, FORWARDED);

@@ -63,7 +63,7 @@ final class RaftWait {
         if (own.isEmpty()) {
             return;
         }
-        Duration fixed = answered.plus(Watcher.HEARD);
+        Duration fixed = answered.plus(WaitTimes.FOR_STANDBYS);
         long index = own.get().applied();
         behind = index > 0 && index < wanted.applied();
         if (index == 0) {

@@ -98,7 +98,8 @@ public final class Recorder {
     /// @param seen false if no window shows the run any more; an end that needs attention then stays open for the next start
     void close(Instant at, boolean seen) {
         Verdict verdict = Verdicts.of(run());
-        ReloadEvent closed = new ReloadEvent.Closed(run().last() + 1, at, verdict, Verdicts.RULES);
+        ReloadEvent closed =
+                new ReloadEvent.Closed(run().last() + 1, at, verdict, Rules.CURRENT.version());
         if (seen || !AttentionNeeded.after(run().after(closed))) {
             add(closed);
         }

@@ -1,6 +1,5 @@
 package dev.reseat.reload;
 
-import dev.reseat.vault.Answer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -8,9 +7,6 @@ import java.util.function.Consumer;
 /// Closes a run that a crash interrupted or whose end nobody saw, and records later checks of it. Never sends any of its
 /// requests again.
 public final class Recovery implements AutoCloseable {
-    /// Stands for the answer to a request that was in flight when the program ended. It is never stored.
-    static final Answer CUT_OFF = new Answer.Lost("Reseat closed before the server answered");
-
     private final Journal.RunLog log;
     private final Recorder recorder;
 

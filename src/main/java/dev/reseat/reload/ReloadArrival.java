@@ -78,7 +78,7 @@ final class ReloadArrival {
 
     /// Returns true once the node works on the step, or has finished.
     boolean begun() {
-        return raft == null ? asked || passed(answered, Watcher.HEARD) : raft.begun();
+        return raft == null ? asked || passed(answered, WaitTimes.FOR_STANDBYS) : raft.begun();
     }
 
     /// Returns true if a probe of a mount counts now. A new build spares the delay, unless it can have come before this reload.
@@ -98,7 +98,8 @@ final class ReloadArrival {
         }
         return wait.applied()
                 .map(applied -> wait.begun() && passed(applied, grace))
-                .orElseGet(() -> lagged && passed(answered, wait.behind() ? Watcher.LATE : grace));
+                .orElseGet(() ->
+                        lagged && passed(answered, wait.behind() ? WaitTimes.FOR_CHANGE : grace));
     }
 
     /// Pauses for some time, but only until a standby has [#begun()].

@@ -23,7 +23,7 @@ public final class ReloadRun {
     private static final Duration LONGEST_PROBE = Duration.ofSeconds(45);
 
     private final ReloadPlan plan;
-    private final int rules;
+    private final Rules rules;
     private final int[][] stepOf;
     private final List<StepState> steps;
     private final Cells cells;
@@ -33,7 +33,7 @@ public final class ReloadRun {
 
     private ReloadRun(
             ReloadPlan plan,
-            int rules,
+            Rules rules,
             int[][] stepOf,
             List<StepState> steps,
             Cells cells,
@@ -50,10 +50,10 @@ public final class ReloadRun {
     }
 
     public static ReloadRun of(ReloadPlan plan) {
-        return of(plan, Verdicts.RULES);
+        return of(plan, Rules.CURRENT);
     }
 
-    private static ReloadRun of(ReloadPlan plan, int rules) {
+    private static ReloadRun of(ReloadPlan plan, Rules rules) {
         int[][] stepOf = new int[plan.nodes().size()][plan.mounts().size()];
         for (Step s : plan.steps()) {
             s.nodes().forEach(n -> s.mounts().forEach(m -> stepOf[n][m] = s.number()));
@@ -71,12 +71,12 @@ public final class ReloadRun {
 
     /// Folds recorded events. An ended run is judged by the rules of its verdict, so that it reads as it did.
     public static ReloadRun of(ReloadPlan plan, List<ReloadEvent> events) {
-        int rules =
+        Rules rules =
                 events.reversed().stream()
                         .filter(ReloadEvent.Closed.class::isInstance)
-                        .mapToInt(e -> ((ReloadEvent.Closed) e).rules())
+                        .map(e -> new Rules(((ReloadEvent.Closed) e).rules()))
                         .findFirst()
-                        .orElse(Verdicts.RULES);
+                        .orElse(Rules.CURRENT);
         ReloadRun run = of(plan, rules);
         for (ReloadEvent e : events) {
             run = run.after(e);
@@ -106,8 +106,7 @@ public final class ReloadRun {
         return plan;
     }
 
-    /// The version of the rules that judge its cells. See [Verdicts#RULES].
-    int rules() {
+    Rules rules() {
         return rules;
     }
 
@@ -262,19 +261,6 @@ public final class ReloadRun {
 
     public Optional<ReloadEvent> newest() {
         return Optional.ofNullable(latest.newest());
-    }
-
-    /// Returns true if a readable node answered nothing about a step.
-    public boolean away(int node, int step) {
-        List<Integer> mounts = plan.steps().get(step).mounts();
-        return plan.nodes().get(node).unseen() == null
-                && !mounts.isEmpty()
-                && mounts.stream()
-                        .map(m -> cells.at(m, node))
-                        .allMatch(c ->
-                                c.state() instanceof CellState.NotSeen
-                                        && !c.trouble().isEmpty()
-                                        && !c.unmounted());
     }
 
     /// Returns true if a node has shown that a mount works as planned since its reload, as far as this token and server can

@@ -310,7 +310,7 @@ public final class RunExecution {
     /// error stops the rest. After the last step it polls for five minutes, or until the user stops watching.
     private void followStatus(String reloadId, Step step) {
         boolean last = step.number() == recorder.run().plan().steps().size() - 1;
-        Duration end = clock.elapsed().plus(last ? FOLLOW_STATUS : Watcher.LATE);
+        Duration end = clock.elapsed().plus(last ? FOLLOW_STATUS : WaitTimes.FOR_CHANGE);
         Duration pause = Duration.ofSeconds(1);
         ReloadStatus known = new ReloadStatus(List.of());
         while (watching && clock.elapsed().compareTo(end) < 0) {

@@ -143,7 +143,7 @@ final class RunFold {
     private ReloadRun anotherIsActive(ReloadEvent.TakenOver event) {
         CellState now =
                 event.asked() == null
-                        ? new CellState.NotSeen(Succession.NONE)
+                        ? new CellState.NotSeen(CellState.NO_ACTIVE_NODE)
                         : run.verdict().isPresent()
                                 ? new CellState.NotSeen("not checked on " + event.node())
                                 : new CellState.Reloading();
@@ -180,7 +180,7 @@ final class RunFold {
                         new RunFold(next)
                                 .step(
                                         s.number(),
-                                        new StepState.Ended(event.at(), Recovery.CUT_OFF),
+                                        new StepState.Ended(event.at(), StepState.CUT_OFF),
                                         event);
             }
         }

@@ -29,7 +29,7 @@ record StepFacts(
 
     record AtNode(int step, int node) {}
 
-    StepFacts after(ReloadEvent event, ReloadPlan plan, int rules) {
+    StepFacts after(ReloadEvent event, ReloadPlan plan, Rules rules) {
         return switch (event) {
             case ReloadEvent.Sent e ->
                     new StepFacts(Optional.of(e.at()), took, slowest, failures, lagging);

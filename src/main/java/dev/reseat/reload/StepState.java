@@ -5,6 +5,9 @@ import java.time.Instant;
 
 /// Progress of a step.
 public sealed interface StepState {
+    /// Stands for the answer to a request that was in flight when the program ended. It is never stored.
+    Answer CUT_OFF = new Answer.Lost("Reseat closed before the server answered");
+
     record Pending() implements StepState {}
 
     /// Sent or about to be sent, without an answer so far. If none ever comes, the result is *unknown*.

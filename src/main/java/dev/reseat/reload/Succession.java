@@ -14,9 +14,6 @@ import java.util.function.Predicate;
 
 /// Finds the node that is active after a change. Where standbys run no plugins, the results of a run follow it.
 record Succession(Cluster cluster, Recorder recorder, RunClock clock) {
-    /// What is said where nothing can be known for want of an active node, as a clause.
-    static final String NONE = "Reseat finds no active node";
-
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
@@ -36,7 +33,7 @@ record Succession(Cluster cluster, Recorder recorder, RunClock clock) {
                         && sent()
                         && cluster.readNodes().known().orElse(List.of()).size() > 1;
         if (mayChange && watching.getAsBoolean()) {
-            clock.pause(Watcher.HEARD);
+            clock.pause(WaitTimes.FOR_STANDBYS);
         }
         return follow(threads, watching);
     }

@@ -467,7 +467,7 @@ final class VerdictSentences {
         return !plan.stepsDown()
                 && firstUnanswered()
                         .flatMap(s -> run.answer(s.number()))
-                        .filter(Recovery.CUT_OFF::equals)
+                        .filter(StepState.CUT_OFF::equals)
                         .isPresent();
     }
 

@@ -21,9 +21,6 @@ import java.util.function.Predicate;
 
 /// Decides the verdict of a run. Pure. The rules are checked in the order of the words.
 public final class Verdicts {
-    /// Version of these rules, stored with each verdict.
-    public static final int RULES = 11;
-
     private static final int CARRIERS = 100;
 
     private final ReloadRun run;

@@ -31,10 +31,10 @@ record VersionSpread(Cluster cluster, ReloadPlan plan, RunClock clock) {
                         || step.nodes().stream()
                                 .anyMatch(n -> plan.nodes().get(n).unseen() != null);
         if (justSet && blind) {
-            clock.pause(Watcher.HEARD);
+            clock.pause(WaitTimes.FOR_STANDBYS);
         }
         // A node without an index gets its time only once.
-        Duration since = justSet ? begun : begun.minus(Watcher.HEARD);
+        Duration since = justSet ? begun : begun.minus(WaitTimes.FOR_STANDBYS);
         for (PlannedNode standby : standbys) {
             RaftWait wait =
                     new RaftWait(
@@ -60,7 +60,9 @@ record VersionSpread(Cluster cluster, ReloadPlan plan, RunClock clock) {
     }
 
     private boolean patient(RaftWait wait, Duration begun) {
-        return clock.elapsed().minus(begun).compareTo(wait.behind() ? Watcher.LATE : Watcher.HEARD)
+        return clock.elapsed()
+                        .minus(begun)
+                        .compareTo(wait.behind() ? WaitTimes.FOR_CHANGE : WaitTimes.FOR_STANDBYS)
                 < 0;
     }
 }

@@ -24,15 +24,6 @@ import org.jspecify.annotations.Nullable;
 /// Watches one step at one node. Reads its mounts until each is decided or late, then probes each once. While the request
 /// is in flight it reads only mounts that can change, by a path that doesn't wait for the reload.
 final class Watcher {
-    /// Time limit for a change after a successful answer.
-    static final Duration LATE = Duration.ofSeconds(15);
-
-    /// Time limit for other nodes after a failed or lost answer.
-    static final Duration LATE_AFTER_TROUBLE = Duration.ofSeconds(5);
-
-    /// Time that other nodes get to follow a change, where nothing shows when they have.
-    static final Duration HEARD = Duration.ofSeconds(2);
-
     /// Time for which a log line is awaited that should come with an answer. It takes another connection, and a few milliseconds.
     private static final Duration LINE = Duration.ofSeconds(1);
 
@@ -43,9 +34,6 @@ final class Watcher {
     private static final Duration GLANCE = Duration.ofMillis(20);
 
     static final String UNWATCHED = "no longer watched";
-
-    /// Reason why a reading is not about the planned mount.
-    static final String ANOTHER = "another mount is at this path now";
 
     /// Stands for the answer of a former active node. The new one has started every mount by itself.
     private static final Answer STARTED = new Answer.Done(0, "", "", List.of());
@@ -88,7 +76,7 @@ final class Watcher {
     record Before(List<String> differences, List<String> unread) {}
 
     /// Reads and probes every mount of the step, before it is sent. A standby learns of a change a moment after the active
-    /// node, so a difference counts only if it is still there after [#HEARD].
+    /// node, so a difference counts only if it is still there after [#WaitTimes.FOR_STANDBYS].
     ///
     /// @param waiting for all steps at this node
     Before before(Patience waiting) {
@@ -116,11 +104,13 @@ final class Watcher {
     /// Time for which a reading is repeated. A standby that restarts its core forwards requests meanwhile.
     private Duration repeatFor(int mount, MountReading seen) {
         if (difference(mount, seen).isPresent()) {
-            return HEARD;
+            return WaitTimes.FOR_STANDBYS;
         }
         return unread(seen).isEmpty() || reader.silent()
                 ? Duration.ZERO
-                : seen instanceof MountReading.Forwarded ? LATE : HEARD;
+                : seen instanceof MountReading.Forwarded
+                        ? WaitTimes.FOR_CHANGE
+                        : WaitTimes.FOR_STANDBYS;
     }
 
     /// Returns why a node that could be read can't any more. Without the right there was nothing to compare from the start.
@@ -388,7 +378,7 @@ final class Watcher {
     private boolean decide(int mount, StepState.Ended ended, ReloadArrival arrival) {
         MountReading seen = reader.read(mount);
         if (seen instanceof MountReading.Own own && planned(mount).isNot(own)) {
-            giveUp(mount, ANOTHER);
+            giveUp(mount, NodeReader.ANOTHER);
             return true;
         }
         Answer answer = recorder.run().activeChanged() ? STARTED : ended.answer();
@@ -440,7 +430,7 @@ final class Watcher {
     }
 
     private static Duration grace(Answer answer) {
-        return answer instanceof Answer.Done ? LATE : LATE_AFTER_TROUBLE;
+        return answer instanceof Answer.Done ? WaitTimes.FOR_CHANGE : WaitTimes.AFTER_TROUBLE;
     }
 
     private boolean conclusive(int mount, MountReading seen, Answer answer) {

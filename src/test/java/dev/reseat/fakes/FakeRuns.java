@@ -4,6 +4,7 @@ import dev.reseat.reload.Progress;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadRun;
+import dev.reseat.reload.Rules;
 import dev.reseat.reload.RunId;
 import dev.reseat.reload.SecretValues;
 import dev.reseat.reload.Step;
@@ -316,7 +317,7 @@ public final class FakeRuns implements Runs {
             then(i -> new ReloadEvent.Inspected(i, now, List.of(), unseen));
         }
         Verdict verdict = Verdicts.of(run());
-        then(i -> new ReloadEvent.Closed(i, now, verdict, Verdicts.RULES));
+        then(i -> new ReloadEvent.Closed(i, now, verdict, Rules.CURRENT.version()));
         return verdict;
     }
 }

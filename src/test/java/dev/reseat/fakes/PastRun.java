@@ -7,9 +7,9 @@ import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
+import dev.reseat.reload.Rules;
 import dev.reseat.reload.RunId;
 import dev.reseat.reload.Verdict;
-import dev.reseat.reload.Verdicts;
 import dev.reseat.reload.plan.Planner;
 import dev.reseat.vault.Answer;
 import dev.reseat.vault.Assessment;
@@ -100,7 +100,7 @@ public final class PastRun {
                                 Verdict.Word.PARTIAL,
                                 "v0.9.2 doesn’t start on bao-4.",
                                 "v0.9.2 starts on bao-0, bao-1, bao-2, bao-3."),
-                        Verdicts.RULES));
+                        Rules.CURRENT.version()));
         return new Journal.Stored(plan, events);
     }
 

@@ -13,6 +13,7 @@ import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
+import dev.reseat.reload.Rules;
 import dev.reseat.reload.RunId;
 import dev.reseat.reload.Touched;
 import dev.reseat.reload.Verdict;
@@ -117,7 +118,8 @@ class RecentRunsTest {
                                 .run());
         try (SqliteJournal journal = place.open();
                 Journal.RunLog run = journal.begin(Samples.plan())) {
-            run.append(new ReloadEvent.Closed(1, Samples.AT, verdict, Verdicts.RULES), true);
+            run.append(
+                    new ReloadEvent.Closed(1, Samples.AT, verdict, Rules.CURRENT.version()), true);
             assertEquals(Verdict.Detail.UNFINISHED, journal.recent(1).getFirst().detail());
         }
     }

@@ -17,6 +17,7 @@ import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReportFormat;
+import dev.reseat.reload.Rules;
 import dev.reseat.reload.RunId;
 import dev.reseat.reload.Verdict;
 import dev.reseat.reload.Verdicts;
@@ -243,7 +244,7 @@ class RunReportsTest {
                         events.size() + 1,
                         Example.START.plusSeconds(99),
                         Verdicts.of(told.run()),
-                        Verdicts.RULES));
+                        Rules.CURRENT.version()));
         return new Journal.Stored(told.run().plan(), events);
     }
 

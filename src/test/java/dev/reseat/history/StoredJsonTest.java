@@ -18,9 +18,9 @@ import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget.CatalogEntry;
 import dev.reseat.reload.Remark;
+import dev.reseat.reload.Rules;
 import dev.reseat.reload.Stop;
 import dev.reseat.reload.Verdict;
-import dev.reseat.reload.Verdicts;
 import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.PluginType;
 import dev.reseat.vault.Probe;
@@ -142,7 +142,7 @@ class StoredJsonTest {
                 new ReloadEvent.Tested(3, at, cell, new TestResult.Unclear("later", true), 1),
                 new ReloadEvent.Stopped(
                         4, at, ReloadEvent.Cause.GATE, "No.", Stop.Code.TOKEN_REFUSED),
-                new ReloadEvent.Closed(5, at, verdict, Verdicts.RULES));
+                new ReloadEvent.Closed(5, at, verdict, Rules.CURRENT.version()));
     }
 
     @Test

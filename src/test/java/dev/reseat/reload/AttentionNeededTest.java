@@ -57,7 +57,7 @@ class AttentionNeededTest {
         ReloadRun run = calls.run();
         ReloadEvent closed =
                 new ReloadEvent.Closed(
-                        run.last() + 1, Example.START, Verdicts.of(run), Verdicts.RULES);
+                        run.last() + 1, Example.START, Verdicts.of(run), Rules.CURRENT.version());
         return Arguments.of(needed, what, run.after(closed));
     }
 

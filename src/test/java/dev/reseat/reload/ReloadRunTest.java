@@ -50,7 +50,7 @@ class ReloadRunTest {
                                         told.run().last() + 1,
                                         Example.START,
                                         said,
-                                        Verdicts.RULES));
+                                        Rules.CURRENT.version()));
         ReloadEvent.CellRef late = new ReloadEvent.CellRef(0, 1);
         long last = closed.last();
         ReloadRun later =

@@ -135,7 +135,7 @@ class SilenceTest {
         assertEquals(Word.ACCEPTED, verdict(run).word());
         assertFalse(verdict(run).confirmed());
         assertTrue(AttentionNeeded.after(run));
-        assertTrue(clock.elapsed().compareTo(Watcher.LATE) < 0, "nobody waits for it");
+        assertTrue(clock.elapsed().compareTo(WaitTimes.FOR_CHANGE) < 0, "nobody waits for it");
         assertFalse(checkAgain(bao, run).allWell());
     }
 

@@ -16,8 +16,8 @@ import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget.CatalogEntry;
+import dev.reseat.reload.Rules;
 import dev.reseat.reload.Verdict;
-import dev.reseat.reload.Verdicts;
 import dev.reseat.reload.rehearsal.PluginChange;
 import dev.reseat.vault.PluginType;
 import java.util.List;
@@ -45,7 +45,7 @@ class RegisteredVariablesTest {
         try (Journal.RunLog log = journal.begin(plan)) {
             log.append(
                     new ReloadEvent.Closed(
-                            1, Example.START, new Verdict(word, "", ""), Verdicts.RULES),
+                            1, Example.START, new Verdict(word, "", ""), Rules.CURRENT.version()),
                     true);
         }
         return Journal.Where.of(plan);

@@ -11,10 +11,10 @@ import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
+import dev.reseat.reload.Rules;
 import dev.reseat.reload.RunClock;
 import dev.reseat.reload.RunId;
 import dev.reseat.reload.Verdict;
-import dev.reseat.reload.Verdicts;
 import dev.reseat.reload.rehearsal.RehearsalResult.Outcome;
 import dev.reseat.vault.Answer;
 import dev.reseat.vault.NodeAddress;
@@ -90,7 +90,7 @@ final class RehearsalLog implements AutoCloseable {
     }
 
     void end(Verdict verdict) {
-        recorder.record((n, at) -> new ReloadEvent.Closed(n, at, verdict, Verdicts.RULES));
+        recorder.record((n, at) -> new ReloadEvent.Closed(n, at, verdict, Rules.CURRENT.version()));
     }
 
     @Override
