@@ -120,7 +120,7 @@ record ConnectionFacts(
                     Messages.text(
                             ofEngine ? "details.connections.none" : "details.connections.unused"));
         }
-        since.map(at -> Messages.text("details.connections.since", panel.model().time(at)))
+        since.map(at -> Messages.text("details.connections.since", panel.time(at)))
                 .ifPresent(lines::add);
         return card.with(lines.stream().map(Line::muted).toArray(Line[]::new))
                 .with(

@@ -2,12 +2,17 @@ package dev.reseat.ui.details;
 
 import dev.reseat.ui.kit.Action;
 import dev.reseat.ui.kit.Card;
+import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.ui.text.BadgeText;
 import dev.reseat.vault.Topic;
 import java.util.List;
 
 /// The content of the details for an item, computed in the background.
-sealed interface Content permits MountFacts, PluginFacts, NodeFacts, MemberFacts, MissingItem {
+interface Content {
+    default String title(DetailsTarget opened) {
+        return opened.name();
+    }
+
     BadgeText mark();
 
     /// Returns what the panel shows: the answer first, then the evidence, the facts last.

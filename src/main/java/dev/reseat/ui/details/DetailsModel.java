@@ -1,6 +1,7 @@
 package dev.reseat.ui.details;
 
 import dev.reseat.reload.NextStep;
+import dev.reseat.reload.RunId;
 import dev.reseat.session.Connection;
 import dev.reseat.ui.kit.Action;
 import dev.reseat.ui.kit.Card;
@@ -24,12 +25,9 @@ import dev.reseat.vault.PluginBuild;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.format.DateTimeFormatter;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javafx.beans.property.ObjectProperty;
@@ -41,7 +39,7 @@ import javafx.collections.SetChangeListener;
 import org.jspecify.annotations.Nullable;
 
 /// The details of the open item, computed again for each snapshot. FX thread only, except for the background work.
-public final class DetailsModel {
+public final class DetailsModel implements DetailsActions {
     private static final Duration AGES = Duration.ofSeconds(10);
 
     final NodeReportsModel reports;
@@ -70,11 +68,7 @@ public final class DetailsModel {
 
     record Shown(DetailsTarget opened, Content content) {
         String name() {
-            return switch (content) {
-                case NodeFacts n -> n.node().name();
-                case MemberFacts m -> m.name();
-                case MountFacts _, PluginFacts _, MissingItem _ -> opened.name();
-            };
+            return content.title(opened);
         }
     }
 
@@ -132,8 +126,8 @@ public final class DetailsModel {
         ask();
     }
 
-    /// Stops showing a node that is gone, until the cluster lists it again.
-    void hide(Node node) {
+    @Override
+    public void hide(Node node) {
         connection.get().ifPresent(c -> c.cluster().forgetNode(node.apiAddress()));
         assessment().ifPresent(a -> snapshots.publish(a.snapshot().withoutNode(node.apiAddress())));
         opening.close();
@@ -172,7 +166,8 @@ public final class DetailsModel {
         return assessment().orElseThrow().snapshot();
     }
 
-    void askNodes() {
+    @Override
+    public void askNodes() {
         openMount()
                 .filter(_ -> assessment().isPresent())
                 .ifPresent(m -> reports.again(m, snapshot(), connection.get()));
@@ -203,8 +198,8 @@ public final class DetailsModel {
         past.again();
     }
 
-    /// Returns the way back of a mount that is down, by what its nodes run and what past reloads have seen.
-    Optional<NextStep> wayBack(Assessed mount, NodeReports words) {
+    @Override
+    public Optional<NextStep> wayBack(Assessed mount, NodeReports words) {
         List<PluginBuild> ranWell =
                 Stream.concat(words.byBuild().keySet().stream(), past.get().ranWell().stream())
                         .distinct()
@@ -213,7 +208,7 @@ public final class DetailsModel {
     }
 
     List<Card> cards() {
-        Panel panel = new Panel(this, unfolded::contains);
+        Panel panel = new Panel(this, clock.getZone(), unfolded::contains);
         return shown.get().stream()
                 .flatMap(s ->
                         Stream.concat(
@@ -224,7 +219,7 @@ public final class DetailsModel {
     }
 
     Card footer() {
-        Panel panel = new Panel(this, unfolded::contains);
+        Panel panel = new Panel(this, clock.getZone(), unfolded::contains);
         return Card.section("details-footer", "")
                 .with(
                         shown.get().stream()
@@ -242,7 +237,7 @@ public final class DetailsModel {
 
     /// Everything that the cards can say about the item, for a ticket or a chat.
     String text() {
-        Panel whole = new Panel(this, _ -> true);
+        Panel whole = new Panel(this, clock.getZone(), _ -> true);
         return shown.get().stream()
                 .flatMap(s ->
                         Stream.concat(
@@ -254,7 +249,28 @@ public final class DetailsModel {
                 .collect(Collectors.joining("\n\n", "", "\n"));
     }
 
-    void unfold(String id) {
+    @Override
+    public void open(DetailsTarget target) {
+        opening.open(target);
+    }
+
+    @Override
+    public boolean selected(List<MountPath> mounts) {
+        return selection.mountsProperty().get().containsAll(mounts);
+    }
+
+    @Override
+    public boolean askingNodes() {
+        return reports.busy();
+    }
+
+    @Override
+    public void copyReport(RunId run) {
+        past.copyReport(run);
+    }
+
+    @Override
+    public void unfold(String id) {
         unfolded.add(id);
     }
 
@@ -264,7 +280,8 @@ public final class DetailsModel {
         unfolded.addListener((SetChangeListener<String>) _ -> action.run());
     }
 
-    void toggle(List<MountPath> mounts) {
+    @Override
+    public void toggle(List<MountPath> mounts) {
         selection.toggle(mounts);
     }
 
@@ -273,7 +290,8 @@ public final class DetailsModel {
         host = window;
     }
 
-    DetailsHost host() {
+    @Override
+    public DetailsHost host() {
         return Objects.requireNonNull(host, "not in a window yet");
     }
 
@@ -281,26 +299,8 @@ public final class DetailsModel {
         return connection;
     }
 
-    ReadOnlyObjectProperty<Set<MountPath>> chosenProperty() {
-        return selection.mountsProperty();
-    }
-
     ReadOnlyObjectProperty<Optional<Shown>> shownProperty() {
         return shown.property();
-    }
-
-    String time(Instant at) {
-        return format("HH:mm:ss", at);
-    }
-
-    String date(Instant at) {
-        return format("d MMM yyyy HH:mm", at);
-    }
-
-    private String format(String pattern, Instant at) {
-        return DateTimeFormatter.ofPattern(pattern, Locale.ENGLISH)
-                .withZone(clock.getZone())
-                .format(at);
     }
 
     /// Runs an action whenever a test read may have been saved or removed.

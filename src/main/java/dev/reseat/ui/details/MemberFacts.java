@@ -3,6 +3,7 @@ package dev.reseat.ui.details;
 import dev.reseat.ui.kit.Card;
 import dev.reseat.ui.kit.Fact;
 import dev.reseat.ui.kit.Line;
+import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.ui.text.BadgeText;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.Tone;
@@ -84,6 +85,11 @@ record MemberFacts(String name, BadgeText mark, List<Fact> facts, String why) im
             return Messages.text("nodes.raft.leader");
         }
         return Messages.text(server.voter() ? "details.raft.voter" : "nodes.raft.noVote");
+    }
+
+    @Override
+    public String title(DetailsTarget opened) {
+        return name;
     }
 
     @Override

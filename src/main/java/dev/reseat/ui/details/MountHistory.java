@@ -66,7 +66,7 @@ final class MountHistory extends BackgroundQuery<MountHistory.Told> {
         private static Fact row(Panel panel, Journal.Summary run) {
             BadgeText mark = VerdictBadge.of(run);
             String id = run.run().value();
-            String when = panel.model().date(run.begunAt());
+            String when = panel.date(run.begunAt());
             String said = mark.word() + " · " + run.what();
             return Fact.state("details-run-" + id, when, mark.tone(), said, run.sentence())
                     .with(
@@ -77,7 +77,7 @@ final class MountHistory extends BackgroundQuery<MountHistory.Told> {
                             Action.link(
                                     "details-report-" + id,
                                     Messages.text("report.copy"),
-                                    () -> panel.model().past.copyReport(run.run())));
+                                    () -> panel.model().copyReport(run.run())));
         }
     }
 

@@ -5,6 +5,7 @@ import dev.reseat.ui.kit.Action;
 import dev.reseat.ui.kit.Card;
 import dev.reseat.ui.kit.Fact;
 import dev.reseat.ui.kit.Line;
+import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.ui.text.BadgeText;
 import dev.reseat.ui.text.Durations;
 import dev.reseat.ui.text.Messages;
@@ -114,6 +115,11 @@ record NodeFacts(
                     case ANSWER_FOR_THEMSELVES -> "details.word.own";
                     case SHOW_REPLICATED_STATE -> "details.word.replicated";
                 });
+    }
+
+    @Override
+    public String title(DetailsTarget opened) {
+        return node.name();
     }
 
     @Override

@@ -46,7 +46,7 @@ final class NodeReportsCard {
     private NodeReportsCard(MountFacts mount, Panel panel) {
         this.mount = mount;
         this.panel = panel;
-        this.asking = panel.model().reports.busy();
+        this.asking = panel.model().askingNodes();
     }
 
     static Card of(MountFacts mount, Panel panel) {
@@ -121,7 +121,7 @@ final class NodeReportsCard {
         String id = "details-node-" + name;
         String source =
                 report.said() instanceof Said.Read r
-                        ? Messages.text("details.node.read", panel.model().time(r.at()))
+                        ? Messages.text("details.node.read", panel.time(r.at()))
                         : "";
         DetailsTarget node = new DetailsTarget.OfNode(report.node().apiAddress());
         return Fact.state(id, name, state.tone(), state.text(), source)

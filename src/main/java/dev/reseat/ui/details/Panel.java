@@ -15,7 +15,11 @@ import dev.reseat.vault.MountPath;
 import dev.reseat.vault.NextStart;
 import dev.reseat.vault.NodeReports;
 import dev.reseat.vault.Plugin;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -24,12 +28,12 @@ import java.util.stream.Stream;
 /// The panel around the cards: what the user has unfolded, and what links and buttons do.
 ///
 /// @param open returns true if the list with this id is unfolded
-record Panel(DetailsModel model, Predicate<String> open) {
+record Panel(DetailsActions model, ZoneId zone, Predicate<String> open) {
     /// Limits an unfolded list. For more items, a table is the better place.
     private static final int MOST = 200;
 
     Action link(String id, DetailsTarget target, String text) {
-        return Action.link(id, text, () -> model.opening.open(target));
+        return Action.link(id, text, () -> model.open(target));
     }
 
     /// Creates a link that unfolds the list with this id.
@@ -116,7 +120,7 @@ record Panel(DetailsModel model, Predicate<String> open) {
 
     /// Creates a button that selects these mounts for a reload, or deselects them.
     Action select(List<MountPath> mounts) {
-        boolean all = model.chosenProperty().get().containsAll(mounts);
+        boolean all = model.selected(mounts);
         return Action.plain(
                 "details-toggle",
                 Messages.text(all ? "details.drop" : "details.choose", mounts.size()),
@@ -136,5 +140,17 @@ record Panel(DetailsModel model, Predicate<String> open) {
         Fact last = new Fact(id, more, "");
         return Stream.concat(rows, Stream.of(open.test(id) ? last : last.with(unfold(id, more))))
                 .toList();
+    }
+
+    String time(Instant at) {
+        return format("HH:mm:ss", at);
+    }
+
+    String date(Instant at) {
+        return format("d MMM yyyy HH:mm", at);
+    }
+
+    private String format(String pattern, Instant at) {
+        return DateTimeFormatter.ofPattern(pattern, Locale.ENGLISH).withZone(zone).format(at);
     }
 }

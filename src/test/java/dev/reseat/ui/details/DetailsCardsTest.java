@@ -24,6 +24,7 @@ import dev.reseat.vault.Part;
 import dev.reseat.vault.PluginBuild;
 import dev.reseat.vault.PluginType;
 import dev.reseat.vault.SealStatus;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +35,7 @@ import org.junit.jupiter.api.Test;
 class DetailsCardsTest extends DetailsSetup {
     private static final DetailsTarget CORP_CI = mount("auth/corp-ci/");
 
-    private final Panel panel = new Panel(model, _ -> false);
+    private final Panel panel = new Panel(model, ZoneOffset.UTC, _ -> false);
 
     private static DetailsTarget mount(String path) {
         return new DetailsTarget.OfMount(new MountPath(path));

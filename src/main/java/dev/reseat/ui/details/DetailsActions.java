@@ -1,0 +1,36 @@
+package dev.reseat.ui.details;
+
+import dev.reseat.reload.NextStep;
+import dev.reseat.reload.RunId;
+import dev.reseat.ui.state.DetailsTarget;
+import dev.reseat.vault.Assessment.Assessed;
+import dev.reseat.vault.MountPath;
+import dev.reseat.vault.Node;
+import dev.reseat.vault.NodeReports;
+import java.util.List;
+import java.util.Optional;
+
+/// The part of the details' model that their cards, links and buttons use.
+interface DetailsActions {
+    DetailsHost host();
+
+    void open(DetailsTarget target);
+
+    void unfold(String id);
+
+    boolean selected(List<MountPath> mounts);
+
+    void toggle(List<MountPath> mounts);
+
+    /// Stops showing a node that is gone, until the cluster lists it again.
+    void hide(Node node);
+
+    void askNodes();
+
+    boolean askingNodes();
+
+    void copyReport(RunId run);
+
+    /// Returns the way back of a mount that is down, by what its nodes run and what past reloads have seen.
+    Optional<NextStep> wayBack(Assessed mount, NodeReports words);
+}
