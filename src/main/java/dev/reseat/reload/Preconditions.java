@@ -20,7 +20,7 @@ record Preconditions(Cluster cluster, RateLimit limit, ReloadPlan plan) {
     Optional<Stop> closed(Step step) {
         return token().map(why -> new Stop(Stop.Code.TOKEN_REFUSED, why))
                 .or(() -> nodes(step))
-                .or(() -> CatalogGuard.closed(cluster, limit, plan, step));
+                .or(() -> CatalogFinalCheck.stop(cluster, limit, plan, step));
     }
 
     /// Only the server decides if the token is valid. Its expiry time is not compared, because this computer's clock may

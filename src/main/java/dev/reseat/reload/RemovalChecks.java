@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// Checks that nothing needs a catalog entry that is removed, because no server refuses that. The planner asks with its snapshot,
-/// and [CatalogGuard] asks again with a new one. A check names what is unread, so that another gap makes another check.
+/// and `CatalogFinalCheck` asks again with a new one. A check names what is unread, so that another gap makes another check.
 public final class RemovalChecks {
     private final Assessment assessment;
     private final ClusterSnapshot snapshot;

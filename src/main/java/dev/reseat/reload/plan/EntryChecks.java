@@ -7,7 +7,6 @@ import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.Risk;
 import dev.reseat.reload.rehearsal.PluginChange;
-import dev.reseat.reload.rehearsal.Rehearsal;
 import dev.reseat.reload.rehearsal.Unrehearsable;
 import dev.reseat.vault.Assessment;
 import dev.reseat.vault.Catalog;
@@ -112,7 +111,8 @@ record EntryChecks(Assessment assessment, ReloadPlan plan, CheckList found) {
                         .flatMap(c -> Unrehearsable.why(c, catalog, plan.traits()).stream())
                         .toList();
         if (plan.traits().rehearsable() && !changes.isEmpty()) {
-            Rehearsal.unseen(plan.traits(), assessment.snapshot().nodes().known().orElse(List.of()))
+            Unrehearsable.unseen(
+                            plan.traits(), assessment.snapshot().nodes().known().orElse(List.of()))
                     .or(() ->
                             reasons.stream()
                                     .filter(_ -> reasons.size() == changes.size())

@@ -3,7 +3,6 @@ package dev.reseat.reload.rehearsal;
 import dev.reseat.reload.Journal;
 import dev.reseat.reload.JournalException;
 import dev.reseat.reload.PlannedNode;
-import dev.reseat.reload.Plurals;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.RunClock;
 import dev.reseat.reload.rehearsal.RehearsalResult.Awaited;
@@ -64,26 +63,6 @@ public final class Rehearsal {
                                 .formatted(traits.label()));
     }
 
-    /// Returns why a rehearsal would start programs where Reseat can't see them, as a clause. Empty if it wouldn't.
-    public static Optional<String> unseen(ServerTraits traits, List<Node> nodes) {
-        List<String> names =
-                nodes.stream()
-                        .filter(n -> n.active() || traits.othersRunPlugins())
-                        .filter(n ->
-                                (n.unrouted() && !n.absent())
-                                        || (n.way() == Node.Way.BALANCED
-                                                && traits.othersRunPlugins()
-                                                && nodes.size() > 1))
-                        .map(Node::name)
-                        .toList();
-        return names.isEmpty()
-                ? Optional.empty()
-                : Optional.of(
-                        "it would also run on "
-                                + Plurals.some(names)
-                                + ", which Reseat can’t check from here");
-    }
-
     /// Tries each new build of a plan on each node.
     ///
     /// @param publish receives the result so far after each change
@@ -99,7 +78,7 @@ public final class Rehearsal {
             Predicate<PluginChange> hasVariables,
             Consumer<RehearsalResult> publish) {
         List<Node> listed = listed();
-        Optional<String> unseen = unseen(cluster.traits(), listed);
+        Optional<String> unseen = Unrehearsable.unseen(cluster.traits(), listed);
         if (unseen.isPresent()) {
             return result.leaving("Nothing was tried, because " + unseen.get() + ".");
         }

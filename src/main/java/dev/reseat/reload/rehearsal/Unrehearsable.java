@@ -1,15 +1,20 @@
 package dev.reseat.reload.rehearsal;
 
+import dev.reseat.reload.Plurals;
 import dev.reseat.vault.Catalog;
 import dev.reseat.vault.EntrySource;
 import dev.reseat.vault.Launch;
+import dev.reseat.vault.Node;
 import dev.reseat.vault.PluginBuild;
 import dev.reseat.vault.PluginProgram;
 import dev.reseat.vault.ServerTraits;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Finds catalog entries that a rehearsal can't copy. It registers the program under another name, and the API refuses some
+/// Finds what rules out a rehearsal: nodes that Reseat can't see, and catalog entries that it can't copy.
+///
+/// A rehearsal registers the program under another name, and the API refuses some
 /// programs that a configuration may declare (observed with OpenBao 2.7.2).
 public final class Unrehearsable {
     private Unrehearsable() {}
@@ -50,5 +55,25 @@ public final class Unrehearsable {
                 ? Optional.of(
                         build.label() + " has no sha256, which a rehearsal needs to register it")
                 : Optional.empty();
+    }
+
+    /// Returns why a rehearsal would start programs where Reseat can't see them, as a clause. Empty if it wouldn't.
+    public static Optional<String> unseen(ServerTraits traits, List<Node> nodes) {
+        List<String> names =
+                nodes.stream()
+                        .filter(n -> n.active() || traits.othersRunPlugins())
+                        .filter(n ->
+                                (n.unrouted() && !n.absent())
+                                        || (n.way() == Node.Way.BALANCED
+                                                && traits.othersRunPlugins()
+                                                && nodes.size() > 1))
+                        .map(Node::name)
+                        .toList();
+        return names.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        "it would also run on "
+                                + Plurals.some(names)
+                                + ", which Reseat can’t check from here");
     }
 }
