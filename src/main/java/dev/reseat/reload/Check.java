@@ -160,6 +160,8 @@ public record Check(
         // Going back
         WAY_BACK,
         WAY_BACK_NEEDS_RIGHT,
+        /// Reseat couldn't read whether a later version has the file of an earlier one.
+        WAY_BACK_UNCHECKED,
         NO_WAY_BACK,
         /// Somebody else has set a version since the run that this plan undoes.
         OVERWRITES_SETTING,

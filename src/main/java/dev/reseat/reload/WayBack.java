@@ -6,14 +6,10 @@ import dev.reseat.vault.Assessment.Assessed;
 import dev.reseat.vault.Catalog;
 import dev.reseat.vault.Mount;
 import dev.reseat.vault.MountPath;
-import dev.reseat.vault.MountState;
-import dev.reseat.vault.NextStart;
 import dev.reseat.vault.PluginBuild;
-import dev.reseat.vault.Versions;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,8 +18,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.BiConsumer;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -78,60 +72,13 @@ public final class WayBack {
                 .collect(Collectors.toSet());
     }
 
-    /// Returns true if the catalog has one file for two builds of a mount's plugin, so that the newer has overwritten the older.
-    public static boolean sharesFile(
-            Catalog catalog, MountPath mount, String plugin, PluginBuild one, PluginBuild other) {
-        Function<PluginBuild, Optional<String>> file =
-                build -> catalog.row(mount.type(), plugin, build.version()).flatMap(catalog::file);
-        return !one.version().equals(other.version())
-                && !one.sha256().equals(other.sha256())
-                && file.apply(one).isPresent()
-                && file.apply(one).equals(file.apply(other));
-    }
-
-    /// Says which versions of a plan have lost their file to a higher one that runs now. Only a rehearsal tells whether somebody
-    /// has restored it.
+    /// Says which versions of a plan have lost their file to a later one.
     ///
-    /// @param arrived true to count the version that a mount is set to, although it doesn't run
+    /// @param arrived false to count only the mounts that work
     public static List<String> overwrittenFiles(Assessment now, ReloadPlan plan, boolean arrived) {
-        Optional<Catalog> catalog = now.snapshot().catalog().known();
-        if (catalog.isEmpty()) {
-            return List.of();
-        }
-        Map<String, Set<PluginBuild>> running = new HashMap<>();
-        BiConsumer<String, @Nullable PluginBuild> runs =
-                (plugin, build) -> {
-                    // A mount whose reload failed reports no sha256.
-                    if (build != null && !now.snapshot().traits().failed(build)) {
-                        running.computeIfAbsent(plugin, _ -> new HashSet<>()).add(build);
-                    }
-                };
-        now.mounts().stream()
-                .filter(a -> !(a.state() instanceof MountState.Down d && d.everywhere()))
-                .forEach(a -> runs.accept(a.mount().plugin(), a.mount().running()));
-        now.snapshot().external().rows().stream()
-                .filter(r -> r.down().isEmpty())
-                .forEach(r -> runs.accept(r.plugin(), r.running()));
-        Set<String> sentences = new TreeSet<>();
-        for (PlannedMount m : plan.mounts()) {
-            PluginBuild to = ReloadPlan.starts(plan.choice(), m);
-            Set<PluginBuild> others = new HashSet<>(running.getOrDefault(m.plugin(), Set.of()));
-            catalog.get()
-                    .row(m.path().type(), m.plugin(), ReloadPlan.startsBefore(m))
-                    .filter(_ -> arrived)
-                    .ifPresent(row -> others.add(row.build()));
-            for (PluginBuild other : others) {
-                boolean newer =
-                        goesBack(plan.choice())
-                                || Versions.LOWEST_FIRST.compare(other.version(), to.version()) > 0;
-                if (newer && sharesFile(catalog.get(), m.path(), m.plugin(), to, other)) {
-                    sentences.add(
-                            "%s %s has overwritten the file of %s."
-                                    .formatted(m.plugin(), other.label(), to.label()));
-                }
-            }
-        }
-        return List.copyOf(sentences);
+        return arrived || SharedFiles.risksWorkingMount(now, plan)
+                ? SharedFiles.overwritten(now, plan)
+                : List.of();
     }
 
     /// Returns the mounts of a plan that somebody else has set to another version since the earlier runs of its move.
@@ -293,21 +240,23 @@ public final class WayBack {
     }
 
     /// Returns the version with which a mount starts a build again. Empty if it starts that anyway, if it can't, or if
-    /// the version that it is set to has the same file.
+    /// a later version has the same file.
     static Optional<String> to(Assessment now, Mount mount, PluginBuild build) {
         return now.snapshot()
                 .catalog()
                 .known()
                 .filter(c -> leads(c, mount, build))
-                .filter(c ->
-                        !(NextStart.of(mount, now.snapshot().catalog()) instanceof NextStart.Row set
-                                && sharesFile(
-                                        c,
-                                        mount.path(),
-                                        mount.plugin(),
-                                        build,
-                                        set.plugin().build())))
+                .filter(c -> !overwritten(c, mount, build))
                 .map(_ -> build.version());
+    }
+
+    private static boolean overwritten(Catalog catalog, Mount mount, PluginBuild build) {
+        String next =
+                catalog.pin(mount).map(Catalog.Pin::version).orElse(mount.configuredVersion());
+        return catalog.row(mount.path().type(), mount.plugin(), build.version())
+                .filter(row ->
+                        new SharedFiles(catalog).afterMove(row, next) == SharedFiles.State.SHARED)
+                .isPresent();
     }
 
     private static boolean leads(Catalog catalog, Mount mount, PluginBuild before) {

@@ -71,7 +71,8 @@ class AftermathChecksTest {
 
     @Test
     void wayBackIsTheRunningBuildInTheCatalogWithItsSha() {
-        assertSays(local(tuned(BAO_2_7)), PASS, Code.WAY_BACK, "docs v1.0.0");
+        assertSays(
+                local(CheckedPlans.withFiles(tuned(BAO_2_7))), PASS, Code.WAY_BACK, "docs v1.0.0");
         assertSilent(local(tuned(BAO_2_7)), Code.NO_WAY_BACK);
     }
 

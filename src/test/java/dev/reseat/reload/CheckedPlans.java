@@ -14,6 +14,8 @@ import dev.reseat.vault.Plugin;
 import dev.reseat.vault.ServerTraits;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -74,5 +76,17 @@ final class CheckedPlans {
     private static Stream<Check> matching(ReloadPlan plan, Check.Code code, String... values) {
         return plan.checks().stream()
                 .filter(c -> c.code() == code && Stream.of(values).allMatch(c.text()::contains));
+    }
+
+    /// Gives each entry a file of its own, as a token sees it that may read them.
+    static ClusterSnapshot withFiles(ClusterSnapshot snapshot) {
+        return snapshot.withCatalog(
+                snapshot.catalog()
+                        .map(c ->
+                                c.with(
+                                        c.plugins().stream()
+                                                .collect(
+                                                        Collectors.toMap(p -> p, Plugin::fullName)),
+                                        Set.of())));
     }
 }

@@ -55,7 +55,8 @@ class PinnedPlansTest {
 
     @Test
     void aPinnedMountStartsThePinnedVersionAndCanGoBack() {
-        ReloadPlan plan = CheckedPlans.local(snapshot(VAULT_1_20, DOCS, PIN));
+        ReloadPlan plan =
+                CheckedPlans.local(CheckedPlans.withFiles(snapshot(VAULT_1_20, DOCS, PIN)));
 
         assertEquals(new Expectation.Changes(NEW), plan.mounts().getFirst().expectation());
         assertSays(plan, PASS, Code.WAY_BACK, "docs v1.0.0");

@@ -9,6 +9,7 @@ import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadTarget.Connections;
 import dev.reseat.reload.ReloadTarget.Connections.Config;
 import dev.reseat.reload.Risk;
+import dev.reseat.reload.SharedFiles;
 import dev.reseat.vault.Catalog;
 import dev.reseat.vault.ClusterSnapshot;
 import dev.reseat.vault.DatabaseConnection;
@@ -67,6 +68,7 @@ record ConnectionChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList fou
         }
         untested(where(PlannedConnection::changes));
         standbys();
+        overwritten();
         wayBack();
     }
 
@@ -151,6 +153,8 @@ record ConnectionChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList fou
                                         .formatted(move.plugin(), why)));
         untested(plan.connections());
         standbys();
+        overwritten();
+        snapshot.catalog().known().ifPresent(c -> WayBackChecks.unreadFiles(c, plan, found));
         if (!move.back()) {
             wayBack();
         }
@@ -243,23 +247,39 @@ record ConnectionChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList fou
         }
     }
 
+    /// No rehearsal can try the plugin of a connection.
+    private void overwritten() {
+        snapshot.catalog().known().stream()
+                .flatMap(c -> new SharedFiles(c).overwrittenForConnections(plan).stream())
+                .forEach(text ->
+                        found.warn(
+                                Risk.FAILS,
+                                Code.SHARED_FILE,
+                                text + " Restore the file on every node first."));
+    }
+
     private void wayBack() {
         Optional<Catalog> catalog = snapshot.catalog().known();
-        Set<String> good = new TreeSet<>();
+        WayBackChecks ways = new WayBackChecks();
         Set<String> gone = new TreeSet<>();
         for (PlannedConnection c : where(c -> c.read() && c.changes())) {
             Optional<Plugin> row = catalog.flatMap(c::wayBack);
-            (row.isPresent() ? good : gone)
-                    .add(
-                            c.plugin()
-                                    + " "
-                                    + row.map(Plugin::build)
-                                            .orElse(new PluginBuild(c.before(), ""))
-                                            .label());
+            String build =
+                    c.plugin()
+                            + " "
+                            + row.map(Plugin::build)
+                                    .orElse(new PluginBuild(c.before(), ""))
+                                    .label();
+            if (row.isEmpty()) {
+                gone.add(build);
+            } else {
+                ways.add(
+                        build,
+                        new SharedFiles(catalog.orElseThrow())
+                                .afterMove(row.get(), c.after().orElseThrow()));
+            }
         }
-        if (!good.isEmpty()) {
-            found.pass(Code.WAY_BACK, "You can go back to " + Plurals.some(good) + ".");
-        }
+        ways.writeTo(found);
         if (!gone.isEmpty()) {
             found.warn(
                     Risk.NO_WAY_BACK,

@@ -10,6 +10,7 @@ import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.Risk;
+import dev.reseat.reload.SharedFiles;
 import dev.reseat.reload.Step;
 import dev.reseat.reload.Successors;
 import dev.reseat.reload.WayBack;
@@ -41,6 +42,7 @@ record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, Findi
     void add() {
         what();
         wayBack();
+        snapshot().catalog().known().ifPresent(c -> WayBackChecks.unreadFiles(c, plan, found));
     }
 
     private void what() {
@@ -297,11 +299,10 @@ record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, Findi
     private void wayBack() {
         Set<Right> missing = settings();
         Optional<Catalog> catalog = snapshot().catalog().known();
-        TreeSet<String> good = new TreeSet<>();
+        WayBackChecks ways = new WayBackChecks();
         TreeSet<String> gone = new TreeSet<>();
         TreeSet<String> unversioned = new TreeSet<>();
         TreeSet<String> needed = new TreeSet<>();
-        TreeSet<String> overwritten = new TreeSet<>();
         Set<String> failed =
                 assessment.failures().standing().stream()
                         .filter(f -> plan.choice().changesVersions())
@@ -326,11 +327,18 @@ record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, Findi
                         .isEmpty()) {
                     boolean getsVersion = before.version().isEmpty() && !to.version().isEmpty();
                     (getsVersion ? unversioned : gone).add(build);
-                } else if (WayBack.sharesFile(
-                        catalog.orElseThrow(), m.path(), m.plugin(), before, to)) {
-                    overwritten.add(build);
-                } else if (snapshot().rights().known().isPresent() && !lacks(undoing(m))) {
-                    good.add(build);
+                    continue;
+                }
+                SharedFiles.State file =
+                        catalog.orElseThrow()
+                                .row(m.path().type(), m.plugin(), before.version())
+                                .map(old ->
+                                        new SharedFiles(catalog.orElseThrow())
+                                                .afterMove(old, to.version()))
+                                .orElse(SharedFiles.State.UNREAD);
+                if (file == SharedFiles.State.SHARED
+                        || (snapshot().rights().known().isPresent() && !lacks(undoing(m)))) {
+                    ways.add(build, file);
                 } else if (!missing.contains(undoing(m))) {
                     needed.add(undoing(m).toString());
                 }
@@ -342,11 +350,8 @@ record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, Findi
                     "To go back to the present version, your token needs %s."
                             .formatted(Plurals.some(needed)));
         }
-        if (!good.isEmpty()) {
-            found.pass(Code.WAY_BACK, "You can go back to " + Plurals.some(good) + ".");
-        }
+        ways.writeTo(found);
         noWayBack(gone, "the catalog no longer has the binary that runs now");
-        noWayBack(overwritten, "the other version uses the same file");
         noWayBack(unversioned, "a mount can’t be set back to no version");
     }
 

@@ -63,7 +63,7 @@ class PlanPicturesTest {
                                             w.choose(SampleWindow.THREE).arrange();
                                             w.press("#reload-details");
                                         },
-                                        "You can go back to corp-sso v0.9.1.",
+                                        "Going back to corp-sso v0.9.1",
                                         "REQUESTS")))
                 .flatMap(tests -> tests);
     }
