@@ -62,7 +62,7 @@ final class ChecksAfterFailover {
                 outdated.getFirst().level(),
                 Check.Code.NEEDS_FILE,
                 nodes,
-                "%s %s %s too, or its mounts go down when the active node changes again. Reseat can’t check that."
+                "%s %s %s too, or the mounts go down when the active node changes again. Reseat can’t check that."
                         .formatted(
                                 Plurals.some(nodes),
                                 nodes.size() == 1 ? "needs" : "need",

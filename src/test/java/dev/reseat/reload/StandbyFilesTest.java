@@ -46,7 +46,7 @@ class StandbyFilesTest {
         assertEquals(
                 "bao-1, bao-2 need docs v2.0.0 too (docs_v2, sha256 "
                         + sha.substring(0, 8)
-                        + "…), or its mounts go down when the active node changes. Reseat can’t check that.",
+                        + "…), or the mounts go down when the active node changes. Reseat can’t check that.",
                 check.text());
         assertTrue(
                 check.command().contains("for host in SSH_HOST_OF_bao-1 SSH_HOST_OF_bao-2; do"),

@@ -154,8 +154,8 @@ final class Checks {
                     Risk.UNSEEN,
                     Code.TOKEN_USES_LIMITED,
                     "Your token has "
-                            + facts.get().usesLeft()
-                            + " uses left and every read takes one, so Reseat may not see how the reload ends.");
+                            + Plurals.of(facts.get().usesLeft(), "use")
+                            + " left and every read takes one, so Reseat may not see how the reload ends.");
         }
     }
 

@@ -110,7 +110,7 @@ final class StandbyFiles {
     void forNewPrograms(ReloadPlan plan) {
         for (Plugin p : newPrograms(plan)) {
             String text =
-                    "%s %s %s too (%s), or its mounts go down when the active node changes. Reseat can’t check that."
+                    "%s %s %s too (%s), or the mounts go down when the active node changes. Reseat can’t check that."
                             .formatted(
                                     Plurals.some(named()),
                                     named().size() == 1 ? "needs" : "need",

@@ -75,7 +75,7 @@ record UnseenChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) 
             Set<String> reasons = new LinkedHashSet<>(unseen.values());
             add(
                     names,
-                    "Reseat can’t check %s (%s%s). If the reload fails there, it may not notice and go on."
+                    "Reseat can’t check %s (%s%s). If the reload fails there, Reseat may miss that and continue."
                             .formatted(
                                     Plurals.some(unnamed && !planned.isEmpty() ? planned : names),
                                     reasons.iterator().next(),

@@ -74,7 +74,7 @@ class ReloadPicturesTest {
                                 SampleWindow.staging(
                                         SampleCluster.reachable().withTraits(Example.BAO_2_4)),
                         w -> w.choose(THREE),
-                        "or its mounts go down when the active node changes"),
+                        "or the mounts go down when the active node changes"),
                 picture("plan-builtins", w -> w.choose(builtins), "2 left out"),
                 picture(
                         "plan-stops",

@@ -90,7 +90,7 @@ class SilencePicturesTest {
                         unseen::window,
                         unseen::review,
                         "Continue without checking bao-2",
-                        "it may not notice and go on"),
+                        "Reseat may miss that and continue"),
                 small(
                         "silence-confirm-unseen",
                         unseen::window,
