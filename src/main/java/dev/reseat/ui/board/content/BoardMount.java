@@ -135,11 +135,12 @@ public record BoardMount(
         return MountTrouble.of(assessed);
     }
 
-    /// Returns true if a reload would help it, it is down or has answered nowhere, its next start will fail, or it can't save.
+    /// Returns true if a reload would help it, it is down, has failed or has answered nowhere, its next start will fail, or it can't save.
     /// F8 stops at such mounts.
     public boolean problem() {
         return assessed.needsReload()
                 || assessed.down()
+                || assessed.failed()
                 || (assessed.state() instanceof MountState.Unanswered silent && silent.everywhere())
                 || assessed.state() instanceof MountState.NoCatalogRow
                 || assessed.state() instanceof MountState.CannotSave;

@@ -17,7 +17,7 @@ import java.util.List;
 /// @param seen its state, with a reason if there is trouble
 /// @param detail the last line of the card
 /// @param runsPlugins true if it runs the mounts; on some servers only the active node does
-/// @param problem true if it is sealed or doesn't answer. F8 stops at such nodes
+/// @param problem true if it is sealed, doesn't answer or its heartbeat is late. F8 stops at such nodes
 public record NodeCard(
         NodeAddress address,
         String name,
@@ -28,27 +28,26 @@ public record NodeCard(
         boolean problem) {
     public static List<NodeCard> of(Assessment assessment, Instant now) {
         return assessment.snapshot().nodes().known().orElse(List.of()).stream()
-                .map(n ->
-                        of(
-                                n,
-                                NodeBadge.of(n, assessment),
-                                now,
-                                (n.active() || assessment.snapshot().traits().othersRunPlugins())
-                                        && !n.seal().closed()))
+                .map(n -> of(n, assessment, now))
                 .toList();
     }
 
     public static boolean anyProblem(Assessment assessment) {
         return assessment.snapshot().nodes().known().orElse(List.of()).stream()
-                .anyMatch(NodeCard::hasProblem);
+                .anyMatch(n -> hasProblem(n, assessment));
     }
 
-    private static boolean hasProblem(Node node) {
-        return node.seal().closed()
-                || (node.troubled().isPresent() && !node.unrouted() && !node.withheld());
+    private static boolean hasProblem(Node node, Assessment assessment) {
+        Instant readAt = assessment.snapshot().nodes().whenRead().orElse(Instant.EPOCH);
+        return NodeBadge.of(node, readAt).bad();
     }
 
-    private static NodeCard of(Node node, BadgeText seen, Instant now, boolean runsPlugins) {
+    private static NodeCard of(Node node, Assessment assessment, Instant now) {
+        BadgeText seen = NodeBadge.of(node, assessment);
+        boolean runsPlugins =
+                (node.active() || assessment.snapshot().traits().othersRunPlugins())
+                        && !node.seal().closed();
+        boolean problem = hasProblem(node, assessment);
         Instant echo = node.lastEcho();
         if (node.unrouted() && !seen.bad()) {
             return new NodeCard(
@@ -58,7 +57,7 @@ public record NodeCard(
                     seen,
                     seen.word(),
                     runsPlugins,
-                    hasProblem(node));
+                    problem);
         }
         if (node.troubled().isPresent() && echo != null) {
             return new NodeCard(
@@ -68,7 +67,7 @@ public record NodeCard(
                     seen,
                     Messages.text("board.echo", Durations.text(echo, now)),
                     runsPlugins,
-                    hasProblem(node));
+                    problem);
         }
         String role =
                 node.seal() == SealStatus.UNKNOWN
@@ -80,6 +79,6 @@ public record NodeCard(
                         ? seen.word()
                         : Messages.text("board.pair", seen.word(), node.version());
         return new NodeCard(
-                node.apiAddress(), node.name(), role, seen, detail, runsPlugins, hasProblem(node));
+                node.apiAddress(), node.name(), role, seen, detail, runsPlugins, problem);
     }
 }

@@ -73,7 +73,7 @@ public record BoardCanvas(
         g.setLineDashes();
     }
 
-    /// Draws the keyboard focus: a ring with a bar at its left.
+    /// Draws the keyboard focus as a ring.
     public void ring(double x, double y, double w, double h) {
         // Blue means selected, so the focus has the color of the text.
         g.setStroke(ink.apply(BoardColor.TEXT));

@@ -17,7 +17,10 @@ import dev.reseat.ui.board.content.PluginName;
 import dev.reseat.ui.board.content.Range;
 import dev.reseat.ui.state.DetailsHistory;
 import dev.reseat.ui.state.DetailsTarget;
+import dev.reseat.vault.ClusterSnapshot;
 import dev.reseat.vault.MountPath;
+import dev.reseat.vault.Node;
+import dev.reseat.vault.Part;
 import dev.reseat.vault.PluginType;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -227,5 +230,29 @@ class BoardStateTest {
         assertEquals("bao-4", Boards.focus(board));
         keys.nextProblem(-1);
         assertEquals(stops.get(stops.size() - 3), Boards.focus(board));
+    }
+
+    @Test
+    void nextProblemStopsAtANodeWithoutARouteOnceItsHeartbeatHasStopped() {
+        ClusterSnapshot full = SampleCluster.full();
+        List<Node> nodes =
+                full.nodes().known().orElseThrow().stream()
+                        .map(n ->
+                                n.active()
+                                        ? n
+                                        : n.failed(SampleCluster.GONE)
+                                                .routed(n.asked(), Node.Way.NONE))
+                        .toList();
+        BoardState board =
+                Boards.of(
+                        full.withNodes(new Part.Known<>(nodes, SampleCluster.READ)),
+                        new DetailsHistory());
+        BoardKeyboard keys = new BoardKeyboard(board);
+        Set<String> stops = new LinkedHashSet<>();
+        for (int i = 0; i < 30; i++) {
+            keys.nextProblem(1);
+            stops.add(Boards.focus(board));
+        }
+        assertEquals(List.of("bao-4"), stops.stream().filter(s -> s.startsWith("bao-")).toList());
     }
 }
