@@ -3,21 +3,19 @@ package dev.reseat.ui.reload.leave;
 import dev.reseat.reload.StepState;
 import dev.reseat.ui.reload.ReloadModel;
 import dev.reseat.ui.reload.ReloadState;
-import java.util.Optional;
-import javafx.beans.property.ReadOnlyObjectProperty;
-import javafx.beans.property.ReadOnlyObjectWrapper;
+import javafx.beans.property.ReadOnlyLongProperty;
+import javafx.beans.property.ReadOnlyLongWrapper;
 
 /// Asks what becomes of the rest of a run when the user disconnects or closes its window. The request that is out ends in any
 /// case.
 public final class LeaveModel {
     private final ReloadModel reload;
-    private final ReadOnlyObjectWrapper<Optional<Question>> question =
-            new ReadOnlyObjectWrapper<>(Optional.empty());
-    private Optional<Runnable> onceStarted = Optional.empty();
 
-    /// @param leave disconnects or closes the window
-    /// @param rest number of requests that haven't been sent yet
-    record Question(Runnable leave, long rest) {}
+    /// Number of unsent requests that the open question is about; 0 while there is no question.
+    private final ReadOnlyLongWrapper asked = new ReadOnlyLongWrapper();
+
+    private Runnable leave = () -> {};
+    private boolean onceStarted;
 
     public LeaveModel(ReloadModel reload) {
         this.reload = reload;
@@ -25,16 +23,13 @@ public final class LeaveModel {
     }
 
     private void follow(ReloadState now) {
-        question.get()
-                .ifPresent(q ->
-                        question.set(
-                                rest(now) == 0
-                                        ? Optional.empty()
-                                        : Optional.of(new Question(q.leave(), rest(now)))));
-        if (!(now instanceof ReloadState.Starting)) {
+        asked.set(asked.get() == 0 ? 0 : rest(now));
+        if (onceStarted && !(now instanceof ReloadState.Starting)) {
+            onceStarted = false;
             // one that couldn't start says why in its window
-            onceStarted.filter(_ -> now.underWay()).ifPresent(Runnable::run);
-            onceStarted = Optional.empty();
+            if (now.underWay()) {
+                leave.run();
+            }
         }
     }
 
@@ -51,41 +46,39 @@ public final class LeaveModel {
 
     /// Returns true if nothing more would be sent, so that the user can leave at once. Otherwise asks, and leaves after the answer.
     public boolean mayLeave(Runnable leave) {
-        long rest = rest(reload.stateProperty().get());
-        question.set(rest == 0 ? Optional.empty() : Optional.of(new Question(leave, rest)));
-        return rest == 0;
+        this.leave = leave;
+        asked.set(rest(reload.stateProperty().get()));
+        return asked.get() == 0;
     }
 
     void stay() {
-        question.set(Optional.empty());
+        asked.set(0);
     }
 
     /// Leaves, and sends the rest in the background.
     public void finish() {
         reload.finishInBackground();
-        leave(question.get());
+        leave(asked.get() > 0);
     }
 
     /// Leaves, and sends nothing more.
     public void stop() {
-        Optional<Question> asked = question.get();
+        boolean agreed = asked.get() > 0;
         // A run that is still being checked needn't begin at all.
         reload.cancel();
         reload.stopAfterThisStep();
-        leave(asked);
+        leave(agreed);
     }
 
-    private void leave(Optional<Question> asked) {
-        Optional<Runnable> agreed = asked.map(Question::leave);
-        question.set(Optional.empty());
-        if (reload.stateProperty().get() instanceof ReloadState.Starting) {
-            onceStarted = agreed;
-        } else {
-            agreed.ifPresent(Runnable::run);
+    private void leave(boolean agreed) {
+        asked.set(0);
+        onceStarted = agreed && reload.stateProperty().get() instanceof ReloadState.Starting;
+        if (agreed && !onceStarted) {
+            leave.run();
         }
     }
 
-    ReadOnlyObjectProperty<Optional<Question>> questionProperty() {
-        return question.getReadOnlyProperty();
+    ReadOnlyLongProperty askedProperty() {
+        return asked.getReadOnlyProperty();
     }
 }

@@ -3,7 +3,6 @@ package dev.reseat.ui.reload.leave;
 import dev.reseat.ui.kit.Overlay;
 import dev.reseat.ui.kit.PanelWidgets;
 import dev.reseat.ui.text.Messages;
-import java.util.Optional;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -30,16 +29,16 @@ public final class LeaveView extends Overlay {
                         PanelWidgets.muted(Messages.text("leave.finish.words")),
                         PanelWidgets.row(
                                 "reload-buttons", stop, PanelWidgets.space(), stay, finish)));
-        model.questionProperty().subscribe(this::show);
+        model.askedProperty().subscribe(this::show);
     }
 
-    private void show(Optional<LeaveModel.Question> question) {
-        question.ifPresentOrElse(
-                q -> {
-                    rest.setText(Messages.text("leave.rest", q.rest()));
-                    open();
-                },
-                this::close);
+    private void show(Number requests) {
+        if (requests.longValue() == 0) {
+            close();
+        } else {
+            rest.setText(Messages.text("leave.rest", requests));
+            open();
+        }
     }
 
     @Override

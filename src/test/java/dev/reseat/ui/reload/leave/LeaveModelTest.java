@@ -11,7 +11,6 @@ import dev.reseat.vault.MountPath;
 import dev.reseat.vault.signin.Environment;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /// Leaving a run of two requests.
@@ -54,7 +53,7 @@ class LeaveModelTest {
         desk.runs.sent(0);
         leave.mayLeave(this::leave);
         desk.runs.done(0).sent(1);
-        assertEquals(Optional.empty(), leave.questionProperty().get());
+        assertEquals(0, leave.askedProperty().get());
     }
 
     @Test
