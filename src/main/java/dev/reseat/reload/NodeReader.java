@@ -186,15 +186,20 @@ final class NodeReader {
         if (silent != null || !patience.lasts()) {
             return false;
         }
+        // The reload of a plugin that hangs is slow, which lengthens the limit. One such wait is
+        // enough.
+        boolean hung =
+                recorder.run().cells().at(mount, node).probe() instanceof Probe.Down d
+                        && d.silent()
+                        && recorder.run().cells().at(mount, node).state() instanceof CellState.Down;
+        Duration limit = hung ? Cluster.PROBE_LIMIT : recorder.run().probeLimit();
         Duration start = clock.elapsed();
         Probe probe =
                 patience.spend(
                         new RateLimit(clock)
                                 .probe(() ->
                                         cluster.probe(
-                                                planned.asked(),
-                                                planned(mount).path(),
-                                                recorder.run().probeLimit())));
+                                                planned.asked(), planned(mount).path(), limit)));
         long took = clock.elapsed().minus(start).toMillis();
         if (probe instanceof Probe.Serves) {
             answers.add(took);

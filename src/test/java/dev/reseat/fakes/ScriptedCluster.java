@@ -33,6 +33,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
@@ -59,6 +60,7 @@ public final class ScriptedCluster extends PartialCluster {
         Part<PluginProgram> of(String node, String version);
     }
 
+    private final List<Duration> limits = new CopyOnWriteArrayList<>();
     private final ReloadPlan plan;
     private final FakeClock clock;
     private final List<String> calls = new ArrayList<>();
@@ -120,6 +122,11 @@ public final class ScriptedCluster extends PartialCluster {
         return raft.apply(name(node));
     }
 
+    /// Returns the time limits of the probes that had their own, in order.
+    public List<Duration> limits() {
+        return List.copyOf(limits);
+    }
+
     /// Lets each probe after the first reload wait for a start that takes this long.
     public ScriptedCluster startsTake(Duration time) {
         start = time;
@@ -128,6 +135,7 @@ public final class ScriptedCluster extends PartialCluster {
 
     @Override
     public Probe probe(NodeAddress node, MountPath mount, Duration limit) {
+        limits.add(limit);
         return sends().isEmpty() || start.compareTo(limit) <= 0
                 ? probe(node, mount)
                 : new Probe.Down(0, "no answer within " + limit.toSeconds() + " s");

@@ -10,14 +10,37 @@ import dev.reseat.fakes.ScriptedCluster;
 import dev.reseat.vault.Mount;
 import dev.reseat.vault.MountReading;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// A probe waits for a start as long as the reload has shown that one takes.
 class SlowStartTest {
     private final SimulatedRun stage = new SimulatedRun();
+
+    @Test
+    void butOnlyOnceForAMountThatHangs() throws Exception {
+        List<Mount> mounts = List.of(Example.mount("a/", "docs", OLD));
+        ReloadPlan plan =
+                Plans.ofMounts(
+                        Example.snapshot(VAULT_1_20, mounts, Plans.ROWS),
+                        ReloadScope.LOCAL,
+                        Pace.TOGETHER,
+                        mounts);
+        ScriptedCluster cluster =
+                stage.cluster(plan)
+                        .reads((_, _, _) -> new MountReading.Own(OLD, OLD.version(), ""))
+                        .whenReloadArrives(() -> stage.clock.pass(Duration.ofSeconds(38)))
+                        .startsTake(Duration.ofDays(1));
+
+        ReloadRun run = stage.run(cluster, plan);
+
+        assertEquals(1, run.cells().counts().down());
+        assertEquals(1, Collections.frequency(cluster.limits(), Duration.ofSeconds(45)));
+    }
 
     @ParameterizedTest
     @CsvSource({
