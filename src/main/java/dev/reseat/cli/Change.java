@@ -43,6 +43,7 @@ final class Change {
 
     private final Invocation call;
     private final Output out;
+    private final ClusterOptions where;
     private final ApprovalOptions options;
     private final Session session;
 
@@ -56,9 +57,11 @@ final class Change {
         void run() throws Failure;
     }
 
-    private Change(Invocation call, ApprovalOptions options, Session session) {
+    private Change(
+            Invocation call, ClusterOptions where, ApprovalOptions options, Session session) {
         this.call = call;
         this.out = call.output();
+        this.where = where;
         this.options = options;
         this.session = session;
         this.now = call.read(session);
@@ -71,7 +74,7 @@ final class Change {
         Session session = call.connect(where, !options.dryRun);
         // Overrides the window's switch, which the user of a command doesn't see.
         session.connection().cluster().allowLogs(options.logs || call.practice().isPresent());
-        return new Change(call, options, session);
+        return new Change(call, where, options, session);
     }
 
     Assessment now() {
@@ -121,7 +124,10 @@ final class Change {
     List<ReloadChoice> following(String id, NextStep.Kind kind, Pace pace) throws Failure {
         ReloadRun run = call.find(id).run();
         ReloadPlan.Origin origin = run.plan().origin();
-        if (!session.connection().reaches(run.plan())) {
+        // The run's own node may have died. A variable that was left set could lead to a restored
+        // copy.
+        boolean otherNode = where.address != null && connection().hasClusterOf(run.plan());
+        if (!connection().reaches(run.plan()) && !otherNode) {
             String why =
                     "This run was on %s at %s, in the namespace %s. Connect as it did."
                             .formatted(
@@ -366,13 +372,15 @@ final class Change {
         List<ReloadEvent> all = new ArrayList<>(events);
         out.document().remove(List.of("accept", "confirm"));
         out.document().putArray("next");
-        if (run.verdict().isPresent() && (!done || !session.series(run).earlier().isEmpty())) {
+        boolean open = !done || !run.outside().halfStarted().isEmpty();
+        if (run.verdict().isPresent() && (open || !session.series(run).earlier().isEmpty())) {
             Aftermath after = Aftermath.of(session, run, true);
             all.addAll(after.check());
             after.run()
                     .checkedAgain()
                     .ifPresent(check -> out.say(EventWords.checkedAgain(check, run.plan())));
-            new NextCommands(call, options, rehearse, askedPace, after, after.next(session))
+            NextCommands.of(call, where, options, session, after)
+                    .asking(rehearse, askedPace)
                     .print(done);
         }
         boolean saved = Report.deliver(call, new Journal.Stored(run.plan(), all), options.report);

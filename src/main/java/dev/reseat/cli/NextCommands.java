@@ -16,10 +16,12 @@ import dev.reseat.session.NextSteps;
 import dev.reseat.session.OutsideAct;
 import dev.reseat.session.Recommendation;
 import dev.reseat.session.Scope;
+import dev.reseat.session.Session;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -30,14 +32,48 @@ record NextCommands(
         boolean rehearse,
         Optional<Pace> pace,
         Aftermath after,
-        NextSteps steps) {
+        NextSteps steps,
+        Optional<Detour> detour) {
 
     private record Next(
             String kind,
             String purpose,
             ShellCommand command,
             boolean recommended,
-            List<OutsideAct> before) {}
+            List<OutsideAct> before) {
+        Next through(Detour detour) {
+            detour.apply(command);
+            return new Next(
+                    kind,
+                    purpose,
+                    command,
+                    recommended,
+                    Stream.concat(detour.act().stream(), before.stream()).toList());
+        }
+    }
+
+    /// Plans the steps. They keep the pace and the rehearsal of the move that they finish. Blocks.
+    static NextCommands of(
+            Invocation call,
+            ClusterOptions where,
+            ApprovalOptions approval,
+            Session session,
+            Aftermath after) {
+        return new NextCommands(
+                call,
+                approval,
+                after.series().rehearsed(),
+                after.series().pace().filter(p -> p != Choices.USUAL_PACE),
+                after,
+                after.next(session),
+                Detour.of(call, where, session.connection(), after.now().snapshot()));
+    }
+
+    /// Returns a copy with the options that the user has given to the last command.
+    NextCommands asking(boolean rehearsal, Optional<Pace> asked) {
+        return new NextCommands(
+                call, approval, rehearse || rehearsal, asked.or(() -> pace), after, steps, detour);
+    }
 
     /// Names the version that a way back returns to, as `back --to` takes it.
     static String version(ReloadChoice back) {
@@ -61,6 +97,7 @@ record NextCommands(
                             true,
                             steps.beforeCheck()));
         }
+        detour.ifPresent(way -> all.replaceAll(next -> next.through(way)));
         Output out = call.output();
         ArrayNode listed = out.document().putArray("next");
         out.say("");
@@ -85,9 +122,29 @@ record NextCommands(
                         .put("command", act.command().isEmpty() ? null : act.command());
             }
         }
+        printRest(out);
         if (call.practice().isPresent()) {
             out.say("This practice cluster ends now. To take these steps, practice in the window.");
         }
+    }
+
+    /// Names the command for the rest of a move whose token has ended. Nothing could plan it, so it lacks `--yes`.
+    private void printRest(Output out) {
+        if (steps.beforeCheck().stream().anyMatch(a -> a.kind() == OutsideAct.Kind.SIGN_IN)
+                && after.possible().stream().anyMatch(s -> s.kind() == Kind.CONTINUE)) {
+            ShellCommand rest =
+                    call.aimed(
+                            call.command(
+                                    "reload", "--continue", RunText.id(after.run().plan().id())));
+            detour.ifPresent(way -> way.apply(rest));
+            out.say("If all is well then, this plans the rest:");
+            out.say("  " + paced(rest).text());
+        }
+    }
+
+    private ShellCommand paced(ShellCommand command) {
+        return command.flag("--rehearse", rehearse)
+                .option("--pace", pace.map(Words::of).orElse(null));
     }
 
     /// Leaves out the advice that stands below the server's message already.
@@ -130,7 +187,7 @@ record NextCommands(
             nodes(step, form).forEach(n -> command.option("--node", n.name()));
         }
         if (form == Kind.RETRY || form == Kind.CONTINUE) {
-            command.flag("--rehearse", rehearse).option("--pace", pace.map(Words::of).orElse(null));
+            paced(command);
         }
         approval.repeatIn(command);
         String purpose =

@@ -3,6 +3,7 @@ package dev.reseat.cli;
 import dev.reseat.vault.Namespace;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -29,6 +30,15 @@ final class ShellCommand {
             words.addAll(text.startsWith("-") ? List.of(name + "=" + text) : List.of(name, text));
         }
         return this;
+    }
+
+    /// Gives an option another value. Returns false if it doesn't have the old one.
+    boolean replace(String name, String old, String value) {
+        int at = Collections.indexOfSubList(words, List.of(name, old));
+        if (at >= 0) {
+            words.set(at + 1, value);
+        }
+        return at >= 0;
     }
 
     ShellCommand namespace(Namespace namespace) {

@@ -130,6 +130,9 @@ final class StoredJson {
         @JsonInclude(JsonInclude.Include.NON_EMPTY)
         List<String> silent();
 
+        @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        List<ReloadEvent.DownMount> halfStarted();
+
         @JsonInclude(value = JsonInclude.Include.CUSTOM, valueFilter = SaysNothing.class)
         Verdict.Detail detail();
 
@@ -339,7 +342,10 @@ final class StoredJson {
     private static void complete(ObjectNode event) {
         switch (event.path(JsonTypeNames.FIELD).asString("")) {
             case JsonTypeNames.TAKEN_OVER -> event.putIfAbsent("asked", event.nullNode());
-            case JsonTypeNames.SURVEYED -> event.putIfAbsent("silent", event.arrayNode());
+            case JsonTypeNames.SURVEYED -> {
+                event.putIfAbsent("silent", event.arrayNode());
+                event.putIfAbsent("halfStarted", event.arrayNode());
+            }
             case JsonTypeNames.CHECKED_AGAIN -> event.putIfAbsent("impaired", event.arrayNode());
             case JsonTypeNames.NOT_READ -> {
                 String found = OldWords.trouble(event.path("why").asString("")).name();

@@ -44,8 +44,8 @@ final class DamageSurvey {
     /// The places at which a probe of a survey has told something. Silence there is a bad sign from then on.
     private final Set<DownMount.Key> answered = ConcurrentHashMap.newKeySet();
 
-    /// Clauses about mounts that answer although their start failed. Only one probe shows that.
-    private final Set<String> halfStarted = ConcurrentHashMap.newKeySet();
+    /// Mounts that answer although their start failed. Only one probe shows that.
+    private final Map<DownMount.Key, DownMount> halfStarted = new ConcurrentHashMap<>();
 
     DamageSurvey(Cluster cluster, Recorder recorder, RunClock clock, Executor threads) {
         this.cluster = cluster;
@@ -192,9 +192,10 @@ final class DamageSurvey {
             });
         }
         recorder.perform(threads, tasks);
-        found.untold().addAll(halfStarted);
+        List<DownMount> half = halfStarted.values().stream().sorted(DownMount.BY_NODE).toList();
+        half.forEach(d -> found.untold().add(halfStarted(d)));
         if (found.looked().get() > 0 || !found.untold().isEmpty() || !found.silent().isEmpty()) {
-            recorder.record(found::event);
+            recorder.record((number, at) -> found.event(number, at, half));
         }
     }
 
@@ -207,14 +208,15 @@ final class DamageSurvey {
             Set<String> silent,
             AtomicInteger looked,
             Duration until) {
-        ReloadEvent event(long number, Instant at) {
+        ReloadEvent event(long number, Instant at, List<DownMount> halfStarted) {
             return new ReloadEvent.Surveyed(
                     number,
                     at,
                     looked.get(),
                     down.values().stream().sorted(DownMount.BY_NODE).toList(),
                     untold.stream().distinct().sorted().toList(),
-                    silent.stream().sorted().toList());
+                    silent.stream().sorted().toList(),
+                    halfStarted);
         }
     }
 
@@ -309,7 +311,7 @@ final class DamageSurvey {
         if (probe instanceof Probe.Down d) {
             // A plugin whose initialization failed refuses one request and serves the next.
             if (!d.noBackend() && !d.silent() && ask.get() instanceof Probe.Serves) {
-                halfStarted.add(halfStarted(mount, node.name(), d.words()));
+                halfStarted.put(key, new DownMount(mount, node.name(), d.words()));
             } else {
                 found.down().put(key, new DownMount(mount, node.name(), d.words()));
             }
@@ -327,8 +329,8 @@ final class DamageSurvey {
                                 .isPresent());
     }
 
-    private String halfStarted(MountLocation mount, String node, String words) {
-        String here = mount.seenFrom(recorder.run().plan().origin().namespace());
-        return "%s on %s answers, but its start failed: %s".formatted(here, node, words);
+    private String halfStarted(DownMount d) {
+        String here = d.mount().seenFrom(recorder.run().plan().origin().namespace());
+        return "%s on %s answers, but its start failed: %s".formatted(here, d.node(), d.words());
     }
 }

@@ -241,6 +241,7 @@ public record NextStep(
                             null));
         }
         addNewest(steps, Kind.RETRY, series, r -> stillFailed(series, r, now), now);
+        now.ifPresent(a -> healHalfStarted(steps, series, a));
         now.ifPresent(a -> goBack(steps, series, a));
         addNewest(steps, Kind.CONTINUE, series, series::stillPending, now);
         List<PlannedMount> moved = steps.isEmpty() ? List.of() : WayBack.moved(series);
@@ -370,6 +371,29 @@ public record NextStep(
                                     now.failuresOf(run.plan().locate(m)).stream()
                                             .anyMatch(f -> f.node().alone() && f.node().is(node)))
                             .map(PlannedMount::path)
+                            .toList());
+        }
+    }
+
+    /// Reloads neighbors whose start failed. Waits for other repairs, because these restart the same process.
+    private static void healHalfStarted(List<NextStep> steps, RunSeries series, Assessment now) {
+        if (!steps.isEmpty()) {
+            return;
+        }
+        ReloadPlan plan = series.last().plan();
+        List<ReloadEvent.DownMount> open = series.halfStarted();
+        boolean standbysRun = plan.traits().othersRunPlugins();
+        for (Node node : now.snapshot().nodes().known().orElse(List.of())) {
+            heal(
+                    steps,
+                    PlannedNode.of(node),
+                    open.stream()
+                            // Another active node has started them anew.
+                            .filter(d ->
+                                    d.node().equals(node.name()) && (standbysRun || node.active()))
+                            .filter(d -> d.mount().namespace().equals(plan.origin().namespace()))
+                            .map(d -> d.mount().path())
+                            .filter(path -> now.mount(path).isPresent())
                             .toList());
         }
     }

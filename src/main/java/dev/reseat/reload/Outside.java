@@ -24,6 +24,11 @@ public record Outside(@Nullable Surveyed before, @Nullable Surveyed now, boolean
         return now.down().stream().filter(d -> !wasDown(d.mount(), d.node())).toList();
     }
 
+    /// Mounts that respond, although their start has failed.
+    public List<DownMount> halfStarted() {
+        return now == null ? List.of() : now.halfStarted();
+    }
+
     /// Names the nodes at which such a mount should have answered, and told nothing.
     List<String> silent() {
         return now == null ? List.of() : now.silent();

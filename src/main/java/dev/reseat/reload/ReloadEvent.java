@@ -91,21 +91,24 @@ public sealed interface ReloadEvent {
     /// @param down those that serve no requests
     /// @param untold a clause for each thing that could not be read
     /// @param silent names of the nodes at which a mount should have answered, and told nothing
+    /// @param halfStarted those that respond, although their start has failed; `untold` names them too
     record Surveyed(
             long number,
             Instant at,
             int looked,
             List<DownMount> down,
             List<String> untold,
-            List<String> silent)
+            List<String> silent,
+            List<DownMount> halfStarted)
             implements ReloadEvent {
         public Surveyed(
                 long number, Instant at, int looked, List<DownMount> down, List<String> untold) {
-            this(number, at, looked, down, untold, List.of());
+            this(number, at, looked, down, untold, List.of(), List.of());
         }
 
         public Surveyed {
             silent = List.copyOf(silent);
+            halfStarted = List.copyOf(halfStarted);
             down = List.copyOf(down);
             untold = List.copyOf(untold);
         }

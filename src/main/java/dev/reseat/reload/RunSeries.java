@@ -1,6 +1,7 @@
 package dev.reseat.reload;
 
 import dev.reseat.reload.ReloadEvent.CellRef;
+import dev.reseat.reload.ReloadEvent.DownMount;
 import dev.reseat.vault.Assessment;
 import dev.reseat.vault.ExternalMounts;
 import dev.reseat.vault.MountLocation;
@@ -10,8 +11,11 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -64,7 +68,9 @@ public record RunSeries(List<ReloadRun> runs) {
     private static Set<MountPath> concerned(ReloadRun run) {
         return Stream.concat(
                         run.plan().mounts().stream().map(PlannedMount::path),
-                        Damage.of(run).mounts().stream()
+                        Stream.concat(
+                                        Damage.of(run).mounts().stream(),
+                                        run.outside().halfStarted().stream().map(DownMount::mount))
                                 .filter(m -> m.namespace().equals(run.plan().origin().namespace()))
                                 .map(m -> m.path()))
                 .collect(Collectors.toCollection(HashSet::new));
@@ -82,6 +88,7 @@ public record RunSeries(List<ReloadRun> runs) {
 
     private boolean leftWork() {
         return earlier().stream().anyMatch(r -> !stillDown(r).isEmpty())
+                || !halfStarted().isEmpty()
                 || current().stream()
                         .anyMatch(r -> stillPending(r).stream().anyMatch(m -> !m.isEmpty()));
     }
@@ -107,6 +114,23 @@ public record RunSeries(List<ReloadRun> runs) {
     /// Returns true if the user has given up the move.
     public boolean wentBack() {
         return runs.stream().anyMatch(r -> WayBack.goesBack(r.plan().choice()));
+    }
+
+    /// Returns true if the user has rehearsed the move, or the way back once that is taken.
+    public boolean rehearsed() {
+        return current().stream()
+                .flatMap(r -> r.plan().checks().stream())
+                .anyMatch(c -> c.rehearsal() != null);
+    }
+
+    /// Returns the pace of the newest run that has left mounts to continue with. A reload by plugin has none.
+    public Optional<Pace> pace() {
+        return current().reversed().stream()
+                .filter(r -> stillPending(r).stream().anyMatch(m -> !m.isEmpty()))
+                .findFirst()
+                .map(r -> r.plan().choice())
+                .filter(c -> c.target() instanceof ReloadTarget.OfMounts)
+                .map(ReloadChoice::pace);
     }
 
     /// Returns the runs since the user last went back, with that one.
@@ -172,6 +196,22 @@ public record RunSeries(List<ReloadRun> runs) {
                 .toList();
     }
 
+    /// Returns the mounts that a run has restarted as neighbors, whose start failed, and that no request has named since.
+    public List<DownMount> halfStarted() {
+        Map<DownMount.Key, DownMount> open = new LinkedHashMap<>();
+        for (ReloadRun run : runs) {
+            run.outside().halfStarted().forEach(d -> open.put(d.key(), d));
+            if (!open.isEmpty()) {
+                Reach reloaded = Reach.reloaded(run);
+                open.values()
+                        .removeIf(d ->
+                                d.mount().namespace().equals(run.plan().origin().namespace())
+                                        && reloaded.has(d.mount().path(), d.node()));
+            }
+        }
+        return List.copyOf(open.values());
+    }
+
     /// Returns the mounts of other namespaces that the series has left down, and that a reload may cure.
     ///
     /// @param now tells which mounts of the earlier runs are still down
@@ -181,13 +221,15 @@ public record RunSeries(List<ReloadRun> runs) {
                         .filter(r -> !r.down().isEmpty())
                         .map(ExternalMounts.Row::mount)
                         .collect(Collectors.toSet());
-        return Stream.concat(
-                        Damage.of(last()).places().stream(),
-                        earlier().stream()
-                                .flatMap(r -> Damage.of(r).places().stream())
-                                .filter(p -> down.contains(p.mount())))
-                .filter(p -> !Probe.Down.tainted(p.words()))
-                .map(Damage.Place::mount)
+        Stream<MountLocation> damaged =
+                Stream.concat(
+                                Damage.of(last()).places().stream(),
+                                earlier().stream()
+                                        .flatMap(r -> Damage.of(r).places().stream())
+                                        .filter(p -> down.contains(p.mount())))
+                        .filter(p -> !Probe.Down.tainted(p.words()))
+                        .map(Damage.Place::mount);
+        return Stream.concat(damaged, halfStarted().stream().map(DownMount::mount))
                 .filter(m -> !m.namespace().equals(last().plan().origin().namespace()))
                 .distinct()
                 .toList();

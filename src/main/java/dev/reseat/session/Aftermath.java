@@ -5,6 +5,7 @@ import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.RunSeries;
 import dev.reseat.vault.Assessment;
+import dev.reseat.vault.Cluster;
 import java.util.List;
 
 /// An ended run and the cluster since, for a user who can't ask for another check.
@@ -23,7 +24,11 @@ public record Aftermath(RunSeries series, List<ReloadEvent> check, Assessment no
         for (ReloadEvent event : check) {
             run = run.after(event);
         }
-        session.connection().cluster().forgetKept();
+        Cluster cluster = session.connection().cluster();
+        cluster.forgetKept();
+        // Finds another node first if the connection's own has died, or the mounts would be asked
+        // for there.
+        cluster.readNodes();
         return new Aftermath(session.series(run), check, session.read());
     }
 

@@ -7,12 +7,14 @@ import dev.reseat.profile.SavedConnection;
 import dev.reseat.reload.Journal;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.vault.Cluster;
+import dev.reseat.vault.ClusterSnapshot;
 import dev.reseat.vault.Namespace;
 import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.ServerAddress;
 import dev.reseat.vault.Tunnel;
 import dev.reseat.vault.signin.Environment;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -176,6 +178,28 @@ public record Connection(
         return name.equals(saved.name())
                 && address.equals(new NodeAddress(saved.address()))
                 && (identity.place().isEmpty() || identity.place().equals(saved.route().place()));
+    }
+
+    /// Returns the node through which the cluster is read, while the one at its address is gone or sealed. Kubernetes needs none.
+    public Optional<NodeAddress> detour(ClusterSnapshot now) {
+        boolean serves =
+                now.nodes().known().orElse(List.of()).stream()
+                        .anyMatch(n ->
+                                n.asked().sameAs(address) && n.trouble() == null && !n.absent());
+        return Optional.of(cluster.entry())
+                .filter(entry -> !serves && !entry.sameAs(address) && kubernetes().isEmpty());
+    }
+
+    /// Returns true if a plan was made for this namespace of a cluster with this ID, maybe at another node. A restored copy has
+    /// the same ID, so that alone allows no change.
+    public boolean hasClusterOf(ReloadPlan plan) {
+        ReloadPlan.Origin then = plan.origin();
+        return identity.known()
+                && identity.id().equals(then.clusterId())
+                && cluster.namespace().equals(then.namespace())
+                && cluster.tunnel().isEmpty()
+                && then.kubernetes() == null
+                && then.bastion().isEmpty();
     }
 
     /// Returns true if a plan was made for this cluster and namespace.

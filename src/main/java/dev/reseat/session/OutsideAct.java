@@ -22,6 +22,10 @@ public record OutsideAct(
         CHECK_FILES,
         /// Makes nodes reachable, so that the user needn't accept them as unseen.
         REACH_NODES,
+        /// Points the user's shell or saved connection to a node that serves.
+        CHANGE_ADDRESS,
+        /// Gets a new token, because the server refuses the old one.
+        SIGN_IN,
         RESTART_SERVER,
         /// Reloads mounts of another namespace, which no plan of this one can name.
         RELOAD_ELSEWHERE,

@@ -8,6 +8,7 @@ import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.Plurals;
 import dev.reseat.reload.PodCommands;
+import dev.reseat.reload.ReloadEvent.DownMount;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.RunTrouble;
@@ -19,10 +20,12 @@ import dev.reseat.vault.MountLocation;
 import dev.reseat.vault.MountPath;
 import dev.reseat.vault.Namespace;
 import dev.reseat.vault.NextStart;
+import dev.reseat.vault.Part;
 import dev.reseat.vault.PluginBuild;
 import dev.reseat.vault.PluginErrorGuide;
 import dev.reseat.vault.PluginErrorGuide.Advice;
 import dev.reseat.vault.Probe;
+import dev.reseat.vault.VaultFailure;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -73,9 +76,24 @@ final class OutsideActs {
                 .map(e ->
                         new OutsideAct(
                                 Kind.RELOAD_ELSEWHERE,
-                                "Remove the cause, then reload what is down in the namespace %s: %s."
+                                "Remove the cause, then reload what has failed in the namespace %s: %s."
                                         .formatted(e.getKey().label(), Plurals.some(e.getValue()))))
                 .toList();
+    }
+
+    /// Names why no mount can be read since the run, such as a token that has ended. No step can be planned then.
+    Optional<OutsideAct> unread() {
+        return now.snapshot().secrets() instanceof Part.Unreadable<?>(VaultFailure why)
+                        && now.snapshot().auths().known().isEmpty()
+                ? Optional.of(
+                        new OutsideAct(
+                                why instanceof VaultFailure.TokenRefused
+                                        ? Kind.SIGN_IN
+                                        : Kind.REMOVE_OBSTACLE,
+                                "No step can be planned, because %s. %s"
+                                        .formatted(why.brief(), why.advice())
+                                        .strip()))
+                : Optional.empty();
     }
 
     Optional<OutsideAct> tainted() {
@@ -111,6 +129,25 @@ final class OutsideActs {
                                                         worst.words(), plan.traits().product())
                                                 .map(Advice::sentences)
                                                 .orElse(lookInLog(nodes))));
+    }
+
+    /// Names what has failed at the start of mounts that respond all the same.
+    OutsideAct beforeRestartOf(List<DownMount> halfStarted) {
+        return new OutsideAct(
+                Kind.REMOVE_CAUSE,
+                "Fix what made the start of %s fail on %s: %s"
+                        .formatted(
+                                Plurals.some(
+                                        halfStarted.stream()
+                                                .map(d -> d.mount().seenFrom(home))
+                                                .distinct()
+                                                .toList()),
+                                named(
+                                        halfStarted.stream()
+                                                .map(DownMount::node)
+                                                .distinct()
+                                                .toList()),
+                                halfStarted.getFirst().words()));
     }
 
     /// Names what has to change before a reload can help.

@@ -455,7 +455,7 @@ public final class Session {
     ///
     /// @return the events to append; none if the run was on another cluster
     public List<ReloadEvent> checkAgain(ReloadRun run) {
-        return connection.reaches(run.plan())
+        return connection.reaches(run.plan()) || connection.hasClusterOf(run.plan())
                 ? shared.runs().checkAgain(connection, run)
                 : List.of();
     }

@@ -4,12 +4,14 @@ import dev.reseat.reload.AttentionNeeded;
 import dev.reseat.reload.Check;
 import dev.reseat.reload.ConnectionResults;
 import dev.reseat.reload.Damage;
+import dev.reseat.reload.ExposedNeighbors;
 import dev.reseat.reload.FollowUp;
 import dev.reseat.reload.NextMove;
 import dev.reseat.reload.NextStep;
 import dev.reseat.reload.NextStep.Kind;
 import dev.reseat.reload.Plurals;
 import dev.reseat.reload.ReloadChoice;
+import dev.reseat.reload.ReloadEvent.DownMount;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.RunSeries;
@@ -17,11 +19,14 @@ import dev.reseat.reload.RunTrouble;
 import dev.reseat.reload.WayBack;
 import dev.reseat.session.NextSteps.Offer;
 import dev.reseat.vault.Assessment;
+import dev.reseat.vault.MountLocation;
+import dev.reseat.vault.Namespace;
 import dev.reseat.vault.PluginErrorGuide;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -34,8 +39,14 @@ final class StepTrials {
     private final Function<ReloadChoice, ReloadPlan> planner;
     private final ConnectionResults connections;
     private final OutsideActs acts;
+    private final ExposedNeighbors exposed;
     private final List<Offer> offers = new ArrayList<>();
     private final List<FollowUp> stopped = new ArrayList<>();
+
+    /// The steps that are offered but never recommended, because mounts that work may go down with them.
+    private final List<FollowUp> harmful = new ArrayList<>();
+
+    private final Set<OutsideAct> warnings = new LinkedHashSet<>();
 
     /// The acts that make up for stopped steps.
     private final Set<OutsideAct> instead = new LinkedHashSet<>();
@@ -48,6 +59,7 @@ final class StepTrials {
         this.now = now;
         this.planner = planner;
         this.connections = ConnectionResults.of(run);
+        this.exposed = ExposedNeighbors.of(series, now);
         this.acts = new OutsideActs(run, now);
     }
 
@@ -65,7 +77,10 @@ final class StepTrials {
                 .forEach(this::tryOut);
         acts.tainted().ifPresent(instead::add);
         Recommendation best =
-                Recommendation.of(series, offers.stream().map(Offer::step).toList(), stopped);
+                Recommendation.of(
+                        series,
+                        offers.stream().map(Offer::step).filter(s -> !harmful.contains(s)).toList(),
+                        Stream.concat(stopped.stream(), harmful.stream()).toList());
         List<OutsideAct> elsewhere = OutsideActs.elsewhere(series.downElsewhere(now));
         if (best instanceof Recommendation.Nothing && !elsewhere.isEmpty()) {
             best = new Recommendation.Check();
@@ -78,8 +93,12 @@ final class StepTrials {
                             : "It has failed again in the same way, so no reload helps until the cause is removed.");
         }
         if (checks) {
+            offers.stream()
+                    .filter(o -> harmful.contains(o.step()))
+                    .forEach(o -> instead.addAll(o.before()));
             instead.addAll(elsewhere);
         } else {
+            instead.addAll(warnings);
             instead.forEach(act -> notes.add(act.text()));
         }
         Recommendation first = best;
@@ -124,18 +143,38 @@ final class StepTrials {
                                                                     ? "all nodes"
                                                                     : Plurals.some(c.nodes()),
                                                             c.code())));
-            offers.add(
-                    new Offer(step, Stream.concat(before(step, plan).stream(), unseen).toList()));
+            List<OutsideAct> first = new ArrayList<>(before(step, plan));
+            unseen.forEach(first::add);
+            List<MountLocation> neighbors = exposed.restartedBy(plan);
+            if (!neighbors.isEmpty()) {
+                harmful.add(step);
+                first.add(spare(neighbors));
+                warnings.add(first.getLast());
+            }
+            offers.add(new Offer(step, first));
             return;
         }
         stopped.add(step);
-        if (step instanceof NextStep stuck
+        Optional<OutsideAct> unread = acts.unread();
+        if (unread.isPresent()) {
+            instead.add(unread.get());
+        } else if (step instanceof NextStep stuck
                 && stops.stream().anyMatch(c -> c.code() == Check.Code.NO_SUCCESSOR)) {
             instead.add(acts.restart(stuck.mounts()));
         } else if (step.kind() != Kind.CONTINUE || offers.stream().noneMatch(StepTrials::repairs)) {
             reasons.forEach(
                     why -> instead.add(new OutsideAct(OutsideAct.Kind.REMOVE_OBSTACLE, why)));
         }
+    }
+
+    private OutsideAct spare(List<MountLocation> neighbors) {
+        Namespace here = run.plan().origin().namespace();
+        return new OutsideAct(
+                OutsideAct.Kind.REMOVE_CAUSE,
+                "Remove the cause before you reload or go back. Both may restart %s, which could then fail too."
+                        .formatted(
+                                Plurals.some(
+                                        neighbors.stream().map(m -> m.seenFrom(here)).toList())));
     }
 
     /// Returns false if the server has said that the file doesn't hold the program which the series should start.
@@ -167,6 +206,16 @@ final class StepTrials {
                                             OutsideAct.Kind.CHECK_FILES, c.text(), c.command()))
                             .toList();
             case HEAL, RETRY -> {
+                List<DownMount> halfStarted =
+                        series.halfStarted().stream()
+                                .filter(d ->
+                                        plan.mounts().stream()
+                                                .map(plan::locate)
+                                                .anyMatch(d.mount()::equals))
+                                .toList();
+                if (!halfStarted.isEmpty() && Damage.of(run).none()) {
+                    yield List.of(acts.beforeRestartOf(halfStarted));
+                }
                 if (step instanceof NextStep reload
                         && NextStep.reopening(run).filter(reload::equals).isEmpty()) {
                     // A repair that has worked shows that the cause is gone, unless a mount is down

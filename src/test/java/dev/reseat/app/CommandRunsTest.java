@@ -125,14 +125,14 @@ class CommandRunsTest {
     void aFailedRunThatCannotBeReadIsStillADoubt() throws SQLException {
         CommandUser user = at(Flavour.OPENBAO_2_7_2, BadDay.ONE_NODE_FAILING);
         Result failed =
-                user.json("reload --due --yes --accept FAILS_ON_NODE --rehearse --pace careful")
+                user.json("reload --due --yes --accept FAILS_ON_NODE --rehearse --pace one-by-one")
                         .ends(3);
         assertFalse(failed.err().contains("--continue"), "bao-3 is known to lack the program");
         assertFalse(user.run("reload --due --yes").ends(3).out().contains("Nothing needs"));
         started.getLast().copyPrograms("bao-3");
-        List<String> repair = new ArrayList<>(failed.texts("/next/0/arguments"));
-        repair.addAll(List.of("--pace", "careful"));
-        user.run(repair).ends(0).says(" --pace careful --yes");
+        user.run(failed.texts("/next/0/arguments"))
+                .ends(0)
+                .says(" --rehearse --pace one-by-one --yes");
         try (var journal =
                         DriverManager.getConnection("jdbc:sqlite:" + folder.resolve("journal.db"));
                 var sql = journal.createStatement()) {

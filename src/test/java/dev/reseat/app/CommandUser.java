@@ -11,6 +11,7 @@ import dev.reseat.practice.Flavour;
 import dev.reseat.practice.PracticeCluster;
 import dev.reseat.profile.Directories;
 import dev.reseat.profile.Keychain;
+import dev.reseat.tunnel.Tunnels;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -36,6 +37,7 @@ public final class CommandUser {
     private final Path folder;
     private Optional<Deque<String>> answers = Optional.empty();
     private Consumer<String> reader = _ -> {};
+    private Optional<Tunnels> tunnels = Optional.empty();
     private Runnable signal = () -> {};
     private volatile Optional<Runnable> suspend = Optional.empty();
 
@@ -104,6 +106,12 @@ public final class CommandUser {
 
     CommandUser at(PracticeCluster practice) {
         return at(practice.activeAddress(), practice.token());
+    }
+
+    /// Gives the user another `kubectl` and `ssh`.
+    public CommandUser through(Tunnels programs) {
+        tunnels = Optional.of(programs);
+        return this;
     }
 
     /// Gives the user a terminal, and the answers to its questions.
@@ -200,6 +208,11 @@ public final class CommandUser {
         @Override
         public Optional<String> secret(String question) {
             return line(question);
+        }
+
+        @Override
+        public Tunnels tunnels() {
+            return tunnels.orElseGet(super::tunnels);
         }
 
         @Override

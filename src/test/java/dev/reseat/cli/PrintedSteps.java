@@ -4,22 +4,39 @@ import dev.reseat.reload.RunId;
 import dev.reseat.session.Aftermath;
 import dev.reseat.session.ExitCode;
 import dev.reseat.session.Session;
+import dev.reseat.vault.Tunnel;
 import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
-/// Prints the next steps of a run in the history as JSON, as if `reseat reload --yes` had just ended it.
+/// Prints the next steps of another's run as JSON, as if `reseat reload --yes` had carried it out. It signs in before that run, so
+/// it loses the same node and the same token.
 public final class PrintedSteps {
     private PrintedSteps() {}
 
     /// Returns the exit code.
-    public static int after(RunId run, Host host) {
+    ///
+    /// @param pods null to connect as the environment says
+    /// @param ended asked once the cluster is read; waits for the run, and is empty if that needs no steps
+    public static int after(
+            Host host, Tunnel.@Nullable Kubernetes pods, Supplier<Optional<RunId>> ended) {
         Output output = new Output(host, true);
+        ClusterOptions where = new ClusterOptions();
+        if (pods != null) {
+            where.context = pods.context();
+            where.namespace = pods.namespace();
+        }
         ApprovalOptions approval = new ApprovalOptions();
         approval.yes = true;
         try (Invocation call = new Invocation(host, output, null)) {
-            Session session = call.connect(new ClusterOptions(), true);
-            Aftermath after = Aftermath.of(session, call.find(run.value()).run(), true);
-            new NextCommands(call, approval, false, Optional.empty(), after, after.next(session))
-                    .print(false);
+            Session session = call.connect(where, true);
+            call.read(session);
+            approval.name = session.connection().production() ? session.connection().name() : null;
+            Optional<RunId> run = ended.get();
+            if (run.isPresent()) {
+                Aftermath after = Aftermath.of(session, call.find(run.get().value()).run(), true);
+                NextCommands.of(call, where, approval, session, after).print(false);
+            }
             return output.end(Report.FORMAT, ExitCode.ATTENTION);
         } catch (Failure e) {
             return output.fail(e);

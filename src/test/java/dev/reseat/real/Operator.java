@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import dev.reseat.client.HttpSignIn;
 import dev.reseat.fakes.MemoryJournal;
 import dev.reseat.fakes.MemoryThrowAwayMounts;
+import dev.reseat.profile.ClusterIdentity;
 import dev.reseat.reload.Check;
 import dev.reseat.reload.Journal;
 import dev.reseat.reload.Pace;
@@ -51,6 +52,7 @@ import java.util.EnumSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -64,12 +66,14 @@ public final class Operator implements AutoCloseable {
     private static final Duration RUN_ENDS = Duration.ofSeconds(90);
 
     private final NodeAddress address;
+    private final String clusterId;
     private final Cluster cluster;
     private final Part<TokenFacts> token;
     private final Map<RunId, Basis> bases = new ConcurrentHashMap<>();
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
     private volatile @Nullable JournaledRuns newestRuns;
+    private volatile ClusterIdentity identity = ClusterIdentity.UNKNOWN;
     private volatile Optional<Journal> history = Optional.empty();
 
     /// The snapshot and the test reads with which a plan was made.
@@ -77,6 +81,7 @@ public final class Operator implements AutoCloseable {
 
     private Operator(NodeAddress address, Outcome.SignedIn in) {
         this.address = address;
+        this.clusterId = in.clusterId();
         this.cluster = in.cluster();
         this.token = in.cluster().readToken();
     }
@@ -211,8 +216,14 @@ public final class Operator implements AutoCloseable {
         return Objects.requireNonNull(newestRuns, "nothing was planned");
     }
 
+    /// Records the cluster's ID in its runs from now on, so that commands can follow them at another node.
+    public void identify() {
+        identity = new ClusterIdentity(clusterId, "");
+    }
+
     private Connection connection() {
-        return new Connection(cluster, "test", Environment.LOCAL, address);
+        return new Connection(
+                cluster, "test", Environment.LOCAL, address, "", Set.of(), identity, "");
     }
 
     private Basis basis(ReloadPlan plan) {

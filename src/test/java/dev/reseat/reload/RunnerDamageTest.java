@@ -207,6 +207,9 @@ class RunnerDamageTest {
         ReloadRun run = stage.run(cluster, plan);
 
         assertEquals(List.of(), run.outside().down());
+        assertEquals(
+                List.of(location("near/")),
+                run.outside().halfStarted().stream().map(d -> d.mount()).toList());
         String told = requireNonNull(run.outside().now()).untold().getFirst();
         assertTrue(told.startsWith("near/ on bao-0 answers, but its start failed: "), told);
     }

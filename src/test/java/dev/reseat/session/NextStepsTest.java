@@ -10,9 +10,12 @@ import dev.reseat.fakes.Example;
 import dev.reseat.fakes.FakeRuns;
 import dev.reseat.fakes.Plans;
 import dev.reseat.reload.Check;
+import dev.reseat.reload.NextStep;
 import dev.reseat.reload.NextStep.Kind;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadChoice;
+import dev.reseat.reload.ReloadEvent.DownMount;
+import dev.reseat.reload.ReloadEvent.Surveyed;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.ReloadScope;
@@ -22,8 +25,12 @@ import dev.reseat.reload.WayBack;
 import dev.reseat.vault.Assessment;
 import dev.reseat.vault.Catalog;
 import dev.reseat.vault.ClusterSnapshot;
+import dev.reseat.vault.MountLocation;
 import dev.reseat.vault.MountPath;
+import dev.reseat.vault.Namespace;
+import dev.reseat.vault.Part;
 import dev.reseat.vault.PluginBuild;
+import dev.reseat.vault.VaultFailure;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -107,6 +114,92 @@ class NextStepsTest {
 
         assertEquals(Kind.GO_BACK, next.recommended().orElseThrow().kind());
         assertEquals(Kind.HEAL, next.alternative().orElseThrow().kind());
+    }
+
+    /// Lists the steps while `near/` of another namespace runs the new version on the last node, and works.
+    ///
+    /// @param failed what `docs/` runs there
+    private static NextSteps besideNeighbor(PluginBuild failed, ReloadRun run) {
+        ClusterSnapshot now =
+                running(NEW, "docs-2")
+                        .withExternal(
+                                Example.known(
+                                        Example.external(
+                                                Example.running("bao-2", "", "docs/", failed)
+                                                        .withDown("no answer"),
+                                                Example.running("bao-2", "team", "near/", NEW))));
+        return NextSteps.of(
+                RunSeries.of(run), true, Assessment.of(now), choice -> Plans.of(now, choice));
+    }
+
+    @Test
+    void noStepIsRecommendedThatRestartsAWorkingNeighborWithTheVersionThatFails() {
+        NextSteps next = besideNeighbor(NEW, moved("docs-2", 2));
+
+        assertEquals(new Recommendation.Check(), next.best());
+        assertEquals(List.of(Kind.HEAL, Kind.GO_BACK), kinds(next));
+        OutsideAct spare = next.beforeCheck().getLast();
+        assertTrue(spare.text().contains("team/near/"), spare::text);
+        assertTrue(next.offers().stream().allMatch(o -> o.before().contains(spare)));
+    }
+
+    @Test
+    void aMountThatNeverStartedSharesNoProcess() {
+        NextSteps next = besideNeighbor(new PluginBuild("", ""), moved("docs-2", 2));
+
+        assertEquals(Kind.HEAL, next.recommended().orElseThrow().kind());
+    }
+
+    @Test
+    void aNeighborWhoseStartFailedIsRepairedAlsoAfterAGreenVerdict() {
+        MountLocation near = new MountLocation(Namespace.ROOT, new MountPath("near/"));
+        FakeRuns runs = FakeRuns.willing();
+        runs.start(move("docs-2"), _ -> {});
+        runs.sent(0).done(0).sent(1).done(1).seen(0, 0, NEW).seen(0, 1, NEW).seen(0, 2, NEW);
+        List<DownMount> half = List.of(new DownMount(near, "bao-0", "no migration"));
+        runs.then(n -> new Surveyed(n, Example.START, 1, List.of(), List.of(), List.of(), half));
+        runs.closed();
+        ClusterSnapshot now =
+                Example.snapshot(
+                        Example.BAO_2_7,
+                        List.of(
+                                Example.mount("docs/", "docs", NEW),
+                                Example.mount("near/", "docs", OLD)),
+                        Plans.ROWS);
+
+        NextSteps.Offer best =
+                NextSteps.of(
+                                RunSeries.of(runs.run()),
+                                true,
+                                Assessment.of(now),
+                                choice -> Plans.of(now, choice))
+                        .recommended()
+                        .orElseThrow();
+
+        assertEquals(List.of(near.path()), ((NextStep) best.step()).mounts());
+        assertEquals(
+                "Fix what made the start of near/ fail on bao-0: no migration",
+                best.before().getFirst().text());
+    }
+
+    @Test
+    void aTokenThatHasEndedIsNamedInsteadOfItsMounts() {
+        VaultFailure ended = new VaultFailure.TokenRefused(Example.tried(), "");
+        ClusterSnapshot now =
+                running(NEW, "docs-2")
+                        .withSecrets(new Part.Unreadable<>(ended))
+                        .withAuths(new Part.Unreadable<>(ended));
+
+        NextSteps next =
+                NextSteps.of(
+                        RunSeries.of(moved("docs-2", 2)),
+                        true,
+                        Assessment.of(now),
+                        choice -> Plans.of(now, choice));
+
+        assertEquals(
+                List.of(OutsideAct.Kind.SIGN_IN),
+                next.beforeCheck().stream().map(OutsideAct::kind).toList());
     }
 
     @Test

@@ -1,8 +1,6 @@
 package dev.reseat.truth;
 
-import dev.reseat.app.CommandUser;
 import dev.reseat.app.CommandUser.Result;
-import dev.reseat.cli.PrintedSteps;
 import dev.reseat.reload.AttentionNeeded;
 import dev.reseat.reload.Leftovers;
 import dev.reseat.reload.ReloadRun;
@@ -26,7 +24,7 @@ import tools.jackson.databind.JsonNode;
 /// seed that person does what is asked outside Reseat. With an odd one the cause stays.
 final class AdviceLoop {
     private static final int STEPS = 3;
-    private static final int SEALED = 503;
+    private static final String ADDRESS = "CHANGE_ADDRESS";
 
     private final Laboratory laboratory;
     private final RaftCluster cluster;
@@ -63,19 +61,14 @@ final class AdviceLoop {
         this.mends = played.scenario().seed() % 2 == 0;
     }
 
-    Followed follow() {
+    Followed follow(Witness witness) {
         ReloadRun run = played.run();
         if (run.verdict().isEmpty() || (!AttentionNeeded.after(run) && run.finished())) {
             return Followed.NONE;
         }
-        String address = run.plan().origin().address();
-        if (!serves(address)) {
-            System.out.println("  no advice is followed, because its address is gone or sealed");
-            return Followed.NONE;
-        }
-        CommandUser first = new CommandUser(folder).at(address, token());
-        first.environment.put("VAULT_NAMESPACE", run.plan().origin().namespace().path());
-        Result last = keep(first.run(host -> PrintedSteps.after(run.plan().id(), host)));
+        // A line is harmed once, also if the run never got to use it.
+        cluster.nodes().forEach(node -> node.relay().harmNext(null));
+        Result last = keep(witness.stepsAfter(run.plan().id()));
         Truth now = played.settled();
         Map<String, String> unsaved = played.cannotSave();
         boolean asked = false;
@@ -87,7 +80,7 @@ final class AdviceLoop {
             String kind = next.get().path("kind").asString();
             List<String> acts = next.get().path("before").findValuesAsString("kind");
             // An act that was done already is no excuse.
-            asked = !acts.isEmpty() && !(mends && acts.stream().allMatch("REMOVE_CAUSE"::equals));
+            asked = !acts.stream().allMatch(this::does);
             // The same binary has no way back, so only the act is left.
             boolean repeats =
                     asked
@@ -99,7 +92,13 @@ final class AdviceLoop {
                                     .contains("GO_BACK");
             if (kind.equals("CHECK") || step == STEPS || repeats) {
                 taken.addAll(kind.equals("CHECK") ? acts : List.of("next " + kind));
-                asked |= kind.equals("CHECK") && !acts.isEmpty();
+                // A person has to judge whether the obstacle is the true one.
+                next.get()
+                        .path("before")
+                        .valueStream()
+                        .filter(act -> act.path("kind").asString().equals("REMOVE_OBSTACLE"))
+                        .forEach(act -> taken.add(act.path("text").toString()));
+                asked |= kind.equals("CHECK") && !acts.stream().allMatch(ADDRESS::equals);
                 break;
             }
             act(acts);
@@ -111,7 +110,8 @@ final class AdviceLoop {
             now = after;
             unsaved = unsavedAfter;
             if (last.text("/format").startsWith("reseat-refusal")) {
-                if (!asked) {
+                // Only the risk that an act has named may stop the command.
+                if (!asked || !last.text("/code").equals("RISK_NOT_ACCEPTED")) {
                     problems.add("the recommended %s was refused: %s".formatted(kind, last.err()));
                 }
                 break;
@@ -145,9 +145,7 @@ final class AdviceLoop {
                         next.path("arguments").valueStream().map(JsonNode::asString).toList());
         arguments.add("--json");
         printed.append("$ ").append(next.path("command").asString()).append('\n');
-        CommandUser user = new CommandUser(folder);
-        user.environment.put("VAULT_TOKEN", token());
-        return keep(user.run(arguments));
+        return keep(laboratory.shell(folder, token()).run(arguments));
     }
 
     private Result keep(Result result) {
@@ -155,28 +153,21 @@ final class AdviceLoop {
         return result;
     }
 
-    /// Whoever steps down has checked the files, because only the next active node shows what it lacks.
-    private void act(List<String> acts) {
-        if (acts.contains("CHECK_FILES") || (mends && acts.contains("REMOVE_CAUSE"))) {
-            laboratory.restorePrograms(played.scenario());
-        }
-        if (mends && acts.contains("REACH_NODES")) {
-            cluster.nodes().stream().filter(ServerNode::running).forEach(n -> n.relay().open());
-        }
+    /// Whoever steps down has checked the files, because only the next active node shows what it lacks. A new shell has no address
+    /// to change.
+    private boolean does(String act) {
+        return List.of("CHECK_FILES", ADDRESS).contains(act)
+                || (mends && List.of("REMOVE_CAUSE", "REACH_NODES").contains(act));
     }
 
-    /// Makes the line to the run's address whole, which every printed command names. Returns false if no node serves there.
-    private boolean serves(String address) {
-        cluster.nodes().forEach(node -> node.relay().harmNext(null));
-        Optional<ServerNode> entry =
-                cluster.nodes().stream()
-                        .filter(n -> laboratory.asked(n).equals(address) && n.running())
-                        .filter(n -> n.api().health() != SEALED)
-                        .findFirst();
-        if (played.scenario().fault() instanceof Fault.Unreachable) {
-            entry.ifPresent(n -> n.relay().open());
+    private void act(List<String> asked) {
+        List<String> acts = asked.stream().filter(this::does).toList();
+        if (acts.contains("CHECK_FILES") || acts.contains("REMOVE_CAUSE")) {
+            laboratory.restorePrograms(played.scenario());
         }
-        return entry.isPresent();
+        if (acts.contains("REACH_NODES")) {
+            cluster.nodes().stream().filter(ServerNode::running).forEach(n -> n.relay().open());
+        }
     }
 
     /// The first token may have ended or lost a right.
@@ -195,7 +186,8 @@ final class AdviceLoop {
             Map<String, String> unsavedBefore,
             Truth after,
             Map<String, String> unsaved) {
-        after.diedSince(before).stream()
+        after.all().keySet().stream()
+                .filter(spot -> !works(after.at(spot)) && !(after.at(spot) instanceof State.NoWord))
                 .filter(spot -> works(before.at(spot)) && !unsavedBefore.containsKey(spot.mount()))
                 .forEach(spot ->
                         problems.add("%s took %s down: %s".formatted(kind, spot, after.at(spot))));
@@ -212,13 +204,18 @@ final class AdviceLoop {
     /// Lists what is dead or can't save, and the planned mounts that aren't set to what they run.
     private List<String> wrong(Truth now, Map<String, String> unsaved) {
         List<String> wrong = new ArrayList<>();
+        ReloadRun run = played.run();
+        List<String> planned =
+                IntStream.range(0, run.plan().mounts().size()).mapToObj(played::location).toList();
         String active = Truth.place(cluster, cluster.active());
         now.all()
                 .forEach((spot, state) -> {
                     // Another administrator may have removed it.
                     boolean removed =
                             state instanceof State.Unmounted && set(spot.mount()).isEmpty();
-                    if (state.dead() && !removed && !played.before().at(spot).dead()) {
+                    boolean foreign =
+                            played.before().at(spot).dead() && !planned.contains(spot.mount());
+                    if (state.dead() && !removed && !foreign) {
                         wrong.add(spot + " is " + state);
                     }
                     // A standby shows that only in its log.
@@ -229,12 +226,11 @@ final class AdviceLoop {
                     }
                 });
         unsaved.forEach((mount, words) -> wrong.add(mount + " can't save: " + words));
-        ReloadRun run = played.run();
-        boolean foreign = Leftovers.of(run).any(Leftovers.By.SOMEBODY_ELSE);
+        boolean retuned = Leftovers.of(run).any(Leftovers.By.SOMEBODY_ELSE);
         for (int m = 0; m < run.plan().mounts().size(); m++) {
             int mount = m;
             String set = set(played.location(m));
-            boolean begun = run.steps().stream().anyMatch(StepState::touched) && !foreign;
+            boolean begun = run.steps().stream().anyMatch(StepState::touched) && !retuned;
             IntStream.range(0, begun ? run.plan().nodes().size() : 0)
                     .mapToObj(n -> played.spot(mount, n))
                     .forEach(spot -> {

@@ -1,5 +1,6 @@
 package dev.reseat.truth;
 
+import dev.reseat.app.CommandUser;
 import dev.reseat.real.Operator;
 import dev.reseat.real.WallClock;
 import dev.reseat.servers.BaoBinary;
@@ -19,6 +20,7 @@ import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.Route;
 import dev.reseat.vault.ServerAddress;
 import dev.reseat.vault.TlsSettings;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -67,10 +69,6 @@ final class Laboratory implements AutoCloseable {
         return logs;
     }
 
-    boolean forwards() {
-        return forwards;
-    }
-
     Product product() {
         return binary.product();
     }
@@ -103,8 +101,25 @@ final class Laboratory implements AutoCloseable {
     /// Signs in at a node, or through forwards to all of them.
     Operator signIn(ServerNode node, Namespace namespace, String token) {
         Operator operator = connect(node, namespace, token);
+        operator.identify();
         operator.cluster().allowLogs(logs);
         return operator;
+    }
+
+    /// Opens a new shell that knows only a token.
+    CommandUser shell(Path folder, String token) {
+        CommandUser user = new CommandUser(folder);
+        user.environment.put("VAULT_TOKEN", token);
+        return pods == null ? user : user.through(pods.api().user().tunnels());
+    }
+
+    /// Signs in with a command as [#signIn] does.
+    Witness witness(Path folder, ServerNode node, String namespace, String token) {
+        CommandUser user = shell(folder, token);
+        user.environment.put("VAULT_NAMESPACE", namespace);
+        return pods == null
+                ? new Witness(user.at(asked(node), token), null)
+                : new Witness(user, pods.api().tunnel());
     }
 
     private Operator connect(ServerNode node, Namespace namespace, String token) {

@@ -86,8 +86,7 @@ final class Player {
         for (int tries = 1; ; tries++) {
             try {
                 laboratory.prepare(scenario);
-                Player player = new Player(laboratory, scenario);
-                return player.advised(player.play());
+                return new Player(laboratory, scenario).play();
             } catch (Disturbed e) {
                 System.out.println("  seed " + scenario.seed() + " again: " + e.getMessage());
                 if (tries == TRIES) {
@@ -108,7 +107,10 @@ final class Player {
                         laboratory.signIn(
                                 active,
                                 new Namespace(scenario.first().namespace()),
-                                trouble.token())) {
+                                trouble.token());
+                Witness witness =
+                        laboratory.witness(
+                                folder, active, scenario.first().namespace(), trouble.token())) {
             if (scenario.fault() instanceof Fault.DeadAtUnsealing(var revived)
                     && revived == Fault.Reviver.RESEAT) {
                 ended(operator.start(plan(operator), new MemoryJournal(), _ -> {}));
@@ -149,35 +151,31 @@ final class Player {
             if (!scenario.fault().restartsPlugins() && active.ledUntil().isAfter(before.at())) {
                 throw new Disturbed(active);
             }
-            return new Played(
-                    laboratory.version(),
-                    scenario,
-                    names(),
-                    Truth.place(cluster, active),
-                    trouble.where(),
-                    run,
-                    List.copyOf(events),
-                    laboratory.logs(),
-                    memory.problems(),
-                    ran,
-                    trouble.leadEnded(),
-                    before,
-                    atOnce,
-                    settled,
-                    changedSince(setBefore),
-                    cannotSave(settled),
-                    arrived(audited) - (plan.sendable() ? scenario.fault().otherReloads() : 0),
-                    AdviceLoop.Followed.NONE);
+            Played played =
+                    new Played(
+                            laboratory.version(),
+                            scenario,
+                            names(),
+                            Truth.place(cluster, active),
+                            trouble.where(),
+                            run,
+                            List.copyOf(events),
+                            laboratory.logs(),
+                            memory.problems(),
+                            ran,
+                            trouble.leadEnded(),
+                            before,
+                            atOnce,
+                            settled,
+                            changedSince(setBefore),
+                            cannotSave(settled),
+                            arrived(audited)
+                                    - (plan.sendable() ? scenario.fault().otherReloads() : 0),
+                            AdviceLoop.Followed.NONE);
+            return played.with(
+                    new AdviceLoop(laboratory, played, folder, this::settled, this::cannotSave)
+                            .follow(witness));
         }
-    }
-
-    /// The commands would need a saved connection to go through kubectl.
-    private Played advised(Played played) {
-        return laboratory.forwards()
-                ? played
-                : played.with(
-                        new AdviceLoop(laboratory, played, folder, this::settled, this::cannotSave)
-                                .follow());
     }
 
     private static Path folder() {

@@ -1,0 +1,66 @@
+package dev.reseat.cli;
+
+import dev.reseat.profile.EnvironmentOffer;
+import dev.reseat.profile.SavedConnection;
+import dev.reseat.session.Connection;
+import dev.reseat.session.OutsideAct;
+import dev.reseat.vault.ClusterSnapshot;
+import dev.reseat.vault.NodeAddress;
+import dev.reseat.vault.signin.EnvironmentDefaults.Sourced;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Leads printed commands to another node, because the one at the connection's address has stopped serving.
+///
+/// @param act what the user changes before a command reaches that node; empty if nothing
+record Detour(NodeAddress from, NodeAddress to, Optional<OutsideAct> act) {
+    /// Returns empty if the connection's address still serves.
+    static Optional<Detour> of(
+            Invocation call, ClusterOptions where, Connection on, ClusterSnapshot now) {
+        return on.detour(now)
+                .filter(_ -> where.practice == null)
+                .map(to -> new Detour(on.address(), to, act(call, where, on.address(), to)));
+    }
+
+    private static Optional<OutsideAct> act(
+            Invocation call, ClusterOptions where, NodeAddress from, NodeAddress to) {
+        if (where.connection != null) {
+            return act(
+                    "%s doesn’t serve now. If the connection %s has no other address, add %s to it in the window."
+                            .formatted(from, where.connection, to),
+                    "");
+        }
+        Sourced<String> set = EnvironmentOffer.address(call.host().environment());
+        if (set == null) {
+            return Optional.empty();
+        }
+        return act(
+                "%s doesn’t serve now. Set %s to another node, and keep your token for it."
+                        .formatted(from, set.from()),
+                call.host().windows()
+                        ? "$env:%s = '%s'".formatted(set.from(), to.value().replace("'", "''"))
+                        : "export %s=%s".formatted(set.from(), call.quoted(to.value())));
+    }
+
+    private static Optional<OutsideAct> act(String text, String command) {
+        return Optional.of(
+                new OutsideAct(
+                        OutsideAct.Kind.CHANGE_ADDRESS,
+                        text,
+                        List.of(),
+                        Optional.empty(),
+                        command));
+    }
+
+    /// Changes the address of a command. The name to confirm follows, because an unsaved connection is named after its host.
+    void apply(ShellCommand command) {
+        if (command.replace("--address", from.value(), to.value())) {
+            command.replace("--confirm", name(from), name(to));
+        }
+    }
+
+    private static String name(NodeAddress address) {
+        return SavedConnection.of(Map.of("address", address.value())).name();
+    }
+}
