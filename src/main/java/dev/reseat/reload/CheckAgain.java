@@ -8,6 +8,7 @@ import dev.reseat.vault.MountLocation;
 import dev.reseat.vault.MountReading;
 import dev.reseat.vault.Node;
 import dev.reseat.vault.NodeAddress;
+import dev.reseat.vault.NodeRole;
 import dev.reseat.vault.Probe;
 import dev.reseat.vault.TestRead;
 import dev.reseat.vault.TestResult;
@@ -257,8 +258,12 @@ public final class CheckAgain {
         ReloadRun run = recorder.run();
 
         boolean reached = run.plan().reachesAll() || (!activeOnly() && run.takenOver().isPresent());
+        // A node that takes over starts all mounts, also if the run has ended before that.
+        boolean hadLead =
+                !activeOnly() && run.nodes().stream().anyMatch(n -> n.role() == NodeRole.ACTIVE);
         return listed.stream()
-                .filter(n -> reached && !n.absent() && run.nodes().stream().noneMatch(p -> p.is(n)))
+                .filter(n -> reached || (hadLead && n.active()))
+                .filter(n -> !n.absent() && run.nodes().stream().noneMatch(p -> p.is(n)))
                 .toList();
     }
 

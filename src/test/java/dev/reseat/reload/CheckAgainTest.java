@@ -5,8 +5,11 @@ import static dev.reseat.fakes.RecordedCalls.SERVES;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.fakes.Example;
+import dev.reseat.fakes.Plans;
 import dev.reseat.fakes.ScriptedCluster;
 import dev.reseat.vault.MountReading;
+import dev.reseat.vault.NodeRole;
 import dev.reseat.vault.Probe;
 import java.time.Duration;
 import java.util.List;
@@ -39,6 +42,17 @@ class CheckAgainTest {
         assertEquals("everything answers", words(later));
         assertEquals(sent, cluster.sends().size());
         assertEquals(List.of(), NextStep.after(later, Optional.empty()));
+    }
+
+    @Test
+    void aNodeThatHasTakenOverSinceALocalReloadIsCheckedToo() throws Exception {
+        ReloadPlan local = Plans.changing(Example.BAO_2_7, ReloadScope.LOCAL, Pace.CAREFUL, 1);
+        ScriptedCluster cluster = stage.cluster(local);
+        ReloadRun run = stage.run(cluster, local);
+        cluster.nodes(() -> Example.known(List.of(Example.node("bao-1", NodeRole.ACTIVE))))
+                .probes((node, _, _) -> node.equals("bao-1") ? DOWN : SERVES);
+
+        assertEquals(List.of("bao-1"), Damage.of(stage.again(run, cluster)).nodes());
     }
 
     @Test
