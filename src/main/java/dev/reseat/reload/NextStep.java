@@ -276,7 +276,8 @@ public record NextStep(
             Function<ReloadRun, List<BitSet>> work,
             Optional<Assessment> now) {
         int before = steps.size();
-        for (ReloadRun run : series.current().reversed()) {
+        List<ReloadRun> runs = kind == Kind.CONTINUE ? series.runs() : series.current();
+        for (ReloadRun run : runs.reversed()) {
             List<BitSet> needed = work.apply(run);
             BitSet useless = useless(run, now, series.isLast(run));
             needed.forEach(mounts -> mounts.andNot(useless));

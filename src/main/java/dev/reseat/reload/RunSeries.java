@@ -89,7 +89,7 @@ public record RunSeries(List<ReloadRun> runs) {
     private boolean leftWork() {
         return earlier().stream().anyMatch(r -> !stillDown(r).isEmpty())
                 || !halfStarted().isEmpty()
-                || current().stream()
+                || runs.stream()
                         .anyMatch(r -> stillPending(r).stream().anyMatch(m -> !m.isEmpty()));
     }
 
@@ -125,7 +125,7 @@ public record RunSeries(List<ReloadRun> runs) {
 
     /// Returns the pace of the newest run that has left mounts to continue with. A reload by plugin has none.
     public Optional<Pace> pace() {
-        return current().reversed().stream()
+        return runs.reversed().stream()
                 .filter(r -> stillPending(r).stream().anyMatch(m -> !m.isEmpty()))
                 .findFirst()
                 .map(r -> r.plan().choice())
@@ -142,10 +142,17 @@ public record RunSeries(List<ReloadRun> runs) {
         return runs.subList(from, runs.size());
     }
 
-    /// Returns the mounts that a run didn't get to and no later one has taken over, for each of its nodes.
+    /// Returns the mounts that a run didn't get to and no later one has taken over, for each of its nodes. Going back gives up
+    /// the rest of that plugin, but not that of others.
     List<BitSet> stillPending(ReloadRun run) {
         List<Reach> later =
                 after(run).filter(r -> setsTheSame(r, run)).map(Reach::planned).toList();
+        Set<String> givenUp =
+                after(run)
+                        .filter(r -> WayBack.goesBack(r.plan().choice()))
+                        .flatMap(r -> r.plan().mounts().stream())
+                        .map(PlannedMount::plugin)
+                        .collect(Collectors.toSet());
         List<BitSet> pending = new ArrayList<>();
         BitSet lost = neverArrived(run);
         ReloadPlan plan = run.plan();
@@ -163,7 +170,10 @@ public record RunSeries(List<ReloadRun> runs) {
             }
             for (int m = rest.nextSetBit(0); m >= 0; m = rest.nextSetBit(m + 1)) {
                 MountPath path = plan.mounts().get(m).path();
-                rest.set(m, later.stream().noneMatch(r -> r.has(path, node)));
+                rest.set(
+                        m,
+                        !givenUp.contains(plan.mounts().get(m).plugin())
+                                && later.stream().noneMatch(r -> r.has(path, node)));
             }
             pending.add(rest);
         }

@@ -1,0 +1,76 @@
+package dev.reseat.session;
+
+import static dev.reseat.fakes.Plans.NEW;
+import static dev.reseat.fakes.Plans.OLD;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.reseat.fakes.Example;
+import dev.reseat.fakes.FakeRuns;
+import dev.reseat.fakes.Plans;
+import dev.reseat.reload.NextStep;
+import dev.reseat.reload.Pace;
+import dev.reseat.reload.ReloadChoice;
+import dev.reseat.reload.ReloadScope;
+import dev.reseat.reload.ReloadTarget;
+import dev.reseat.reload.RunSeries;
+import dev.reseat.vault.Assessment;
+import dev.reseat.vault.ClusterSnapshot;
+import dev.reseat.vault.Mount;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/// A reload of three mounts has stopped at `docs/`, and the user has gone back there.
+class RestAfterGoingBackTest {
+    private static final Mount SAME_PLUGIN = Example.mount("files/", "docs", NEW.version(), OLD);
+    private static final Mount OTHER_PLUGIN = Example.mount("mail/", "mail", NEW.version(), OLD);
+
+    private static ClusterSnapshot with(Mount docs) {
+        return Example.snapshot(
+                Example.VAULT_1_20,
+                List.of(docs, SAME_PLUGIN, OTHER_PLUGIN),
+                Stream.concat(
+                                Plans.ROWS.stream(),
+                                Stream.of(OLD, NEW).map(b -> Example.row("mail/", "mail", b)))
+                        .toList());
+    }
+
+    @Test
+    void onlyTheOtherPluginIsContinued() {
+        Mount due = Example.mount("docs/", "docs", NEW.version(), OLD);
+        FakeRuns failed = FakeRuns.willing();
+        failed.start(
+                Plans.ofMounts(
+                        with(due),
+                        ReloadScope.LOCAL,
+                        Pace.ONE_BY_ONE,
+                        List.of(due, SAME_PLUGIN, OTHER_PLUGIN)),
+                _ -> {});
+        failed.sent(0).done(0).down(0, 0).closed();
+        FakeRuns back = FakeRuns.willing();
+        back.start(
+                Plans.of(
+                        with(Example.mount("docs/", "docs", NEW)),
+                        new ReloadChoice(
+                                new ReloadTarget.OfMounts(List.of(due.path())),
+                                ReloadScope.LOCAL,
+                                Pace.CAREFUL,
+                                List.of(),
+                                OLD.version())),
+                _ -> {});
+        back.sent(0).done(0).sent(1).done(1).seen(0, 0, OLD).closed();
+        ClusterSnapshot now = with(Example.mount("docs/", "docs", OLD));
+
+        NextSteps.Offer best =
+                NextSteps.of(
+                                RunSeries.of(List.of(failed.run()), back.run()),
+                                true,
+                                Assessment.of(now),
+                                choice -> Plans.of(now, choice))
+                        .recommended()
+                        .orElseThrow();
+
+        assertEquals(NextStep.Kind.CONTINUE, best.kind());
+        assertEquals(List.of(OTHER_PLUGIN.path()), ((NextStep) best.step()).mounts());
+    }
+}
