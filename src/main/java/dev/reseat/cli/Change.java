@@ -28,6 +28,7 @@ import dev.reseat.session.Session;
 import dev.reseat.session.Started;
 import dev.reseat.vault.Assessment;
 import dev.reseat.vault.Cluster;
+import dev.reseat.vault.FailedReload;
 import dev.reseat.vault.MountPath;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -169,6 +170,9 @@ final class Change {
     int make(ReloadChoice choice, SecretValues secrets, Preparation preparation) throws Failure {
         ReloadPlan plan = session.plan(choice);
         PlanText.print(plan, options.dryRun, out);
+        if (plan.fails() && !options.accepted.contains(Check.Code.FAILS_ON_NODE.name())) {
+            offerWayBack(plan);
+        }
         review(plan);
         boolean rehearses = rehearse ? rehearsable(plan) : session.rehearsesFirst(plan);
         if (options.dryRun) {
@@ -210,6 +214,25 @@ final class Change {
             suspendable.run();
         }
         return end(begun.progress(), events);
+    }
+
+    /// Goes on from the run whose failure a stopped plan was to repair, so that `--accept` isn't the only advice.
+    private void offerWayBack(ReloadPlan repair) throws Failure {
+        Optional<String> id =
+                repair.mounts().stream()
+                        .flatMap(m ->
+                                now.failuresOf(repair.locate(m)).stream()
+                                        .filter(f ->
+                                                f.tried(ReloadPlan.starts(repair.choice(), m))))
+                        .map(FailedReload::run)
+                        .findFirst();
+        if (id.isPresent()) {
+            ReloadRun failed = call.find(id.get()).run();
+            if (failed.verdict().isPresent() && connection().reaches(failed.plan())) {
+                NextCommands.of(call, where, options, session, Aftermath.of(session, failed, false))
+                        .printWayBack();
+            }
+        }
     }
 
     private boolean covers(ReloadPlan plan) {

@@ -17,10 +17,12 @@ import dev.reseat.session.OutsideAct;
 import dev.reseat.session.Recommendation;
 import dev.reseat.session.Scope;
 import dev.reseat.session.Session;
+import dev.reseat.vault.Namespace;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -33,7 +35,8 @@ record NextCommands(
         Optional<Pace> pace,
         Aftermath after,
         NextSteps steps,
-        Optional<Detour> detour) {
+        Optional<Detour> detour,
+        BiConsumer<ShellCommand, Namespace> aimAt) {
 
     private record Next(
             String kind,
@@ -66,13 +69,30 @@ record NextCommands(
                 after.series().pace().filter(p -> p != Choices.USUAL_PACE),
                 after,
                 after.next(session),
-                Detour.of(call, where, session.connection(), after.now().snapshot()));
+                Detour.of(call, where, session.connection(), after.now().snapshot()),
+                (command, namespace) ->
+                        where.repeatIn(command, session.connection().in(namespace)));
     }
 
     /// Returns a copy with the options that the user has given to the last command.
     NextCommands asking(boolean rehearsal, Optional<Pace> asked) {
         return new NextCommands(
-                call, approval, rehearse || rehearsal, asked.or(() -> pace), after, steps, detour);
+                call,
+                approval,
+                rehearse || rehearsal,
+                asked.or(() -> pace),
+                after,
+                steps,
+                detour,
+                aimAt);
+    }
+
+    /// Prints the way back instead of a repair that a check has stopped. Prints nothing if there is none.
+    void printWayBack() {
+        steps.givenUp()
+                .ifPresent(back ->
+                        new NextCommands(call, approval, rehearse, pace, after, back, detour, aimAt)
+                                .print(false));
     }
 
     /// Names the version that a way back returns to, as `back --to` takes it.
@@ -107,6 +127,9 @@ record NextCommands(
             out.say(
                     next.recommended() ? Tone.STRONG : Tone.PLAIN,
                     (next.recommended() ? "Next: " : "Or: ") + next.purpose() + ":");
+            next.before().stream()
+                    .filter(act -> !next.recommended() && act.kind() == OutsideAct.Kind.CHECK_FILES)
+                    .forEach(act -> out.say("  First: " + act.text()));
             out.say("  " + next.command().text());
             ObjectNode one =
                     listed.addObject()
@@ -119,7 +142,7 @@ record NextCommands(
                 before.addObject()
                         .put("kind", act.kind().name())
                         .put("text", act.text())
-                        .put("command", act.command().isEmpty() ? null : act.command());
+                        .put("command", command(act).isEmpty() ? null : command(act));
             }
         }
         printRest(out);
@@ -142,6 +165,18 @@ record NextCommands(
         }
     }
 
+    /// Returns the command that helps with an act. Nothing could plan a reload in another namespace, so that lacks `--yes`.
+    private String command(OutsideAct act) {
+        if (act.elsewhere().isEmpty()) {
+            return act.command();
+        }
+        ShellCommand reload = call.command("reload");
+        act.elsewhere().forEach(m -> reload.option("--mount", m.path()));
+        aimAt.accept(reload, act.elsewhere().getFirst().namespace());
+        detour.ifPresent(way -> way.apply(reload));
+        return reload.text();
+    }
+
     private ShellCommand paced(ShellCommand command) {
         return command.flag("--rehearse", rehearse)
                 .option("--pace", pace.map(Words::of).orElse(null));
@@ -156,7 +191,7 @@ record NextCommands(
         }
         for (int i = 0; i < open.size(); i++) {
             out.say("  %d. %s".formatted(i + 1, open.get(i).text()));
-            open.get(i).command().lines().forEach(line -> out.say("     " + line));
+            command(open.get(i)).lines().forEach(line -> out.say("     " + line));
         }
     }
 

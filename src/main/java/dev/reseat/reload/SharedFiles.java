@@ -89,7 +89,7 @@ public record SharedFiles(Catalog catalog) {
                 .flatMap(old ->
                         overwriter(old, back.left())
                                 .map(later ->
-                                        "%s has overwritten the file of %s."
+                                        "%s uses the file of %s, and has probably overwritten it."
                                                 .formatted(later.fullName(), old.build().label())));
     }
 

@@ -72,15 +72,6 @@ public final class WayBack {
                 .collect(Collectors.toSet());
     }
 
-    /// Says which versions of a plan have lost their file to a later one.
-    ///
-    /// @param arrived false to count only the mounts that work
-    public static List<String> overwrittenFiles(Assessment now, ReloadPlan plan, boolean arrived) {
-        return arrived || SharedFiles.risksWorkingMount(now, plan)
-                ? SharedFiles.overwritten(now, plan)
-                : List.of();
-    }
-
     /// Returns the mounts of a plan that somebody else has set to another version since the earlier runs of its move.
     public static List<PlannedMount> overwritten(ReloadPlan plan) {
         Map<MountPath, PlannedMount> earlier = new HashMap<>();

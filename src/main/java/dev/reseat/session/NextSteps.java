@@ -9,6 +9,7 @@ import dev.reseat.vault.Assessment;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /// The one list of what the user can do after a run, for the window and the commands. Each step was planned, and no check stops it.
 ///
@@ -64,6 +65,24 @@ public record NextSteps(
     /// Returns the recommended step. Empty if that is a check, or if nothing is left to do.
     public Optional<Offer> recommended() {
         return offers.stream().filter(this::recommends).findFirst();
+    }
+
+    /// Returns a copy that recommends the way back, because a check has stopped the repair: its cause is still there. Empty if
+    /// there is no way back, or if that needs the cause removed too.
+    public Optional<NextSteps> givenUp() {
+        return of(Kind.GO_BACK).stream()
+                .filter(o ->
+                        o.before().stream()
+                                .noneMatch(a -> a.kind() == OutsideAct.Kind.REMOVE_CAUSE))
+                .findFirst()
+                .map(back ->
+                        new NextSteps(
+                                new Recommendation.Plan(back.step()),
+                                Stream.concat(Stream.of(back), of(Kind.GO_BACK).stream())
+                                        .distinct()
+                                        .toList(),
+                                List.of(),
+                                List.of("The cause is still there.")));
     }
 
     public boolean recommends(Offer offer) {

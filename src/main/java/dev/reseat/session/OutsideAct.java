@@ -1,5 +1,6 @@
 package dev.reseat.session;
 
+import dev.reseat.vault.MountLocation;
 import dev.reseat.vault.PluginBuild;
 import java.util.List;
 import java.util.Optional;
@@ -10,12 +11,14 @@ import java.util.Optional;
 /// @param lacking the nodes that need a program; empty if the act is about something else
 /// @param program the build to copy, if it is a single one with a sha256
 /// @param command a shell command that helps; may be empty
+/// @param elsewhere the mounts of one other namespace that need a reload
 public record OutsideAct(
         Kind kind,
         String text,
         List<String> lacking,
         Optional<PluginBuild> program,
-        String command) {
+        String command,
+        List<MountLocation> elsewhere) {
     public enum Kind {
         REMOVE_CAUSE,
         /// Makes sure that a step does no harm.
@@ -37,6 +40,16 @@ public record OutsideAct(
 
     public OutsideAct {
         lacking = List.copyOf(lacking);
+        elsewhere = List.copyOf(elsewhere);
+    }
+
+    public OutsideAct(
+            Kind kind,
+            String text,
+            List<String> lacking,
+            Optional<PluginBuild> program,
+            String command) {
+        this(kind, text, lacking, program, command, List.of());
     }
 
     OutsideAct(Kind kind, String text, String command) {

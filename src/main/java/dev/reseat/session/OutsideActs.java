@@ -69,16 +69,18 @@ final class OutsideActs {
 
     /// Names the mounts of each other namespace that need a reload there.
     static List<OutsideAct> elsewhere(List<MountLocation> mounts) {
-        Map<Namespace, List<String>> paths = new LinkedHashMap<>();
-        mounts.forEach(m ->
-                paths.computeIfAbsent(m.namespace(), _ -> new ArrayList<>()).add(m.path().value()));
-        return paths.entrySet().stream()
-                .map(e ->
-                        new OutsideAct(
-                                Kind.RELOAD_ELSEWHERE,
-                                "Remove the cause, then reload what has failed in the namespace %s: %s."
-                                        .formatted(e.getKey().label(), Plurals.some(e.getValue()))))
-                .toList();
+        Map<Namespace, List<MountLocation>> groups = new LinkedHashMap<>();
+        mounts.forEach(m -> groups.computeIfAbsent(m.namespace(), _ -> new ArrayList<>()).add(m));
+        return groups.values().stream().map(OutsideActs::reloadThere).toList();
+    }
+
+    private static OutsideAct reloadThere(List<MountLocation> mounts) {
+        String text =
+                "Remove the cause, then reload what has failed in the namespace %s: %s."
+                        .formatted(
+                                mounts.getFirst().namespace().label(),
+                                Plurals.some(mounts.stream().map(m -> m.path().value()).toList()));
+        return new OutsideAct(Kind.RELOAD_ELSEWHERE, text, List.of(), Optional.empty(), "", mounts);
     }
 
     /// Names why no mount can be read since the run, such as a token that has ended. No step can be planned then.

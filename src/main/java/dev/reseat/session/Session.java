@@ -13,7 +13,7 @@ import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.RunId;
 import dev.reseat.reload.RunSeries;
 import dev.reseat.reload.SecretValues;
-import dev.reseat.reload.WayBack;
+import dev.reseat.reload.SharedFiles;
 import dev.reseat.reload.plan.Planner;
 import dev.reseat.reload.rehearsal.PluginChange;
 import dev.reseat.reload.rehearsal.Rehearsal;
@@ -448,7 +448,7 @@ public final class Session {
 
     /// Returns true if a plan returns to a version whose file was overwritten, and a rehearsal can tell whether it is restored.
     public boolean rehearsesFirst(ReloadPlan plan) {
-        return mayRehearse(plan) && !WayBack.overwrittenFiles(newest(), plan, false).isEmpty();
+        return mayRehearse(plan) && SharedFiles.risksWorkingMount(newest(), plan);
     }
 
     /// Checks an ended run again. Changes nothing. Blocks.

@@ -15,13 +15,11 @@ import dev.reseat.reload.ReloadEvent.DownMount;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.RunSeries;
-import dev.reseat.reload.RunTrouble;
-import dev.reseat.reload.WayBack;
+import dev.reseat.reload.SharedFiles;
 import dev.reseat.session.NextSteps.Offer;
 import dev.reseat.vault.Assessment;
 import dev.reseat.vault.MountLocation;
 import dev.reseat.vault.Namespace;
-import dev.reseat.vault.PluginErrorGuide;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -120,7 +118,7 @@ final class StepTrials {
                                         .map(Check::text))
                         .toList();
         if (step.kind() == Kind.GO_BACK) {
-            List<String> overwritten = WayBack.overwrittenFiles(now, plan, newProgramArrived());
+            List<String> overwritten = SharedFiles.overwritten(now, plan);
             if (!plan.sendable() || !reasons.isEmpty() || !overwritten.isEmpty()) {
                 // After a good run, nobody misses the way back.
                 if (AttentionNeeded.after(run)) {
@@ -177,12 +175,6 @@ final class StepTrials {
                                         neighbors.stream().map(m -> m.seenFrom(here)).toList())));
     }
 
-    /// Returns false if the server has said that the file doesn't hold the program which the series should start.
-    private boolean newProgramArrived() {
-        return new RunTrouble(run, Damage.of(run))
-                .causes().stream().noneMatch(PluginErrorGuide::lacksProgram);
-    }
-
     /// A repair is meant for nodes that can't start the program yet, so its act comes first. Any other step would harm mounts there.
     private static boolean stops(Check check, Kind step) {
         return check.level() == Check.Level.STOP
@@ -197,7 +189,12 @@ final class StepTrials {
 
     private List<OutsideAct> before(FollowUp step, ReloadPlan plan) {
         return switch (step.kind()) {
-            case GO_BACK, CONTINUE -> List.of();
+            case CONTINUE -> List.of();
+            case GO_BACK ->
+                    plan.checks().stream()
+                            .filter(c -> c.code() == Check.Code.WAY_BACK_UNCHECKED && c.risk())
+                            .map(c -> new OutsideAct(OutsideAct.Kind.CHECK_FILES, c.text()))
+                            .toList();
             case STEP_DOWN ->
                     plan.checks().stream()
                             .filter(c -> c.code() == Check.Code.SUCCESSOR_NEEDS_FILES)

@@ -122,6 +122,16 @@ class CommandRunsTest {
     }
 
     @Test
+    void aRepairWhoseFileIsStillMissingLeadsToTheWayBack() {
+        CommandUser user = at(Flavour.OPENBAO_2_7_2, BadDay.ONE_NODE_FAILING);
+        Result failed = user.json("reload --due --yes --accept FAILS_ON_NODE").ends(3);
+        Result stopped = next(user, failed, "HEAL").refused(3, "RISK_NOT_ACCEPTED");
+
+        assertEquals("GO_BACK", stopped.text("/next/0/kind"));
+        next(user, stopped, "GO_BACK").ends(0);
+    }
+
+    @Test
     void aFailedRunThatCannotBeReadIsStillADoubt() throws SQLException {
         CommandUser user = at(Flavour.OPENBAO_2_7_2, BadDay.ONE_NODE_FAILING);
         Result failed =

@@ -21,7 +21,6 @@ import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.RunSeries;
-import dev.reseat.reload.WayBack;
 import dev.reseat.vault.Assessment;
 import dev.reseat.vault.Catalog;
 import dev.reseat.vault.ClusterSnapshot;
@@ -208,19 +207,6 @@ class NextStepsTest {
         assertFalse(promisesWayBack(move("docs")));
         assertEquals(List.of(), kinds(next("docs", moved("docs"))));
         assertEquals(List.of(Kind.HEAL), kinds(next("docs", moved("docs", 2), moved("docs", 2))));
-    }
-
-    @Test
-    void onlyTheReturnToAnOverwrittenFileNeedsARehearsal() {
-        ClusterSnapshot now = running(NEW, "docs");
-        ReloadPlan back = Plans.of(now, Plans.moving(RELOAD, OLD.version()));
-
-        assertEquals(
-                List.of("docs v2.0.0 has overwritten the file of v1.0.0."),
-                WayBack.overwrittenFiles(Assessment.of(now), back, false));
-        assertEquals(
-                List.of(),
-                WayBack.overwrittenFiles(Assessment.of(running(OLD, "docs")), move("docs"), false));
     }
 
     @Test

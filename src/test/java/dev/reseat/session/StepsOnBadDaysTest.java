@@ -1,0 +1,101 @@
+package dev.reseat.session;
+
+import static dev.reseat.fakes.Plans.NEW;
+import static dev.reseat.fakes.Plans.OLD;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.reseat.fakes.Example;
+import dev.reseat.fakes.FakeRuns;
+import dev.reseat.fakes.Plans;
+import dev.reseat.reload.NextStep.Kind;
+import dev.reseat.reload.Pace;
+import dev.reseat.reload.ReloadChoice;
+import dev.reseat.reload.ReloadEvent;
+import dev.reseat.reload.ReloadScope;
+import dev.reseat.reload.ReloadTarget;
+import dev.reseat.reload.RunSeries;
+import dev.reseat.vault.Assessment;
+import dev.reseat.vault.Catalog;
+import dev.reseat.vault.ClusterSnapshot;
+import dev.reseat.vault.MountPath;
+import dev.reseat.vault.PluginBuild;
+import dev.reseat.vault.Probe;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/// The steps after a move has left `docs/` down on every node, for different causes and files.
+class StepsOnBadDaysTest {
+    private static final String CRASHED = "route entry found, but backend is nil";
+    private static final ReloadChoice MOVE =
+            Plans.moving(
+                    new ReloadChoice(
+                            new ReloadTarget.OfMounts(List.of(new MountPath("docs/"))),
+                            ReloadScope.GLOBAL,
+                            Pace.CAREFUL),
+                    NEW.version());
+
+    private static ClusterSnapshot running(PluginBuild build, String oldFile, String newFile) {
+        Catalog catalog =
+                new Catalog(Plans.ROWS, List.of())
+                        .with(
+                                Map.of(
+                                        Plans.ROWS.getFirst(),
+                                        oldFile,
+                                        Plans.ROWS.getLast(),
+                                        newFile),
+                                Set.of());
+        return Example.snapshot(
+                        Example.BAO_2_7, List.of(Example.mount("docs/", "docs", build)), Plans.ROWS)
+                .withCatalog(Example.known(catalog));
+    }
+
+    private static NextSteps after(String words, String oldFile, String newFile) {
+        FakeRuns runs = FakeRuns.willing();
+        runs.start(Plans.of(running(OLD, oldFile, newFile), MOVE), _ -> {});
+        runs.sent(0).done(0).sent(1).done(1);
+        for (int node = 0; node < 3; node++) {
+            ReloadEvent.CellRef cell = new ReloadEvent.CellRef(0, node);
+            runs.then(i ->
+                    new ReloadEvent.Probed(i, Example.START, cell, new Probe.Down(404, words), 4));
+        }
+        runs.closed();
+        ClusterSnapshot now = running(NEW, oldFile, newFile);
+        return NextSteps.of(
+                RunSeries.of(runs.run()),
+                true,
+                Assessment.of(now),
+                choice -> Plans.of(now, choice));
+    }
+
+    private static List<OutsideAct.Kind> kinds(List<OutsideAct> acts) {
+        return acts.stream().map(OutsideAct::kind).toList();
+    }
+
+    @Test
+    void aTaintedMountGetsAnActAndNoReload() {
+        NextSteps next = after("route entry is tainted", "a", "b");
+
+        assertEquals(new Recommendation.Check(), next.best());
+        assertEquals(List.of(OutsideAct.Kind.FINISH_DISABLE), kinds(next.beforeCheck()));
+        assertEquals(List.of(), next.of(Kind.HEAL, Kind.RETRY));
+    }
+
+    @Test
+    void aProgramForAnotherProcessorHasOverwrittenTheFileToo() {
+        String words = "fork/exec /plugins/a: exec format error";
+
+        assertEquals(List.of(), after(words, "a", "a").of(Kind.GO_BACK));
+        assertEquals(Kind.GO_BACK, after(words, "a", "b").recommended().orElseThrow().kind());
+    }
+
+    @Test
+    void theWayBackToAnUnreadFileAsksToCheckItFirst() {
+        NextSteps.Offer unread = after(CRASHED, "", "").of(Kind.GO_BACK).getFirst();
+
+        assertEquals(List.of(OutsideAct.Kind.CHECK_FILES), kinds(unread.before()));
+        assertTrue(after(CRASHED, "a", "b").of(Kind.GO_BACK).getFirst().before().isEmpty());
+    }
+}
