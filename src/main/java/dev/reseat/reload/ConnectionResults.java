@@ -122,7 +122,7 @@ public record ConnectionResults(List<AtNode> all, List<String> untold) {
                 all.stream().filter(r -> r.result().state() == State.STANDBY_LACKS_FILE).toList();
         if (!lacking.isEmpty()) {
             sentences.add(
-                    "%s is missing on %s. If that standby becomes active, %s can’t open."
+                    "%s is missing on %s. If such a standby becomes active, %s can’t open."
                             .formatted(
                                     Plurals.some(
                                             lacking.stream()

@@ -242,7 +242,7 @@ record ConnectionChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList fou
             found.note(
                     Code.NEEDS_FILE,
                     others,
-                    "%s must be on %s too, or its connections go down when the active node changes."
+                    "%s must be on %s too, or the connections go down when the active node changes."
                             .formatted(Plurals.some(programs), Plurals.some(others)));
         }
     }
@@ -286,7 +286,8 @@ record ConnectionChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList fou
                     Code.NO_WAY_BACK,
                     "You can’t go back to "
                             + Plurals.some(gone)
-                            + ": the catalog no longer has it.");
+                            + ": the catalog no longer has "
+                            + (gone.size() == 1 ? "it." : "them."));
         }
     }
 

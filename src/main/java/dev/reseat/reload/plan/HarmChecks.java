@@ -206,7 +206,9 @@ record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, Findi
                     Code.MAY_NOT_SAVE,
                     "The last reload of "
                             + Plurals.some(failed)
-                            + " failed. After this one, it may respond but not save anything. If so, "
+                            + " failed. After this one, "
+                            + (failed.size() == 1 ? "it" : "they")
+                            + " may respond but not save anything. If so, "
                             + cure
                             + ".");
         }
