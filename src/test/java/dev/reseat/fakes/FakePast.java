@@ -49,6 +49,30 @@ public final class FakePast implements RunHistory {
         return this;
     }
 
+    /// Adds a run with all that a row of the history can show.
+    public FakePast run(
+            int daysAgo,
+            Journal.Where where,
+            String what,
+            String verdict,
+            String scope,
+            String versions,
+            String ticket) {
+        runs.add(
+                new Journal.Summary(
+                        fresh(),
+                        ago(daysAgo),
+                        where,
+                        what,
+                        verdict,
+                        "",
+                        Verdict.Detail.NONE,
+                        ticket,
+                        versions,
+                        scope));
+        return this;
+    }
+
     /// Adds a run with all its events.
     public FakePast whole(Journal.Stored stored) {
         RunId id = stored.plan().id();

@@ -64,16 +64,6 @@ public final class Cells {
                 });
     }
 
-    /// Gives all rows one or two lines.
-    public static void makeTall(TableView<?> table, boolean tall) {
-        table.pseudoClassStateChanged(TableColumns.TALL, tall);
-    }
-
-    /// Returns true if a text fits into one line of a column with this width at the default text size.
-    public static boolean fits(String text, double width) {
-        return TextRoom.width(width, text.length(), false) <= width;
-    }
-
     /// Text in the regular font.
     public static <R> Supplier<TableCell<R, R>> words(Function<R, String> text) {
         return () -> new TextCell<>(text, _ -> Optional.empty(), "cell-words");

@@ -99,7 +99,6 @@ class LastColumnTest {
             table.getColumns().add(Cells.column("a", 300, Cells.words(s -> s)));
             table.getColumns().add(Cells.column("b", 300, Cells.words(s -> s)));
             Cells.growWithText(table);
-            Cells.makeTall(table, true);
             table.getItems().setAll("a", "b");
             ObjectProperty<Theme> theme = new SimpleObjectProperty<>(Theme.LIGHT);
             Scene scene = new Scene(table, 400, 200);

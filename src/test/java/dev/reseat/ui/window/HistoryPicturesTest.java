@@ -5,7 +5,10 @@ import static dev.reseat.ui.window.Gallery.small;
 
 import dev.reseat.fakes.FakePast;
 import dev.reseat.fakes.PastRun;
+import dev.reseat.reload.Journal;
 import dev.reseat.reload.RunId;
+import dev.reseat.vault.Namespace;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
@@ -17,7 +20,10 @@ class HistoryPicturesTest {
 
     @TestFactory
     Stream<DynamicTest> pastRuns() {
+        Supplier<SampleWindow> history = () -> SampleWindow.connected(realistic());
         return Stream.of(
+                picture("past-list", history, w -> w.go(Screen.EVIDENCE), "Node by node"),
+                small("past-list", history, w -> w.go(Screen.EVIDENCE), "This node (ip-10"),
                 picture(
                         "past-empty",
                         () -> SampleWindow.connected(new FakePast()),
@@ -60,6 +66,22 @@ class HistoryPicturesTest {
                         "past-loading",
                         w -> w.await().parts.past().open(PARTIAL),
                         "Loading history…"));
+    }
+
+    /// Runs of each scope, with names as long as real ones.
+    static FakePast realistic() {
+        Journal.Where aws =
+                new Journal.Where(
+                        "prod-eu-west-1",
+                        "https://vault.eu-west-1.platform.example.com:8200",
+                        new Namespace("team-payments/eu"));
+        String path = "teams/payments/europe/cards/issuing/single-sign-on/partners/";
+        String node = "This node (ip-10-42-17-203.eu-west-1.compute.internal)";
+        return new FakePast()
+                .whole(PastRun.partial())
+                .run(0, aws, path, "verified", node, "v1.14.2+ent → v1.15.0+ent", "CHG-2026-004711")
+                .run(2, aws, "acme-dns v1.5.0: 12 mounts", "accepted", "Node by node", "", "")
+                .run(400, "Register acme-dns v1.5.0", "verified", "It is in the catalog.");
     }
 
     private static RunId run(int number) {

@@ -19,8 +19,8 @@ import dev.reseat.vault.signin.Environment;
 import java.util.List;
 import javafx.scene.Node;
 import javafx.scene.control.Labeled;
+import javafx.scene.control.ListView;
 import javafx.scene.control.MenuButton;
-import javafx.scene.control.TableView;
 import javafx.scene.input.Clipboard;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
@@ -82,8 +82,8 @@ class PastJourneyTest {
     void recentRunsAreAKeyAwayAndLeadThereAndBack() {
         open(1200);
         robot.push(QuickRobot.SHORTCUT, KeyCode.Y);
-        until(() -> robot.focused("#past-table"));
-        until(() -> robot.lookup("#past-table").queryAs(TableView.class).getItems().size() == 2);
+        until(() -> robot.focused("#past-list"));
+        until(() -> robot.lookup("#past-list").queryAs(ListView.class).getItems().size() == 2);
         robot.push(KeyCode.DOWN);
         robot.push(KeyCode.ENTER);
         until(() -> robot.focused("#reload-evidence-table"));
@@ -99,7 +99,7 @@ class PastJourneyTest {
         robot.interact(() -> copied[0] = Clipboard.getSystemClipboard().getString());
         assertEquals("MARKDOWN of " + PastRun.partial().events().size() + " events", copied[0]);
         robot.push(KeyCode.ESCAPE);
-        until(() -> robot.focused("#past-table"));
+        until(() -> robot.focused("#past-list"));
     }
 
     @Test
@@ -115,7 +115,7 @@ class PastJourneyTest {
                         .tryQuery()
                         .isPresent());
         assertTrue(
-                robot.lookup(".table-row-cell").queryAll().stream()
+                robot.lookup(".list-cell").queryAll().stream()
                         .anyMatch(row ->
                                 String.valueOf(row.getAccessibleText())
                                         .contains("staging / team-a")));
@@ -129,7 +129,7 @@ class PastJourneyTest {
         robot.interact(() -> made.past().open(PastRun.partial().plan().id()));
         until(() -> panel.shows() && robot.text("#reload-badge").equals("partial"));
         robot.push(KeyCode.ESCAPE);
-        until(() -> robot.focused("#past-table"));
+        until(() -> robot.focused("#past-list"));
         assertFalse(panel.shows());
     }
 
@@ -183,18 +183,18 @@ class PastJourneyTest {
     void aRunOfAnotherReseatComesIntoTheListBesideTheOneThatIsChosen() {
         WindowParts made = open(1200);
         robot.push(QuickRobot.SHORTCUT, KeyCode.Y);
-        until(() -> table().getItems().size() == 2);
+        until(() -> list().getItems().size() == 2);
         robot.push(KeyCode.DOWN);
-        Object chosen = table().getSelectionModel().getSelectedItem();
+        Object chosen = list().getSelectionModel().getSelectedItem();
         past.run(-1, "of another", "verified", "It runs.");
         robot.interact(() -> made.shell().refresh());
-        until(() -> table().getItems().size() == 3);
-        assertEquals(2, table().getSelectionModel().getSelectedIndex());
-        assertEquals(chosen, table().getSelectionModel().getSelectedItem());
+        until(() -> list().getItems().size() == 3);
+        assertEquals(2, list().getSelectionModel().getSelectedIndex());
+        assertEquals(chosen, list().getSelectionModel().getSelectedItem());
     }
 
-    private TableView<?> table() {
-        return robot.lookup("#past-table").queryAs(TableView.class);
+    private ListView<?> list() {
+        return robot.lookup("#past-list").queryAs(ListView.class);
     }
 
     @Test

@@ -22,7 +22,6 @@ import javafx.scene.text.Text;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// What tells two things apart is never cut in the smallest window: paths, addresses, versions and checksums.
@@ -89,13 +88,29 @@ class UncutDetailsTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"MOUNTS", "EVIDENCE"})
-    void tablesShowPathsWhole(Screen screen) {
+    @ValueSource(ints = {100, 200})
+    void theHistoryShowsEveryTextWhole(int percent) {
+        Toolkit.run(() -> {
+            SampleWindow window = SampleWindow.connected(HistoryPicturesTest.realistic());
+            window.shell.textPercentProperty().set(percent);
+            window.shown(900, 1200);
+            window.go(Screen.EVIDENCE).laidOut();
+            List<Labeled> texts =
+                    texts(window.laidOut().lookup("#past-list"))
+                            .filter(t -> t.getText() != null && !t.getText().isEmpty())
+                            .toList();
+            assertTrue(texts.stream().anyMatch(t -> t.getText().startsWith("This node (ip-10")));
+            texts.forEach(t -> assertEquals(t.getText(), drawn(t)));
+        });
+    }
+
+    @Test
+    void theTableOfMountsShowsPathsWhole() {
         List<String> paths =
                 Toolkit.on(() -> {
-                    MainWindow window = window(100).go(screen).laidOut();
+                    MainWindow window = window(100).go(Screen.MOUNTS).laidOut();
                     window.layout();
-                    return cells(window, "Path", "Plugin", "What");
+                    return cells(window, "Path", "Plugin");
                 });
         assertTrue(paths.size() > 4, paths::toString);
         assertEquals(

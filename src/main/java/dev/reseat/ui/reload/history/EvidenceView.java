@@ -5,7 +5,6 @@ import dev.reseat.ui.kit.TabStops;
 import dev.reseat.ui.reload.ReloadModel;
 import dev.reseat.ui.reload.RunFacts;
 import dev.reseat.ui.state.RunView;
-import dev.reseat.ui.text.Messages;
 import java.time.ZoneId;
 import javafx.scene.Node;
 import javafx.scene.input.KeyCode;
@@ -44,12 +43,8 @@ public final class EvidenceView extends VBox implements Page {
             case ShownRun.AtList _ -> showRecent();
             case ShownRun.AtPast(var run) ->
                     show(run.view(), past.words().when(RunFacts.begun(run.view())));
-            case ShownRun.Awaiting _ -> {
-                evidence.say(Messages.text("past.reading"), "");
-                show(evidence);
-            }
-            case ShownRun.NotRead n -> {
-                evidence.say(Messages.text("past.notRead"), n.why());
+            case ShownRun.Message(String heading, String why) -> {
+                evidence.say(heading, why);
                 show(evidence);
             }
         }

@@ -37,7 +37,6 @@ public final class PastModel implements OpenedRun {
                     now instanceof ShownRun.AtPast(var run) ? Optional.of(run) : Optional.empty());
     private final ReadOnlyObjectProperty<Optional<Connection>> connection;
     private final Supplier<Optional<RunId>> current;
-    private long readings;
     private final Runnable show;
 
     /// The list of recent runs.
@@ -84,23 +83,18 @@ public final class PastModel implements OpenedRun {
             show.run();
             return;
         }
-        leaveFor(new ShownRun.Awaiting());
-        long mine = readings;
+        ShownRun loading = new ShownRun.Message(Messages.text("past.reading"), "");
+        looking.set(loading);
         show.run();
-        host.threads()
-                .ask(
-                        () -> read(run),
-                        found -> {
-                            if (readings == mine) {
-                                looking.set(found);
-                            }
-                        });
+        host.threads().ask(() -> read(run), found -> replace(loading, found));
     }
 
-    /// Shows something else, and ignores what is being read.
-    private void leaveFor(ShownRun other) {
-        readings++;
-        looking.set(other);
+    /// Compares by identity, so that the answer to an earlier call is dropped.
+    @SuppressWarnings("ReferenceEquality")
+    private void replace(ShownRun loading, ShownRun found) {
+        if (looking.get() == loading) {
+            looking.set(found);
+        }
     }
 
     private ShownRun read(RunId run) {
@@ -108,15 +102,19 @@ public final class PastModel implements OpenedRun {
             return host.past()
                     .read(run)
                     .map(PastModel::past)
-                    .orElseGet(() -> new ShownRun.NotRead(Messages.text("past.gone")));
+                    .orElseGet(() -> notRead(Messages.text("past.gone")));
         } catch (JournalException e) {
             LOG.log(System.Logger.Level.WARNING, "a run of the past could not be read", e);
-            return new ShownRun.NotRead(String.valueOf(e.getMessage()));
+            return notRead(String.valueOf(e.getMessage()));
         } catch (RuntimeException e) {
             // the events don't fit the plan, so something else has written to the record
             LOG.log(System.Logger.Level.ERROR, "a run of the past makes no sense", e);
-            return new ShownRun.NotRead(Messages.text("past.senseless"));
+            return notRead(Messages.text("past.senseless"));
         }
+    }
+
+    private static ShownRun notRead(String why) {
+        return new ShownRun.Message(Messages.text("past.notRead"), why);
     }
 
     private static ShownRun past(Journal.Stored stored) {
@@ -139,14 +137,14 @@ public final class PastModel implements OpenedRun {
 
     @Override
     public void list() {
-        leaveFor(new ShownRun.AtList());
+        looking.set(new ShownRun.AtList());
         show.run();
         look();
     }
 
     @Override
     public void now() {
-        leaveFor(new ShownRun.AtNow());
+        looking.set(new ShownRun.AtNow());
     }
 
     /// Returns true if a run was at the connected address, context and namespace. The list of runs doesn't know more.

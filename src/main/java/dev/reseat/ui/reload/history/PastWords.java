@@ -74,6 +74,13 @@ public record PastWords(Clock clock) {
                 run.versions());
     }
 
+    /// Formats `Global · v0.9.1 → v0.9.2 · Ticket: CHG-4711`.
+    static String how(Journal.Summary run) {
+        String ticket =
+                run.note().isEmpty() ? "" : Messages.text("past.ticket") + ": " + run.note();
+        return joined(" · ", run.scope(), run.versions(), ticket);
+    }
+
     private static String joined(String between, String... parts) {
         return Stream.of(parts).filter(p -> !p.isEmpty()).collect(Collectors.joining(between));
     }
@@ -82,10 +89,12 @@ public record PastWords(Clock clock) {
         BadgeText mark = mark(run);
         return Messages.text(
                 "past.accessible",
-                joined(", ", run.what(), run.versions(), run.scope(), run.note()),
+                joined(", ", run.what(), how(run)),
                 when(run.begunAt()),
                 mark.word(),
                 mark.why(),
-                joined(", ", place(run.where(), List.of()), run.where().place()));
+                Messages.text("past.where")
+                        + ": "
+                        + joined(", ", place(run.where(), List.of()), run.where().place()));
     }
 }

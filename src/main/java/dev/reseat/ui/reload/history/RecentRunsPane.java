@@ -1,31 +1,31 @@
 package dev.reseat.ui.reload.history;
 
+import dev.reseat.reload.Journal;
 import dev.reseat.reload.Journal.Summary;
+import dev.reseat.ui.kit.Badge;
 import dev.reseat.ui.kit.Card;
 import dev.reseat.ui.kit.CardView;
 import dev.reseat.ui.kit.EmptyState;
 import dev.reseat.ui.kit.Icon;
 import dev.reseat.ui.kit.Line;
+import dev.reseat.ui.kit.LineCell;
 import dev.reseat.ui.kit.PanelWidgets;
 import dev.reseat.ui.kit.Visibility;
 import dev.reseat.ui.reload.ReloadModel;
-import dev.reseat.ui.table.Cells;
+import dev.reseat.ui.text.BadgeText;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.Tone;
 import dev.reseat.vault.NodeAddress;
+import java.net.URL;
 import java.util.List;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.Set;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
-import javafx.scene.control.TableCell;
-import javafx.scene.control.TableColumn;
-import javafx.scene.control.TableRow;
-import javafx.scene.control.TableView;
+import javafx.scene.control.ListView;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.MouseButton;
 import javafx.scene.layout.HBox;
@@ -36,21 +36,13 @@ import org.jspecify.annotations.Nullable;
 
 /// The newest runs on any cluster in this computer's journal.
 final class RecentRunsPane extends VBox {
-    private static final double WHAT = 240;
-    private static final double SCOPE = 130;
-    private static final double WHERE = 290;
-
-    /// Room for a long path in two lines, in pixels.
-    private static final double WHAT_LEAST = 180;
+    /// The padding of list and cell, and the scroll bar, in pixels.
+    private static final double MARGINS = 36;
 
     private final PastModel past;
     private final Label counts = PanelWidgets.label("", "page-counts");
     private final StackPane body = new StackPane();
-    private final TableView<Summary> table = new TableView<>();
-    private final TableColumn<Summary, Summary> versions =
-            Cells.column(Messages.text("past.versions"), 150, Cells.code(Summary::versions));
-    private final TableColumn<Summary, Summary> ticket =
-            Cells.column(Messages.text("past.ticket"), 150, Cells.words(Summary::note));
+    private final ListView<Summary> list = new ListView<>();
     private final EmptyState empty = new EmptyState(Icon.HISTORY);
     private Set<String> contexts = Set.of();
 
@@ -63,56 +55,75 @@ final class RecentRunsPane extends VBox {
         model.shownProperty().subscribe(s -> Visibility.show(back, s.isPresent()));
         HBox heading = PanelWidgets.row("page-heading", title, counts, PanelWidgets.space(), back);
         VBox.setVgrow(body, Priority.ALWAYS);
-        buildTable();
+        buildList();
         getChildren().setAll(heading, body);
         past.toldProperty().subscribe(this::show);
         past.connectionProperty()
                 .addListener((_, _, _) -> {
                     show(past.toldProperty().get());
-                    table.refresh();
+                    list.refresh();
                 });
     }
 
-    private void buildTable() {
-        table.setId("past-table");
-        table.getStyleClass().add("row-table");
-        table.setAccessibleText(Messages.text("past.recent"));
-        table.setColumnResizePolicy(TableView.CONSTRAINED_RESIZE_POLICY_FLEX_LAST_COLUMN);
-        add("past.when", 142, Cells.words(s -> past.words().when(s.begunAt())));
-        add("past.verdict", 146, Cells.badge(s -> Optional.of(PastWords.mark(s)))).setMinWidth(146);
-        add("past.what", WHAT, Cells.code(Summary::what)).setMinWidth(WHAT_LEAST);
-        table.getColumns().add(versions);
-        add("past.scope", SCOPE, Cells.words(Summary::scope));
-        table.getColumns().add(ticket);
-        add("past.where", WHERE, Cells.words(this::where));
-        Cells.growWithText(table);
-        table.setRowFactory(_ -> new RunRow());
-        table.setOnKeyPressed(e -> {
+    private void buildList() {
+        list.setId("past-list");
+        list.getStyleClass().add("past-list");
+        URL sheet = Objects.requireNonNull(RecentRunsPane.class.getResource("past-list.css"));
+        list.getStylesheets().add(sheet.toExternalForm());
+        list.setAccessibleText(Messages.text("past.recent"));
+        list.setCellFactory(_ -> {
+            LineCell<Summary> cell = new LineCell<>(this::row, past.words()::accessible, _ -> {});
+            cell.setOnMouseClicked(e -> {
+                if (e.getButton() == MouseButton.PRIMARY && e.getClickCount() == 2) {
+                    open(cell.getItem());
+                }
+            });
+            return cell;
+        });
+        list.setOnKeyPressed(e -> {
             if (e.getCode() == KeyCode.ENTER) {
-                open(table.getSelectionModel().getSelectedItem());
+                open(list.getSelectionModel().getSelectedItem());
                 e.consume();
             }
         });
     }
 
-    private TableColumn<Summary, Summary> add(
-            String title, double width, Supplier<TableCell<Summary, Summary>> cells) {
-        TableColumn<Summary, Summary> column = Cells.column(Messages.text(title), width, cells);
-        table.getColumns().add(column);
-        return column;
+    /// Wraps each text instead of cutting it, because any part may tell two runs apart.
+    private Node row(Summary run) {
+        BadgeText mark = PastWords.mark(run);
+        Badge verdict = new Badge(mark.word(), mark.tone());
+        PanelWidgets.explain(verdict, mark.why());
+        Label when = PanelWidgets.muted(past.words().when(run.begunAt()));
+        Label what = PanelWidgets.words(run.what(), "code");
+        Label how = PanelWidgets.muted(PastWords.how(run));
+        Label where = PanelWidgets.words(where(run), "past-where");
+        Visibility.show(how, !how.getText().isEmpty());
+        VBox first = PanelWidgets.column("past-verdict", verdict, when);
+        VBox second = PanelWidgets.column("past-what", what, how);
+        HBox.setHgrow(second, Priority.ALWAYS);
+        HBox row =
+                new HBox(first, second, where) {
+                    // A cell asks for the height without telling the width.
+                    @Override
+                    protected double computePrefHeight(double width) {
+                        return super.computePrefHeight(getPrefWidth());
+                    }
+                };
+        row.getStyleClass().add("past-run");
+        row.prefWidthProperty().bind(list.widthProperty().subtract(MARGINS));
+        return row;
     }
 
-    /// Adds the address for other clusters, because connection names can repeat. It stands in the middle, where a narrow cell is cut.
+    /// Adds the address for other clusters, because connection names can repeat.
     private String where(Summary run) {
-        if (run.where().kubernetes() != null) {
-            return PastWords.place(run.where(), contexts);
+        Journal.Where at = run.where();
+        if (at.kubernetes() != null) {
+            return PastWords.place(at, contexts);
         }
-        String name = run.where().connection();
-        String host = new NodeAddress(run.where().address()).host();
-        boolean plain = past.here(run.where()) || name.startsWith(host);
-        return PastWords.place(
-                plain ? name : Messages.text("past.elsewhere", name, host),
-                run.where().namespace());
+        String name = at.connection();
+        String host = new NodeAddress(at.address()).host();
+        boolean plain = past.here(at) || name.startsWith(host);
+        return PastWords.place(plain ? name : name + " · " + host, at.namespace());
     }
 
     private void show(PastModel.Told all) {
@@ -127,12 +138,11 @@ final class RecentRunsPane extends VBox {
                                 all.runs().size() < PastModel.MOST ? "past.counts" : "past.most",
                                 n));
         body.getChildren().setAll(content(told));
-        boolean anew = !List.copyOf(table.getItems()).equals(told.runs());
-        if (anew) {
+        if (!list.getItems().equals(told.runs())) {
             select(told.runs());
         }
-        // without a table, the message itself gets the focus
-        boolean wordsOnly = table.getScene() == null;
+        // without a list, the message itself gets the focus
+        boolean wordsOnly = list.getScene() == null;
         setFocusTraversable(wordsOnly);
         setAccessibleText(wordsOnly ? empty.words() : null);
         if (isFocused()) {
@@ -142,27 +152,15 @@ final class RecentRunsPane extends VBox {
 
     /// Replaces the rows and keeps the selected run. If that is gone, selects the row at its position.
     private void select(List<Summary> runs) {
-        @Nullable Summary before = table.getSelectionModel().getSelectedItem();
-        int place = Math.max(0, table.getSelectionModel().getSelectedIndex());
-        versions.setVisible(runs.stream().anyMatch(r -> !r.versions().isEmpty()));
-        ticket.setVisible(runs.stream().anyMatch(r -> !r.note().isEmpty()));
-        // more columns leave each less room
-        Cells.makeTall(
-                table,
-                versions.isVisible()
-                        || ticket.isVisible()
-                        || runs.stream()
-                                .anyMatch(r ->
-                                        !Cells.fits(r.what(), WHAT)
-                                                || !Cells.fits(r.scope(), SCOPE)
-                                                || !Cells.fits(where(r), WHERE)));
-        table.getItems().setAll(runs);
+        @Nullable Summary before = list.getSelectionModel().getSelectedItem();
+        int place = Math.max(0, list.getSelectionModel().getSelectedIndex());
+        list.getItems().setAll(runs);
         int same =
                 IntStream.range(0, runs.size())
                         .filter(i -> before != null && runs.get(i).run().equals(before.run()))
                         .findFirst()
                         .orElse(Math.min(place, runs.size() - 1));
-        table.getSelectionModel().clearAndSelect(same);
+        list.getSelectionModel().clearAndSelect(same);
     }
 
     private Node content(PastModel.Told told) {
@@ -174,7 +172,7 @@ final class RecentRunsPane extends VBox {
             return new VBox(trouble);
         }
         if (!told.runs().isEmpty()) {
-            return table;
+            return list;
         }
         empty.show(
                 Messages.text(told.read() ? "reload.evidence.empty" : "past.reading"),
@@ -190,26 +188,6 @@ final class RecentRunsPane extends VBox {
 
     /// Moves the focus to the list as soon as it is there.
     void focusContent() {
-        if (table.getScene() == null) {
-            requestFocus();
-        } else {
-            table.requestFocus();
-        }
-    }
-
-    private final class RunRow extends TableRow<Summary> {
-        RunRow() {
-            setOnMouseClicked(e -> {
-                if (e.getButton() == MouseButton.PRIMARY && e.getClickCount() == 2) {
-                    RecentRunsPane.this.open(getItem());
-                }
-            });
-        }
-
-        @Override
-        protected void updateItem(@Nullable Summary run, boolean none) {
-            super.updateItem(run, none);
-            setAccessibleText(none || run == null ? null : past.words().accessible(run));
-        }
+        (list.getScene() == null ? this : list).requestFocus();
     }
 }

@@ -10,14 +10,9 @@ sealed interface ShownRun {
     /// The list of recent runs.
     record AtList() implements ShownRun {}
 
-    /// A past run that is being read.
-    record Awaiting() implements ShownRun {}
-
     /// A past run. It can't be sent again.
     record AtPast(OpenedRun.Shown run) implements ShownRun {}
 
-    /// A past run that can't be shown.
-    ///
-    /// @param why an error message for the user
-    record NotRead(String why) implements ShownRun {}
+    /// A past run that is still being read, or can't be.
+    record Message(String heading, String why) implements ShownRun {}
 }

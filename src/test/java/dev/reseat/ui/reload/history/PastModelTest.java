@@ -54,7 +54,7 @@ class PastModelTest {
     void aRunOfThePastIsShownAsTheJournalHasItAndNothingIsAskedOfAnyCluster() {
         PastModel model = over(new FakePast().whole(PastRun.partial()));
         model.open(PARTIAL);
-        assertEquals(new ShownRun.Awaiting(), model.lookingProperty().get());
+        assertEquals(new ShownRun.Message("Loading history…", ""), model.lookingProperty().get());
         waiting.runAll();
         ShownRun.AtPast at = assertInstanceOf(ShownRun.AtPast.class, model.lookingProperty().get());
         assertEquals(PastRun.partial().run().verdict(), at.run().view().run().verdict());
@@ -113,13 +113,16 @@ class PastModelTest {
         model.open(PARTIAL);
         waiting.runAll();
         assertEquals(
-                new ShownRun.NotRead("This reload is no longer in the history."),
+                new ShownRun.Message(
+                        "This reload can’t be shown", "This reload is no longer in the history."),
                 model.lookingProperty().get());
         PastModel broken = over(new FakePast().broken());
         broken.open(PARTIAL);
         broken.look();
         waiting.runAll();
-        assertEquals(new ShownRun.NotRead("The file is damaged."), broken.lookingProperty().get());
+        assertEquals(
+                new ShownRun.Message("This reload can’t be shown", "The file is damaged."),
+                broken.lookingProperty().get());
         assertEquals(
                 "Can’t read the reload history: The file is damaged.",
                 broken.toldProperty().get().trouble());
@@ -136,7 +139,9 @@ class PastModelTest {
         PastModel model = over(new FakePast().whole(odd));
         model.open(PARTIAL);
         waiting.runAll();
-        assertInstanceOf(ShownRun.NotRead.class, model.lookingProperty().get());
+        assertEquals(
+                "The record of this reload is inconsistent. See the log for details.",
+                assertInstanceOf(ShownRun.Message.class, model.lookingProperty().get()).why());
     }
 
     @Test
