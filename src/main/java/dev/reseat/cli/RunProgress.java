@@ -8,6 +8,7 @@ import dev.reseat.reload.Progress;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadRun;
+import dev.reseat.reload.StepWords;
 import dev.reseat.session.Started;
 import dev.reseat.vault.Answer;
 import java.util.ArrayList;
@@ -107,7 +108,7 @@ final class RunProgress {
                                             .formatted(
                                                     e.step() + 1,
                                                     plan.steps().size(),
-                                                    PlanText.step(
+                                                    StepWords.of(
                                                             plan, plan.steps().get(e.step())))));
             case ReloadEvent.Answered e when e.answer() instanceof Answer.Done ->
                     Optional.of(new Line(Tone.PLAIN, "  " + EventWords.of(e, run)));

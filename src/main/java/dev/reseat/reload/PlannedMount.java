@@ -52,6 +52,11 @@ public record PlannedMount(
                 && !accessor.equals(seen.accessor());
     }
 
+    /// Returns the build that it ran before the plan. Empty if the server reported neither version nor sha256.
+    public Optional<PluginBuild> ran() {
+        return Optional.ofNullable(before).filter(b -> !(b.version() + b.sha256()).isEmpty());
+    }
+
     /// Returns true unless it is a part of the server.
     public boolean external() {
         return !(expectation instanceof Expectation.Builtin);

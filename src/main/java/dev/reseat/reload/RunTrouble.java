@@ -2,6 +2,7 @@ package dev.reseat.reload;
 
 import dev.reseat.vault.Answer;
 import dev.reseat.vault.MountPath;
+import dev.reseat.vault.NodeRole;
 import dev.reseat.vault.Probe;
 import java.util.List;
 import java.util.Objects;
@@ -36,6 +37,50 @@ public record RunTrouble(ReloadRun run, Damage damage) {
                         .map(ReloadRun.Placed::cell)
                         .filter(c -> c.state() instanceof CellState.Down)
                         .allMatch(c -> c.probe() instanceof Probe.Down d && d.silent());
+    }
+
+    /// Returns the first broken mount if its new build can be why mounts are down.
+    public Optional<PlannedMount> suspect() {
+        return broken().filter(m -> !damage.none() && m.changes() && !downAsBefore(m));
+    }
+
+    /// Returns true if the run can't be why a mount doesn't work: it answers again but can't save, or the run went back and didn't
+    /// get to it.
+    private boolean downAsBefore(PlannedMount mount) {
+        int m = run.plan().mounts().indexOf(mount);
+        return IntStream.range(0, run.nodes().size())
+                .mapToObj(n -> new ReloadEvent.CellRef(m, n))
+                .anyMatch(p ->
+                        run.cannotSave(p)
+                                || (!run.touched(m)
+                                        && run.cells().at(p).probeBefore() instanceof Probe.Down));
+    }
+
+    /// Returns the standbys that a write to a mount which is down there can crash (OpenBao 2.7).
+    public List<String> endangered() {
+        if (!run.plan().traits().hazards().failureRestartsNode() || hangs()) {
+            return List.of();
+        }
+        String newActive = run.takenOver().map(ReloadEvent.TakenOver::node).orElse("");
+        return run.nodes().stream()
+                .filter(n ->
+                        newActive.isEmpty()
+                                ? n.role() != NodeRole.ACTIVE
+                                : !n.name().equals(newActive))
+                .map(PlannedNode::name)
+                .filter(n -> damage.at(n) > 0)
+                .toList();
+    }
+
+    /// Returns the first error that a node has logged for a mount that is down or failed.
+    public Optional<String> loggedCause() {
+        return run.logs().events().isEmpty()
+                ? Optional.empty()
+                : run.placedCells()
+                        .map(ReloadRun.Placed::cell)
+                        .filter(c -> c.state().bad() && !c.log().cause().isEmpty())
+                        .map(c -> c.log().cause())
+                        .findFirst();
     }
 
     public List<String> failedNodes() {

@@ -6,13 +6,22 @@ import dev.reseat.reload.NextStep;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadChoice;
+import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.ReloadTarget.Connections;
+import dev.reseat.reload.Step;
+import dev.reseat.reload.Verdict;
+import dev.reseat.vault.Assessment;
 import dev.reseat.vault.DatabaseConnection;
+import dev.reseat.vault.Mount;
+import dev.reseat.vault.MountPath;
 import dev.reseat.vault.Plugin;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /// Completes what the user has asked for to the input of a plan. Pure.
 public final class Choices {
@@ -62,5 +71,47 @@ public final class Choices {
                         .filter(c -> !to.builtin() || (pin.isEmpty() && !c.version().isEmpty()))
                         .map(c -> new Connections.Config(c.engine(), c.name()))
                         .toList());
+    }
+
+    /// Returns the plugin whose mounts are exactly the selected ones.
+    public static Optional<ReloadTarget.OfPlugin> wholePlugin(
+            Assessment assessment, Set<MountPath> chosen) {
+        Optional<Mount> one =
+                chosen.stream()
+                        .findFirst()
+                        .flatMap(assessment::mount)
+                        .map(Assessment.Assessed::mount);
+        if (one.isEmpty()) {
+            return Optional.empty();
+        }
+        String plugin = one.get().plugin();
+        Set<MountPath> all =
+                assessment.mounts().stream()
+                        .map(Assessment.Assessed::mount)
+                        .filter(m -> m.plugin().equals(plugin) && !m.singleton())
+                        .map(Mount::path)
+                        .collect(Collectors.toSet());
+        return all.equals(chosen)
+                ? Optional.of(new ReloadTarget.OfPlugin(one.get().path().type(), plugin))
+                : Optional.empty();
+    }
+
+    /// Returns the mounts that an ended run has handled: those whose requests all reached a server, and
+    /// those left out of the plan. Empty after a failure.
+    public static Set<MountPath> dealtWith(ReloadRun run) {
+        Set<MountPath> paths = new HashSet<>();
+        if (run.verdict()
+                .filter(v -> v.good() || v.detail() == Verdict.Detail.UNFINISHED)
+                .isEmpty()) {
+            return paths;
+        }
+        run.plan().mounts().forEach(m -> paths.add(m.path()));
+        for (Step step : run.plan().steps()) {
+            if (!run.steps().get(step.number()).touched()) {
+                step.mounts().forEach(m -> paths.remove(run.plan().mounts().get(m).path()));
+            }
+        }
+        run.plan().leftOut().forEach(l -> paths.add(l.path()));
+        return paths;
     }
 }

@@ -2,19 +2,18 @@ package dev.reseat.ui.connect;
 
 import dev.reseat.ui.kit.PanelWidgets;
 import dev.reseat.ui.kit.SteadyCaret;
+import dev.reseat.ui.kit.WrappingPane;
 import java.util.ArrayList;
 import java.util.List;
 import javafx.beans.property.StringProperty;
-import javafx.geometry.Orientation;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.PasswordField;
 import javafx.scene.control.TextField;
-import javafx.scene.layout.Pane;
 import javafx.scene.layout.VBox;
 
 /// Fields side by side that share the width. Those that don't fit begin a new line, so that a large text size cuts none.
-final class FieldRow extends Pane {
+final class FieldRow extends WrappingPane {
     static final double GAP = 14;
 
     FieldRow(Node... fields) {
@@ -82,21 +81,6 @@ final class FieldRow extends Pane {
                 .mapToDouble(f -> f.prefHeight(width < 0 ? -1 : width(f, line, width)))
                 .max()
                 .orElse(0);
-    }
-
-    @Override
-    public Orientation getContentBias() {
-        return Orientation.HORIZONTAL;
-    }
-
-    @Override
-    protected double computeMinWidth(double height) {
-        return 0;
-    }
-
-    @Override
-    protected double computeMinHeight(double width) {
-        return computePrefHeight(width);
     }
 
     @Override

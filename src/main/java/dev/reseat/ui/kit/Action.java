@@ -19,6 +19,8 @@ public record Action(String id, String text, Kind kind, String about, Runnable r
         LINK,
         /// Copies a text. The link says so until the focus leaves it.
         COPY,
+        /// Copies like [#COPY], as a small button after the words of a step.
+        COPY_BUTTON,
         /// The cross at the end of a message.
         CLOSE
     }
@@ -38,6 +40,10 @@ public record Action(String id, String text, Kind kind, String about, Runnable r
     public static Action copy(String id, String value) {
         return new Action(
                 id, Messages.text("card.copy"), Kind.COPY, value, () -> TextClipboard.copy(value));
+    }
+
+    public static Action copyButton(String id, String text, String value) {
+        return new Action(id, text, Kind.COPY_BUTTON, value, () -> TextClipboard.copy(value));
     }
 
     public static Action close(String id, Runnable run) {
@@ -65,6 +71,6 @@ public record Action(String id, String text, Kind kind, String about, Runnable r
     }
 
     boolean copies() {
-        return kind == Kind.COPY;
+        return kind == Kind.COPY || kind == Kind.COPY_BUTTON;
     }
 }

@@ -19,10 +19,15 @@ final class ActionControls {
                     case LINK, COPY -> PanelWidgets.link(id, text, () -> {});
                     case CLOSE -> button(PanelWidgets.iconButton(id, Icon.CLOSE.node(13), text));
                     case RECOMMENDED -> button(PanelWidgets.primary(id, text, () -> {}));
-                    case RISKY, PLAIN -> button(PanelWidgets.button(id, text, () -> {}));
+                    case RISKY, PLAIN, COPY_BUTTON ->
+                            button(PanelWidgets.button(id, text, () -> {}));
                 };
         if (action.kind() == Action.Kind.RISKY) {
             control.getStyleClass().add("danger-button");
+        }
+        if (action.kind() == Action.Kind.COPY_BUTTON) {
+            control.getStyleClass().add("small-button");
+            control.setGraphic(Icon.COPY.node(13));
         }
         control.setOnAction(_ -> {
             run.accept(id);

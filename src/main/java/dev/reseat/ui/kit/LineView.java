@@ -71,7 +71,7 @@ final class LineView extends HBox {
         List<ButtonBase> below = new ArrayList<>();
         for (Action action : line.actions()) {
             ButtonBase control = controls.apply(action);
-            if (control instanceof Button) {
+            if (control instanceof Button && !action.copies()) {
                 control.setMaxWidth(Double.MAX_VALUE);
             }
             (words && !(control instanceof Button) ? links : below).add(control);

@@ -5,6 +5,9 @@ import javafx.animation.PauseTransition;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.Scene;
+import javafx.scene.control.Label;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.util.Duration;
 import org.jspecify.annotations.Nullable;
@@ -65,5 +68,12 @@ public abstract class Overlay extends Popover {
             }
         });
         soon.play();
+    }
+
+    /// Creates the first row of a dialog: its title, and a badge at the right.
+    protected static HBox heading(Label title, Node badge) {
+        HBox.setHgrow(title, Priority.ALWAYS);
+        title.setMaxWidth(Double.MAX_VALUE);
+        return PanelWidgets.row("overlay-heading", title, badge);
     }
 }

@@ -1,13 +1,11 @@
 package dev.reseat.ui.kit;
 
 import java.util.List;
-import javafx.geometry.Orientation;
 import javafx.scene.control.Labeled;
-import javafx.scene.layout.Pane;
 import javafx.scene.layout.Region;
 
 /// Two texts, or a text and a button, side by side. If they don't fit, the second goes below, so that neither is cut.
-public final class PairPane extends Pane {
+public final class PairPane extends WrappingPane {
     private static final double GAP = 10;
 
     /// The least width of the first column, in times of its font size.
@@ -81,25 +79,10 @@ public final class PairPane extends Pane {
     }
 
     @Override
-    public Orientation getContentBias() {
-        return Orientation.HORIZONTAL;
-    }
-
-    @Override
-    protected double computeMinWidth(double height) {
-        return 0;
-    }
-
-    @Override
     protected double computePrefWidth(double height) {
         // wide enough for all rows, because the height for this width depends on them
         double widest = peers.stream().mapToDouble(p -> p.right.prefWidth(-1)).max().orElse(0);
         return snapSizeX(column() + GAP + widest) + snappedLeftInset() + snappedRightInset();
-    }
-
-    @Override
-    protected double computeMinHeight(double width) {
-        return computePrefHeight(width);
     }
 
     @Override

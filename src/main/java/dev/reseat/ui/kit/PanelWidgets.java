@@ -185,8 +185,7 @@ public final class PanelWidgets {
     /// Creates a button that wraps, because names of nodes can be long. JavaFX would hide an underscore in a name, and take the next
     /// letter for a shortcut (mnemonic).
     public static Button button(String id, String text, Runnable action) {
-        Button button = new Button(text);
-        button.setWrapText(true);
+        Button button = new WrappingButton(text);
         button.setMnemonicParsing(false);
         button.setId(id);
         button.setOnAction(_ -> action.run());
@@ -219,6 +218,10 @@ public final class PanelWidgets {
     /// Creates a choice between items; select one afterwards.
     public static <T> ChoiceBox<T> choice(String id, List<T> items, Function<T, String> text) {
         ChoiceBox<T> choice = new ChoiceBox<>(FXCollections.observableArrayList(items));
+        return prepared(choice, id, text);
+    }
+
+    static <T> ChoiceBox<T> prepared(ChoiceBox<T> choice, String id, Function<T, String> text) {
         // The toolkit would create and style the whole menu to measure it, at every start.
         choice.setMinWidth(0);
         choice.setPrefWidth(0);

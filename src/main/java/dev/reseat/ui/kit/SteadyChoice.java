@@ -17,7 +17,9 @@ public final class SteadyChoice<T> {
     ///
     /// @param chosen receives only what the user chooses
     public SteadyChoice(String id, Consumer<T> chosen) {
-        box = PanelWidgets.choice(id, List.<Item<T>>of(), Item::text);
+        box = PanelWidgets.prepared(new WrappingChoice<Item<T>>(), id, Item::text);
+        // An HBox asks for the height at the preferred width, even if it is wider.
+        box.setPrefWidth(1000);
         box.setOnAction(_ -> {
             Item<T> item = box.getValue();
             if (!updating && item != null) {

@@ -56,7 +56,7 @@ final class WrappingLabel extends Label {
         int given = (int) getText().lines().count();
         double around = snappedTopInset() + snappedBottomInset();
         return lines == 0
-                ? super.computePrefHeight(width)
+                ? LongWords.height(this, width, super.computePrefHeight(width))
                 : snapSizeY(around + lines * (super.computePrefHeight(-1) - around) / given);
     }
 
@@ -64,8 +64,12 @@ final class WrappingLabel extends Label {
     protected void layoutChildren() {
         super.layoutChildren();
         List<String> lines = lines(getWidth());
+        if (lines.isEmpty()) {
+            LongWords.draw(this);
+            return;
+        }
         for (Node child : getChildren()) {
-            if (!lines.isEmpty() && child instanceof Text drawn) {
+            if (child instanceof Text drawn) {
                 drawn.setText(String.join("\n", lines));
                 // The toolkit would also break a line whose last blank has no room.
                 drawn.setWrappingWidth(0);

@@ -4,7 +4,8 @@ import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.Step;
-import dev.reseat.reload.StepState;
+import dev.reseat.ui.kit.Card;
+import dev.reseat.ui.kit.Line;
 import dev.reseat.ui.state.RunView;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.vault.Answer;
@@ -15,55 +16,63 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Lists a run's requests as the server's audit log identifies them. Pure.
-final class AuditTrail {
+/// Identifies a run's requests for a search in the server's audit log. Pure.
+public final class AuditTrail {
     private AuditTrail() {}
 
-    /// A request that has ended.
-    ///
-    /// @param id the server's `request_id`; empty if the response had none
-    /// @param where step, UTC time of sending, path as in audit logs, and node; empty if there is an id
-    record Entry(String id, String where) {}
-
-    /// Lists the ended requests in order. Omits those that never left this computer, because no log has them.
-    static List<Entry> of(RunView shown) {
+    /// Lists the newest ended requests. Omits those that never left this computer, because no log has them.
+    public static Card of(RunView shown, int most) {
         ReloadRun run = shown.run();
-        Map<Integer, Instant> sent = null;
-        List<Entry> entries = new ArrayList<>();
-        for (Step step : run.plan().steps()) {
-            StepState state = run.steps().get(step.number());
-            if (state instanceof StepState.Ended e && !state.neverLeft()) {
-                String id = e.answer() instanceof Answer.Done d ? d.requestId() : "";
-                if (!id.isEmpty()) {
-                    entries.add(new Entry(id, ""));
-                    continue;
-                }
-                // find the times only if needed, because a long run has many events
-                sent = sent == null ? sent(shown) : sent;
-                Instant at = sent.getOrDefault(step.number(), e.at());
-                entries.add(new Entry("", where(run.plan(), step, at)));
+        List<Step> ended =
+                run.plan().steps().stream()
+                        .filter(s ->
+                                run.answer(s.number()).isPresent()
+                                        && !run.steps().get(s.number()).neverLeft())
+                        .toList();
+        int earlier = Math.max(0, ended.size() - most);
+        List<Line> ids = new ArrayList<>();
+        List<Step> without = new ArrayList<>();
+        for (Step step : ended.subList(earlier, ended.size())) {
+            if (run.answer(step.number()).orElseThrow() instanceof Answer.Done d
+                    && !d.requestId().isEmpty()) {
+                ids.add(new Line(Line.Mark.CODE, d.requestId()));
+            } else {
+                without.add(step);
             }
         }
-        return entries;
+        // only if needed, because a long run has many events
+        Map<Integer, Instant> sent = without.isEmpty() ? Map.of() : sent(shown);
+        return Card.section("run-request-ids", Messages.text("reload.requestIds"))
+                .with(ids.toArray(Line[]::new))
+                .with(Line.muted(Messages.text("reload.requestIds.none", without.size())))
+                .with(without.stream().map(s -> where(run.plan(), s, sent)).toArray(Line[]::new))
+                .with(Line.muted(Messages.text("reload.requestIds.more", earlier)));
     }
 
     private static Map<Integer, Instant> sent(RunView shown) {
         Map<Integer, Instant> sent = new HashMap<>();
-        for (ReloadEvent e : shown.events().all()) {
-            if (e instanceof ReloadEvent.Sent s) {
-                sent.put(s.step(), s.at());
+        for (ReloadEvent event : shown.events().all()) {
+            if (event instanceof ReloadEvent.Sent e) {
+                sent.put(e.step(), e.at());
+            } else if (event instanceof ReloadEvent.Answered e) {
+                // a crash can leave the sending unrecorded
+                sent.putIfAbsent(e.step(), e.at());
             }
         }
         return sent;
     }
 
-    private static String where(ReloadPlan plan, Step step, Instant at) {
+    /// Formats step, UTC time of sending, path as in audit logs, and node.
+    private static Line where(ReloadPlan plan, Step step, Map<Integer, Instant> sent) {
         int node = plan.askedNode(step);
-        return Messages.text(
-                "reload.requestIds.where",
-                at.truncatedTo(ChronoUnit.SECONDS),
-                step.wire().path().replaceFirst("^/v1/", ""),
-                node < 0 ? step.asked().value() : plan.nodes().get(node).name(),
-                PlanWords.step(plan, step));
+        return new Line(
+                Line.Mark.CODE,
+                Messages.text(
+                        "reload.requestIds.where",
+                        step.number() + 1,
+                        sent.getOrDefault(step.number(), plan.origin().madeAt())
+                                .truncatedTo(ChronoUnit.SECONDS),
+                        step.wire().path().replaceFirst("^/v1/", ""),
+                        node < 0 ? step.asked().value() : plan.nodes().get(node).name()));
     }
 }

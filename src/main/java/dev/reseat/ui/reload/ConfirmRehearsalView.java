@@ -14,8 +14,6 @@ import java.util.Optional;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
-import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
 /// The dialog that asks for the name of a production connection before a rehearsal, because that writes to the cluster too.
@@ -44,11 +42,10 @@ public final class ConfirmRehearsalView extends Overlay {
                         () -> rehearsal.confirm(name.input().getText()));
         name.input().setOnAction(_ -> send.fire());
         name.input().textProperty().subscribe(this::allow);
-        HBox.setHgrow(title, Priority.ALWAYS);
-        title.setMaxWidth(Double.MAX_VALUE);
+
         ask(
                 new VBox(
-                        PanelWidgets.row("overlay-heading", title, environment),
+                        heading(title, environment),
                         new FittedScroll(PanelWidgets.column("overlay-body", place, about)),
                         name,
                         PanelWidgets.row("reload-buttons", PanelWidgets.space(), cancel, send)));

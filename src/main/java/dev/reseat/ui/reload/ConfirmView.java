@@ -55,9 +55,7 @@ public final class ConfirmView extends Overlay {
         cancel = PanelWidgets.button("reload-confirm-cancel", back, model::cancel);
         send = PanelWidgets.primary("reload-confirm-send", "", this::send);
         title.setId("reload-confirm-title");
-        HBox.setHgrow(title, Priority.ALWAYS);
-        title.setMaxWidth(Double.MAX_VALUE);
-        HBox heading = PanelWidgets.row("overlay-heading", title, environment);
+
         FittedScroll scroll =
                 new FittedScroll(
                         PanelWidgets.column("overlay-body", objections, place, rows, more, risks));
@@ -93,8 +91,7 @@ public final class ConfirmView extends Overlay {
                     boolean wide = width.doubleValue() > WIDE * send.getFont().getSize();
                     GridPane.setConstraints(guard, wide ? 1 : 0, wide ? 0 : 1);
                 });
-        VBox card = new VBox(heading, scroll, unseen, fields, buttons);
-        ask(card);
+        ask(new VBox(heading(title, environment), scroll, unseen, fields, buttons));
         model.stateProperty().subscribe((ReloadState now) -> show(now));
     }
 

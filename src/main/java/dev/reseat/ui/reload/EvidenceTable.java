@@ -1,5 +1,6 @@
 package dev.reseat.ui.reload;
 
+import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadRun;
@@ -12,6 +13,7 @@ import dev.reseat.ui.text.CellBadge;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.Tone;
 import dev.reseat.vault.NodeRole;
+import dev.reseat.vault.PluginBuild;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -56,8 +58,8 @@ public final class EvidenceTable extends TableView<Integer> {
                 .add(
                         Cells.column(
                                 Messages.text("reload.before"),
-                                width(plan.mounts(), PlanWords::before, 22, 74),
-                                Cells.code(m -> PlanWords.before(plan.mounts().get(m)))));
+                                width(plan.mounts(), EvidenceTable::before, 22, 74),
+                                Cells.code(m -> before(plan.mounts().get(m)))));
         double name = width(plan.nodes(), PlannedNode::name, ACTIVE, 98);
         for (int n = 0; n < plan.nodes().size(); n++) {
             int node = n;
@@ -80,6 +82,10 @@ public final class EvidenceTable extends TableView<Integer> {
             List<T> rows, Function<T, String> text, double beside, double least) {
         int letters = rows.stream().map(text).mapToInt(String::length).max().orElse(0);
         return Math.clamp(letters * LETTER + beside, least, 480);
+    }
+
+    private static String before(PlannedMount mount) {
+        return mount.ran().map(PluginBuild::label).orElse(Messages.text("reload.nothing"));
     }
 
     private static String title(PlannedNode node) {

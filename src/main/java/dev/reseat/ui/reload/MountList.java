@@ -18,6 +18,7 @@ import javafx.scene.control.skin.VirtualFlow;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.text.Text;
+import javafx.scene.text.TextAlignment;
 import javafx.scene.text.TextFlow;
 import org.jspecify.annotations.Nullable;
 
@@ -37,7 +38,11 @@ final class MountList extends ListView<MountList.Item> {
             boolean included) {
         /// Pairs a path with a few words in the color of the tone.
         Item(String path, String words, Tone tone) {
-            this(path, "", words, tone, null, true);
+            this(path, "", words, tone);
+        }
+
+        Item(String path, String before, String after, Tone tone) {
+            this(path, before, after, tone, null, true);
         }
     }
 
@@ -99,7 +104,8 @@ final class MountList extends ListView<MountList.Item> {
         private final Label path = PanelWidgets.words("", "code");
         private final Text before = new Text();
         private final Text after = new Text();
-        private final PairPane pair = new PairPane(path, new TextFlow(before, after)).keepRight();
+        private final TextFlow words = new TextFlow(before, after);
+        private final PairPane pair = new PairPane(path, words).keepRight();
 
         private final CheckBox box = new CheckBox();
 
@@ -111,6 +117,7 @@ final class MountList extends ListView<MountList.Item> {
                     include.accept(item.movable(), box.isSelected());
                 }
             });
+            words.setTextAlignment(TextAlignment.RIGHT);
             // as wide as the list
             setPrefWidth(0);
             before.getStyleClass().addAll("flow-text", "code", "muted");

@@ -31,6 +31,9 @@ final class NextStepCards {
     /// Limits the namespaces in sight. The others are under *Details*.
     private static final int NAMESPACES = 3;
 
+    /// The letters that fit into two lines of a button, after its verb.
+    private static final int LETTERS = 48;
+
     private final RunSituation now;
     private final RunActions does;
     private final ReloadRun run;
@@ -110,31 +113,30 @@ final class NextStepCards {
 
     /// Shows what the user does outside Reseat, with what there is to copy.
     Line line(OutsideAct act) {
-        Optional<Action> command =
-                Optional.of(act.command())
-                        .filter(c -> !c.isEmpty())
-                        .map(c ->
-                                Action.copy("run-copy-check", c)
-                                        .named(Messages.text("run.pods.check")));
-        Optional<Action> sum =
-                act.program()
-                        .map(build ->
-                                Action.copy("run-copy-sum", build.sha256())
-                                        .named(Messages.text("run.copy.sum", build.shortSha())));
-        Optional<Action> simulated =
+        Optional<Action> action =
                 act.lacking().isEmpty() ? Optional.empty() : does.copying().apply(act.lacking());
-        return Line.step(
-                act.text(),
-                command.or(() -> simulated).or(() -> sum).stream().toArray(Action[]::new));
+        if (!act.command().isEmpty()) {
+            action =
+                    Optional.of(
+                            Action.copyButton(
+                                    "run-copy-check",
+                                    Messages.text("run.pods.check"),
+                                    act.command()));
+        } else if (action.isEmpty()) {
+            action =
+                    act.program()
+                            .map(b ->
+                                    Action.copyButton(
+                                            "run-copy-sum",
+                                            Messages.text("run.copy.sum", b.shortSha()),
+                                            b.sha256()));
+        }
+        return Line.step(act.text(), action.stream().toArray(Action[]::new));
     }
 
     /// Creates the button of a step, in blue if it is the recommended one.
     Action button(Offer offer) {
-        Runnable plans =
-                switch (offer.step()) {
-                    case NextStep step -> () -> does.follow().accept(step);
-                    case NextMove move -> () -> does.change().accept(move.target());
-                };
+        Runnable plans = () -> does.follow().accept(offer.step());
         String words =
                 switch (offer.step()) {
                     case NextStep step -> words(step);
@@ -193,17 +195,18 @@ final class NextStepCards {
                 .with(buttons);
     }
 
-    private static String where(NextStep step) {
-        String mounts =
-                step.mounts().size() == 1
-                        ? step.mounts().getFirst().value()
-                        : Plurals.of(step.mounts().size(), "mount");
-        return step.nodes().isEmpty()
-                ? mounts
-                : Messages.text(
-                        "reload.next.where",
-                        mounts,
-                        RunFacts.named(step.nodes().stream().map(PlannedNode::name).toList()));
+    /// Names mounts and nodes. Counts them if the names would fill the button, unless they tell it from another one.
+    private String where(NextStep step) {
+        String mounts = Plurals.of(step.mounts().size(), "mount");
+        String paths = step.mounts().size() == 1 ? step.mounts().getFirst().value() : mounts;
+        if (step.nodes().isEmpty()) {
+            return paths;
+        }
+        List<String> nodes = step.nodes().stream().map(PlannedNode::name).toList();
+        String named = Messages.text("reload.next.where", paths, RunFacts.named(nodes));
+        return named.length() <= LETTERS || next.of(step.kind()).size() > 1
+                ? named
+                : Messages.text("reload.next.where", mounts, Plurals.of(nodes.size(), "node"));
     }
 
     /// Names the version to go back to, with its plugin if others go back too.

@@ -1,25 +1,20 @@
 package dev.reseat.ui.reload;
 
+import dev.reseat.ui.kit.NodeBar;
 import dev.reseat.ui.kit.PanelWidgets;
-import dev.reseat.ui.text.CellStatus;
+import dev.reseat.ui.kit.WrappingPane;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.NodeFact;
-import dev.reseat.ui.text.StatusCounts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntConsumer;
 import java.util.function.ToDoubleFunction;
 import javafx.css.PseudoClass;
-import javafx.geometry.Orientation;
-import javafx.scene.AccessibleRole;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
-import javafx.scene.layout.Pane;
-import javafx.scene.layout.Region;
-import javafx.scene.shape.Rectangle;
 
 /// The nodes of a run in three columns: whole name, bar and word. If a name leaves the bars no room, each name gets its own line.
-final class NodeLines extends Pane {
+final class NodeLines extends WrappingPane {
     private static final PseudoClass SELECTED = PseudoClass.getPseudoClass("selected");
     private static final double GAP = 10;
 
@@ -32,7 +27,7 @@ final class NodeLines extends Pane {
     private final IntConsumer choose;
 
     /// @param ground lies behind the others, and takes clicks and the focus
-    private record Line(Button ground, Label name, CellBar bar, Label word) {}
+    private record Line(Button ground, Label name, NodeBar bar, Label word) {}
 
     /// @param choose receives the number of the node that the user selects
     NodeLines(IntConsumer choose) {
@@ -63,26 +58,11 @@ final class NodeLines extends Pane {
     }
 
     private Line line() {
-        Line line = new Line(new Button(), PanelWidgets.words(""), new CellBar(), new Label());
+        Line line = new Line(new Button(), PanelWidgets.words(""), new NodeBar(), new Label());
         line.ground.getStyleClass().setAll("reload-node");
         List.of(line.name, line.bar, line.word).forEach(n -> n.setMouseTransparent(true));
         getChildren().addAll(line.ground, line.name, line.bar, line.word);
         return line;
-    }
-
-    @Override
-    public Orientation getContentBias() {
-        return Orientation.HORIZONTAL;
-    }
-
-    @Override
-    protected double computeMinWidth(double height) {
-        return 0;
-    }
-
-    @Override
-    protected double computeMinHeight(double width) {
-        return computePrefHeight(width);
     }
 
     @Override
@@ -124,56 +104,5 @@ final class NodeLines extends Pane {
 
     private double widest(ToDoubleFunction<Line> size) {
         return snapSizeX(lines.stream().mapToDouble(size).max().orElse(0));
-    }
-
-    private static final class CellBar extends Pane {
-        private static final List<CellStatus> ORDER =
-                List.of(
-                        CellStatus.PROVED,
-                        CellStatus.DONE,
-                        CellStatus.FAILED,
-                        CellStatus.DOWN,
-                        CellStatus.NOT_SEEN,
-                        CellStatus.RELOADING);
-
-        private final Rectangle outline = new Rectangle();
-        private StatusCounts counts = new StatusCounts();
-
-        CellBar() {
-            getStyleClass().add("reload-bar");
-            setAccessibleRole(AccessibleRole.IMAGE_VIEW);
-            setClip(outline);
-            for (CellStatus status : ORDER) {
-                Region part = new Region();
-                part.getStyleClass().addAll("reload-bar-part", status.tone().styleClass());
-                getChildren().add(part);
-            }
-        }
-
-        void show(NodeFact fact) {
-            counts = fact.counts();
-            setAccessibleText(fact.name() + ": " + counts.sentence("board.stage.node"));
-            requestLayout();
-        }
-
-        @Override
-        protected void layoutChildren() {
-            outline.setWidth(getWidth());
-            outline.setHeight(getHeight());
-            outline.setArcWidth(getHeight());
-            outline.setArcHeight(getHeight());
-            double x = 0;
-            for (int i = 0; i < ORDER.size(); i++) {
-                int count = counts.count(ORDER.get(i));
-                double share = getWidth() * count / Math.max(1, counts.all());
-                // one failure among thousands must show
-                double width =
-                        count > 0 && ORDER.get(i).bad() ? Math.max(share, getHeight()) : share;
-                getChildren()
-                        .get(i)
-                        .resizeRelocate(Math.min(x, getWidth() - width), 0, width, getHeight());
-                x += width;
-            }
-        }
     }
 }

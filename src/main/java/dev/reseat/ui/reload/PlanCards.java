@@ -3,7 +3,7 @@ package dev.reseat.ui.reload;
 import dev.reseat.reload.Check;
 import dev.reseat.reload.LeftOut;
 import dev.reseat.reload.ReloadPlan;
-import dev.reseat.reload.Step;
+import dev.reseat.reload.StepWords;
 import dev.reseat.ui.kit.Action;
 import dev.reseat.ui.kit.Card;
 import dev.reseat.ui.kit.Line;
@@ -158,16 +158,12 @@ public final class PlanCards {
         Card steps =
                 Card.section("reload-steps", Messages.text("reload.steps"))
                         .with(Line.muted(plan.stepsDown() ? "" : PlanWords.how(plan)))
-                        .with(lines(plan.steps(), s -> step(plan, s)));
+                        .with(lines(plan.steps(), s -> Line.step(StepWords.capitalized(plan, s))));
         Namespace home = plan.origin().namespace();
         Card others =
                 Card.section("reload-interrupted", Messages.text("reload.interrupted"))
                         .with(lines(plan.interrupted(), m -> Line.pair(m.seenFrom(home), "")));
         return Stream.of(steps, others).filter(c -> !c.empty()).toList();
-    }
-
-    private static Line step(ReloadPlan plan, Step step) {
-        return Line.plain(PlanWords.step(plan, step)).beside(PlanWords.hits(plan, step));
     }
 
     /// Returns what speaks against confirming.

@@ -6,7 +6,9 @@ import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
+import dev.reseat.session.Choices;
 import dev.reseat.session.Session;
+import dev.reseat.session.VersionOptions;
 import dev.reseat.vault.Assessment;
 import dev.reseat.vault.MountPath;
 import dev.reseat.vault.NodeAddress;
@@ -14,29 +16,23 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// All input for a plan. Planning sorts and searches thousands of mounts, so it runs in the background.
+/// The user's selection and options. Planning sorts and searches thousands of mounts, so it runs in the background.
 ///
-/// @param number increases with each request
-
-record PlanInput(long number, Assessment assessment, Wanted wanted, Session session) {
-    /// The user's selection and options.
-    ///
-    /// @param byPlugin true to reload the whole plugin if exactly its mounts are selected
-    /// @param change of the catalog, of connections or of the active node, instead of a reload
-    /// @param earlier as in [ReloadChoice]
-
-    record Wanted(
-            Set<MountPath> mounts,
-            boolean byPlugin,
-            ReloadScope scope,
-            Pace pace,
-            List<NodeAddress> nodes,
-            VersionOptions.Wanted version,
-            Optional<ReloadTarget> change,
-            List<PlannedMount> earlier) {}
-
+/// @param byPlugin true to reload the whole plugin if exactly its mounts are selected
+/// @param change of the catalog, of connections or of the active node, instead of a reload
+/// @param earlier as in [ReloadChoice]
+record PlanInput(
+        Set<MountPath> mounts,
+        boolean byPlugin,
+        ReloadScope scope,
+        Pace pace,
+        List<NodeAddress> nodes,
+        VersionOptions.Wanted version,
+        Optional<ReloadTarget> change,
+        List<PlannedMount> earlier) {
     /// The plan for a request.
     ///
+    /// @param number increases with each request
     /// @param wholePlugin the plugin whose mounts are exactly the selected ones
     record Planned(
             long number,
@@ -44,33 +40,26 @@ record PlanInput(long number, Assessment assessment, Wanted wanted, Session sess
             Optional<VersionOptions> versions,
             ReloadPlan plan) {}
 
-    Planned answer() {
-        Optional<ReloadTarget.OfPlugin> whole =
-                SelectionRules.wholePlugin(assessment, wanted.mounts());
-        ReloadTarget mounts = new ReloadTarget.OfMounts(wanted.mounts().stream().sorted().toList());
-        Optional<VersionOptions> versions = VersionOptions.of(assessment, wanted.mounts());
-        VersionOptions.Wanted version = VersionOptions.possible(versions, wanted.version());
-        boolean moves = !version.equals(VersionOptions.Wanted.AS_SET);
+    Planned plan(long number, Assessment now, Session session) {
+        Optional<ReloadTarget.OfPlugin> whole = Choices.wholePlugin(now, mounts);
+        Optional<VersionOptions> versions = VersionOptions.of(now, mounts);
+        VersionOptions.Wanted to = VersionOptions.possible(versions, version);
         ReloadTarget target =
-                wanted.byPlugin() && !moves
-                        ? whole.map(p -> (ReloadTarget) p).orElse(mounts)
-                        : mounts;
-
-        ReloadPlan plan = session.draft(assessment, choice(target, version));
-        return new Planned(number, whole, versions, plan);
-    }
-
-    private ReloadChoice choice(ReloadTarget target, VersionOptions.Wanted version) {
-        return wanted.change().isPresent()
-                ? new ReloadChoice(wanted.change().get(), ReloadScope.LOCAL, wanted.pace())
-                : new ReloadChoice(
-                        target,
-                        wanted.scope(),
-                        wanted.pace(),
-                        wanted.nodes(),
-                        version.version(),
-                        version.byBatch(),
-                        version.pinning(),
-                        wanted.earlier());
+                byPlugin && whole.isPresent() && to.equals(VersionOptions.Wanted.AS_SET)
+                        ? whole.get()
+                        : new ReloadTarget.OfMounts(mounts.stream().sorted().toList());
+        ReloadChoice choice =
+                change.isPresent()
+                        ? new ReloadChoice(change.get(), ReloadScope.LOCAL, pace)
+                        : new ReloadChoice(
+                                target,
+                                scope,
+                                pace,
+                                nodes,
+                                to.version(),
+                                to.byBatch(),
+                                to.pinning(),
+                                earlier);
+        return new Planned(number, whole, versions, session.draft(now, choice));
     }
 }

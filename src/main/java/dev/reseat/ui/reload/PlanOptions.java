@@ -6,10 +6,10 @@ import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadChoice.Pinning;
 import dev.reseat.reload.ReloadPlan;
-import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.session.Choices;
 import dev.reseat.session.Scope;
+import dev.reseat.session.VersionOptions;
 import dev.reseat.vault.ClusterSnapshot;
 import dev.reseat.vault.MountPath;
 import dev.reseat.vault.Node;
@@ -17,7 +17,6 @@ import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.Part;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Collectors;
 import javafx.beans.property.IntegerProperty;
@@ -32,22 +31,12 @@ public final class PlanOptions {
 
     static final int BY_PLUGIN = 1;
 
-    /// Values of [#scopeProperty()].
-    static final int ONE_NODE = 0;
-
-    static final int CLUSTER = 1;
-    static final int NODE_BY_NODE = 2;
-
     /// By the values of [#scopeProperty()].
-    static final List<Scope> SCOPES = List.of(Scope.THIS_NODE, Scope.GLOBAL, Scope.NODE_BY_NODE);
-
-    /// In the order of the buttons.
-    private static final List<Pace> PACES = List.of(Pace.CAREFUL, Pace.ONE_BY_ONE, Pace.TOGETHER);
+    static final List<Scope> SCOPES = List.of(Scope.values());
 
     private final IntegerProperty target = new SimpleIntegerProperty(BY_MOUNTS);
-    private final IntegerProperty scope = new SimpleIntegerProperty(CLUSTER);
-    private final IntegerProperty pace =
-            new SimpleIntegerProperty(PACES.indexOf(Choices.USUAL_PACE));
+    private final IntegerProperty scope = new SimpleIntegerProperty(SCOPES.indexOf(Scope.GLOBAL));
+    private final ObjectProperty<Pace> pace = new SimpleObjectProperty<>(Choices.USUAL_PACE);
     private final ObjectProperty<List<NodeAddress>> nodes = new SimpleObjectProperty<>(List.of());
 
     private final ObjectProperty<VersionOptions.Wanted> version =
@@ -60,7 +49,7 @@ public final class PlanOptions {
     private List<PlannedMount> earlier = List.of();
 
     /// The user's own pace while a verdict has set another one.
-    private OptionalInt ownPace = OptionalInt.empty();
+    private Optional<Pace> ownPace = Optional.empty();
 
     /// What to change instead of reloading mounts.
     private Optional<ReloadTarget> change = Optional.empty();
@@ -75,21 +64,20 @@ public final class PlanOptions {
     }
 
     /// @param snapshot decides which scopes there are
-    PlanInput.Wanted wanted(Set<MountPath> mounts, ClusterSnapshot snapshot) {
+    PlanInput wanted(Set<MountPath> mounts, ClusterSnapshot snapshot) {
         check(snapshot);
-        boolean global = scope.get() == CLUSTER && Scope.GLOBAL.offeredBy(snapshot.traits());
-        boolean each =
-                scope.get() == NODE_BY_NODE && Scope.NODE_BY_NODE.offeredBy(snapshot.traits());
+        Scope asked = SCOPES.get(scope.get());
+        Scope used = asked.offeredBy(snapshot.traits()) ? asked : Scope.THIS_NODE;
         List<NodeAddress> chosen = nodes.get();
-        if (each && chosen.isEmpty()) {
+        if (used == Scope.NODE_BY_NODE && chosen.isEmpty()) {
             chosen = Scope.inService(snapshot).stream().map(Node::asked).toList();
         }
-        return new PlanInput.Wanted(
+        return new PlanInput(
                 mounts,
                 target.get() == BY_PLUGIN,
-                global ? ReloadScope.GLOBAL : ReloadScope.LOCAL,
-                PACES.get(pace.get()),
-                global ? List.of() : chosen,
+                used.field(),
+                pace.get(),
+                used == Scope.GLOBAL ? List.of() : chosen,
                 version.get(),
                 change,
                 earlier);
@@ -111,45 +99,40 @@ public final class PlanOptions {
         restorePace();
         // Both skip the canary.
         target.set(BY_MOUNTS);
-        if (PACES.get(pace.get()) == Pace.TOGETHER) {
-            pace.set(PACES.indexOf(Choices.USUAL_PACE));
+        if (pace.get() == Pace.TOGETHER) {
+            pace.set(Choices.USUAL_PACE);
         }
         change = Optional.empty();
         version.set(VersionOptions.Wanted.AS_SET);
         nodes.set(List.of());
-        scope.set(CLUSTER);
+        scope.set(SCOPES.indexOf(Scope.GLOBAL));
     }
 
     private void restorePace() {
         ownPace.ifPresent(pace::set);
-        ownPace = OptionalInt.empty();
+        ownPace = Optional.empty();
     }
 
     /// Keeps what ends with the connection, to go on after signing in again.
     ///
     /// @return sets it again; if one of the chosen nodes is gone then, the usual scope applies
     public Runnable keep() {
-        Set<MountPath> keptMounts = meant;
-        List<PlannedMount> keptEarlier = earlier;
-        Optional<ReloadTarget> keptChange = change;
-        VersionOptions.Wanted keptVersion = version.get();
-        int keptTarget = target.get();
-        int keptPace = pace.get();
-        OptionalInt keptOwnPace = ownPace;
-        int keptScope = scope.get();
-        List<NodeAddress> keptNodes = nodes.get();
-        return () -> {
-            meant = keptMounts;
-            earlier = keptEarlier;
-            change = keptChange;
-            version.set(keptVersion);
-            target.set(keptTarget);
-            pace.set(keptPace);
-            ownPace = keptOwnPace;
-            scope.set(keptScope);
-            unchecked = true;
-            nodes.set(keptNodes);
-        };
+        PlanOptions kept = new PlanOptions(() -> {});
+        kept.copy(this);
+        return () -> copy(kept);
+    }
+
+    private void copy(PlanOptions from) {
+        meant = from.meant;
+        earlier = from.earlier;
+        change = from.change;
+        version.set(from.version.get());
+        target.set(from.target.get());
+        pace.set(from.pace.get());
+        ownPace = from.ownPace;
+        scope.set(from.scope.get());
+        unchecked = true;
+        nodes.set(from.nodes.get());
     }
 
     /// Resets the options once no mounts are selected. What a verdict offered also ends once other mounts are selected, because they
@@ -186,17 +169,14 @@ public final class PlanOptions {
         earlier = choice.earlier();
         restorePace();
         if (choice.pace() == Pace.TOGETHER) {
-            ownPace = OptionalInt.of(pace.get());
-            pace.set(PACES.indexOf(Pace.TOGETHER));
+            ownPace = Optional.of(pace.get());
+            pace.set(Pace.TOGETHER);
         }
         version.set(
                 new VersionOptions.Wanted(
                         null, choice.version(), choice.byBatch(), choice.pinning()));
         target.set(choice.target() instanceof ReloadTarget.OfPlugin ? BY_PLUGIN : BY_MOUNTS);
-        scope.set(
-                choice.scope() == ReloadScope.GLOBAL
-                        ? CLUSTER
-                        : choice.nodeByNode() ? NODE_BY_NODE : ONE_NODE);
+        scope.set(SCOPES.indexOf(Scope.of(choice)));
         nodes.set(choice.nodes());
     }
 
@@ -220,7 +200,7 @@ public final class PlanOptions {
                         choice.version(),
                         choice.byBatch(),
                         choice.pinning()));
-        pace.set(PACES.indexOf(choice.pace()));
+        pace.set(choice.pace());
     }
 
     /// Moves the selected mounts to a version. Ignored if they belong to another plugin.
@@ -245,8 +225,7 @@ public final class PlanOptions {
         return scope;
     }
 
-    /// 0 for careful, 1 for one by one, 2 for together.
-    IntegerProperty paceProperty() {
+    ObjectProperty<Pace> paceProperty() {
         return pace;
     }
 

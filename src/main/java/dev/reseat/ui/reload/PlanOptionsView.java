@@ -6,9 +6,11 @@ import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.ScopeWords;
 import dev.reseat.session.Scope;
+import dev.reseat.session.VersionOptions;
 import dev.reseat.ui.kit.PanelWidgets;
 import dev.reseat.ui.kit.Segmented;
 import dev.reseat.ui.kit.SteadyChoice;
+import dev.reseat.ui.kit.SteadyChoice.Item;
 import dev.reseat.ui.kit.Visibility;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.vault.Node;
@@ -19,9 +21,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.IntStream;
-import javafx.beans.binding.Bindings;
-import javafx.scene.control.ChoiceBox;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
@@ -37,8 +36,8 @@ final class PlanOptionsView extends VBox {
     private final Segmented scope;
     private final Label scopeNote = note("reload-scope-note");
     private final SteadyChoice<NodeAddress> node = new SteadyChoice<>("reload-node", this::choose);
-    private final VBox nodeRow = choiceRow("reload.scope.node", node.control());
-    private final SteadyChoice<Integer> pace;
+    private final HBox nodeRow = row("reload.scope.node", node.control());
+    private final SteadyChoice<Pace> pace;
     private final Label paceNote = note("reload-pace-note");
     private final VBox rows;
     private final Label stepDown = PanelWidgets.words("");
@@ -68,7 +67,7 @@ final class PlanOptionsView extends VBox {
                         scopeNote,
                         nodeRow,
                         version,
-                        choiceRow("reload.pace", pace.control()),
+                        row("reload.pace", pace.control()),
                         paceNote);
         stepDown.setId("reload-how");
         Visibility.whileSaying(stepDown);
@@ -76,35 +75,18 @@ final class PlanOptionsView extends VBox {
     }
 
     /// Creates a row of controls behind their name. The first one fills it.
-    private static HBox row(String nameKey, Region... controls) {
+    static HBox row(String nameKey, Region... controls) {
         Label name = PanelWidgets.label(Messages.text(nameKey), "plan-name", "muted");
         name.setLabelFor(controls[0]);
         if (controls[0] instanceof Segmented segments) {
             segments.fill(name.getText());
+        } else {
+            controls[0].setAccessibleText(name.getText());
         }
         HBox.setHgrow(controls[0], Priority.ALWAYS);
         HBox row = PanelWidgets.row("plan-row", name);
         row.getChildren().addAll(controls);
         return row;
-    }
-
-    /// Creates a row for a choice. A value that the choice has to cut is repeated in full below.
-    static VBox choiceRow(String nameKey, ChoiceBox<?> choice, Region... more) {
-        HBox row = row(nameKey, choice);
-        row.getChildren().addAll(more);
-        choice.setAccessibleText(Messages.text(nameKey));
-        Label whole = note(choice.getId() + "-whole");
-        choice.skinProperty()
-                .subscribe(() -> {
-                    if (choice.lookup(".label") instanceof Label value) {
-                        whole.textProperty()
-                                .bind(
-                                        Bindings.when(value.textTruncatedProperty())
-                                                .then(value.textProperty())
-                                                .otherwise(""));
-                    }
-                });
-        return PanelWidgets.column("plan-rows", row, whole);
     }
 
     /// Creates a line for a reason, which takes no room while there is none.
@@ -162,22 +144,30 @@ final class PlanOptionsView extends VBox {
     /// Offers only the paces that make a difference, and tells the price of an unusual one.
     private void showPace(ReloadPlan plan, boolean byName) {
         boolean fixed = byName || plan.mounts().size() < 2;
-        int chosen = model.options().paceProperty().get();
-        List<String> keys =
+        Item<Pace> single = pace(Pace.ONE_BY_ONE, "reload.oneAtATime");
+        List<Item<Pace>> paces =
                 fixed
-                        ? List.of(byName ? "reload.together" : "reload.oneAtATime")
+                        ? List.of(byName ? pace(Pace.TOGETHER, "reload.together") : single)
                         : plan.mounts().stream().anyMatch(PlannedMount::external)
-                                ? List.of("reload.oneFirst", "reload.oneAtATime", "reload.together")
+                                ? List.of(
+                                        pace(Pace.CAREFUL, "reload.oneFirst"),
+                                        single,
+                                        pace(Pace.TOGETHER, "reload.together"))
                                 // Builtins get no canary.
-                                : List.of("reload.together", "reload.oneAtATime");
+                                : List.of(pace(Pace.CAREFUL, "reload.together"), single);
+        Pace chosen = model.options().paceProperty().get();
         pace.show(
-                IntStream.range(0, keys.size())
-                        .mapToObj(i -> new SteadyChoice.Item<>(i, Messages.text(keys.get(i))))
-                        .toList(),
-                chosen < keys.size() ? chosen : 0);
+                paces,
+                paces.stream().anyMatch(p -> p.value() == chosen)
+                        ? chosen
+                        : paces.getFirst().value());
         pace.control().setDisable(fixed);
         paceNote.setText(
                 fixed || plan.choice().pace() == Pace.CAREFUL ? "" : PlanWords.order(plan));
+    }
+
+    private static Item<Pace> pace(Pace pace, String key) {
+        return new Item<>(pace, Messages.text(key));
     }
 
     private void showScopes(ReloadPlan plan) {
@@ -200,20 +190,20 @@ final class PlanOptionsView extends VBox {
     /// Offers the nodes for a local reload, if standbys run plugins of their own.
     private void showNodes(ReloadPlan plan) {
         boolean local = Scope.of(plan.choice()) == Scope.THIS_NODE && !plan.nodes().isEmpty();
-        List<SteadyChoice.Item<NodeAddress>> items = new ArrayList<>();
+        List<Item<NodeAddress>> items = new ArrayList<>();
         if (local && plan.traits().standbys() == Standbys.ANSWER_FOR_THEMSELVES) {
             NodeAddress asked = plan.nodes().getFirst().asked();
             nodes().forEach(n -> items.add(item(n)));
             if (items.stream().noneMatch(i -> i.value().equals(asked))) {
-                items.add(new SteadyChoice.Item<>(asked, ScopeWords.node(plan)));
+                items.add(new Item<>(asked, ScopeWords.node(plan)));
             }
             node.show(items, asked);
         }
         Visibility.show(nodeRow, items.size() > 1);
     }
 
-    private static SteadyChoice.Item<NodeAddress> item(Node node) {
-        return new SteadyChoice.Item<>(
+    private static Item<NodeAddress> item(Node node) {
+        return new Item<>(
                 node.asked(), Messages.text("reload.node.name", node.name(), node.role().label()));
     }
 

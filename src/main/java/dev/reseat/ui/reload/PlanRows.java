@@ -1,6 +1,6 @@
 package dev.reseat.ui.reload;
 
-import dev.reseat.reload.Expectation;
+import dev.reseat.reload.ChangeWords;
 import dev.reseat.reload.PlannedConnection;
 import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.ReloadPlan;
@@ -10,7 +10,6 @@ import dev.reseat.ui.reload.MountList.Item;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.Tone;
 import dev.reseat.vault.MountPath;
-import dev.reseat.vault.PluginBuild;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -55,47 +54,17 @@ final class PlanRows {
         return rows;
     }
 
-    /// Says `v0.9.1 → v0.9.2`, or `restarts v0.9.2`.
     private static Item row(PlannedMount mount) {
-        PluginBuild runs = mount.before();
-        String path = mount.path().value();
-        String before = PlanWords.before(mount);
-        String from = Messages.text("reload.change.from", before);
-        String restarts = Messages.text("reload.change.restarts");
-        return switch (mount.expectation()) {
-            case Expectation.Changes(var to) -> {
-                boolean unknown =
-                        runs != null
-                                && runs.withoutSum()
-                                && (runs.version().isEmpty()
-                                        || runs.version().equals(to.version()));
-                boolean rebuilt = !unknown && to.label().equals(before);
-                String left = unknown ? Messages.text("reload.change.starts") : from;
-                String right = rebuilt ? Messages.text("reload.change.binary") : to.label();
-                yield new Item(path, left, right, Tone.SUCCESS, null, true);
-            }
-            case Expectation.SameBinary(var same) ->
-                    new Item(path, restarts + same.label(), Tone.NEUTRAL);
-            case Expectation.Builtin _ -> new Item(path, restarts.strip(), Tone.NEUTRAL);
-            case Expectation.Unknown u ->
-                    new Item(path, (runs == null ? "" : from) + u.label(), Tone.NEUTRAL);
-        };
+        ChangeWords words = ChangeWords.of(mount);
+        return new Item(mount.path().value(), words.lead(), words.build(), Tone.SUCCESS);
     }
 
     private static Item row(PlannedConnection c, @Nullable Config movable) {
-        PluginBuild starts = c.starts();
-        String left = (c.plugin() + " " + c.before()).strip();
-        String right = "";
-        if (!c.read()) {
-            left = Messages.text("details.connections.nameOnly");
-        } else if (starts != null && c.changes()) {
-            String none = " " + Messages.text("details.connections.noVersion");
-            left = Messages.text("reload.change.from", left + (c.before().isEmpty() ? none : ""));
-            right = starts.label();
-        } else if (starts != null) {
-            String next = starts.builtin() ? starts.label() : c.plugin() + " " + starts.version();
-            left = Messages.text("reload.connections.reopens") + next.strip();
-        }
-        return new Item(c.config().toString(), left, right, Tone.SUCCESS, movable, true);
+        ChangeWords words = ChangeWords.of(c);
+        String lead =
+                c.read()
+                        ? c.plugin() + " " + words.lead()
+                        : Messages.text("details.connections.nameOnly");
+        return new Item(c.config().toString(), lead, words.build(), Tone.SUCCESS, movable, true);
     }
 }

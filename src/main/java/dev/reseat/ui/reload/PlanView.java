@@ -29,7 +29,7 @@ import javafx.scene.layout.VBox;
 /// place while the rest scrolls.
 final class PlanView extends VBox {
     /// Limits the mounts to a part of the height.
-    private static final double MOUNTS_MOST = 0.32;
+    private static final double MOUNTS_MOST = 0.36;
 
     private final ReloadModel model;
     private final PanelHost host;

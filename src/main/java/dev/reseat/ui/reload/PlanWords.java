@@ -8,6 +8,7 @@ import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.RunName;
 import dev.reseat.reload.Step;
+import dev.reseat.reload.StepWords;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.vault.PluginBuild;
 import java.util.List;
@@ -22,10 +23,11 @@ public final class PlanWords {
     /// Says what the plan does, for its buttons: `Reload 3 mounts on 5 nodes`.
     static String action(ReloadPlan plan) {
         return switch (plan.choice().target()) {
-            case ReloadTarget.ActiveNode _ -> Messages.text("reload.action.stepDown", what(plan));
+            case ReloadTarget.ActiveNode _ ->
+                    Messages.text("reload.action.stepDown", plan.nodes().getFirst().name());
             case ReloadTarget.CatalogEntry e -> Messages.text("reload.action.remove", e.label());
             case ReloadTarget.Connections c ->
-                    Messages.text("reload.action.connections", what(plan), c.label());
+                    Messages.text("reload.action.connections", moved(c), c.label());
             case ReloadTarget.OfMounts _, ReloadTarget.OfPlugin _, ReloadTarget.Rehearsal _ ->
                     reloadAction(plan);
         };
@@ -90,18 +92,20 @@ public final class PlanWords {
                 : Messages.text(key, Plurals.of(plan.mounts().size(), "mount"));
     }
 
-    static String run(ReloadPlan plan, boolean over) {
-        return switch (plan.choice().target()) {
-            case ReloadTarget.ActiveNode _ ->
-                    Messages.text(
-                            over ? "reload.ended.title.stepDown" : "reload.running.title.stepDown",
-                            what(plan));
-            case ReloadTarget.CatalogEntry e -> Messages.text("reload.title.catalog", e.label());
-            case ReloadTarget.Connections _ -> action(plan);
-            case ReloadTarget.Rehearsal _ -> RunName.of(plan);
-            case ReloadTarget.OfMounts _, ReloadTarget.OfPlugin _ ->
-                    Messages.text(over ? "reload.ended.title" : "reload.running.title", what(plan));
-        };
+    /// Names a run, with the same words before and after its end: `Move of ledger to v1.1.0`.
+    static String run(ReloadPlan plan) {
+        List<String> plugins = plugins(plan);
+        if (plugins.isEmpty()) {
+            return plan.choice().target() instanceof ReloadTarget.Connections
+                    ? action(plan)
+                    : RunName.of(plan);
+        }
+        String what =
+                plugins.size() == 1 ? plugins.getFirst() : Plurals.of(plugins.size(), "plugin");
+        String version = plan.choice().version();
+        return version == null
+                ? Messages.text("run.title", what)
+                : Messages.text("run.title.move", what, version);
     }
 
     /// Says what clients notice. Mounts of one external plugin can share a process, which the reload of any of them ends.
@@ -129,87 +133,19 @@ public final class PlanWords {
         return plan.nodes().stream().filter(n -> !n.needsRestart()).map(PlannedNode::name).toList();
     }
 
-    /// Names the target: the plugin, the only mount, or the number of mounts.
-    private static String what(ReloadPlan plan) {
-        return switch (plan.choice().target()) {
-            case ReloadTarget.OfPlugin p -> p.name();
-            case ReloadTarget.OfMounts _ ->
-                    plan.mounts().size() == 1
-                            ? plan.mounts().getFirst().path().value()
-                            : Plurals.of(plan.mounts().size(), "mount");
-            case ReloadTarget.ActiveNode _ -> plan.nodes().getFirst().name();
-            case ReloadTarget.CatalogEntry e -> e.label();
-            case ReloadTarget.Connections c
-                    when c.connections().isEmpty() && c.leftOut().isEmpty() ->
-                    Messages.text("reload.connections.pin");
-            case ReloadTarget.Connections c ->
-                    c.connections().size() == 1
-                            ? c.connections().getFirst().toString()
-                            : Plurals.of(c.connections().size(), "connection");
-            case ReloadTarget.Rehearsal r -> r.name();
-        };
-    }
-
-    static String before(PlannedMount mount) {
-        PluginBuild runs = mount.before();
-        return runs == null || (runs.version() + runs.sha256()).isEmpty()
-                ? Messages.text("reload.nothing")
-                : runs.label();
-    }
-
-    /// Names a step: `Canary`, `Small batch` or `Batch 2`, and its node if they take turns.
-    static String step(ReloadPlan plan, Step step) {
-        return plan.choice().nodeByNode()
-                ? Messages.text(
-                        "reload.step.node",
-                        plan.nodes().get(plan.askedNode(step)).name(),
-                        request(plan, step))
-                : request(plan, step);
-    }
-
-    private static String request(ReloadPlan plan, Step step) {
-        return switch (step) {
-            case Step.Reload r ->
-                    switch (r.role()) {
-                        case CANARY, BY_NAME -> r.role().label();
-                        case FEW -> Messages.text("reload.step.few");
-                        case LIST -> Messages.text("reload.step.list", listNumber(plan, r));
-                    };
-            case Step.StepDown _ -> Messages.text("reload.step.stepDown");
-            case Step.ChangeCatalog _ -> Messages.text("reload.step.catalog");
-            case Step.SetVersion _, Step.MoveConnection _, Step.PinConnections _ ->
-                    Messages.text("reload.step.version");
-        };
-    }
-
-    /// Only lists at the same node count.
-    private static long listNumber(ReloadPlan plan, Step.Reload step) {
-        return steps(plan, Step.Reload.class).stream()
-                .filter(r -> r.role() == Step.Role.LIST && r.asked().equals(step.asked()))
-                .filter(r -> r.number() <= step.number())
-                .count();
-    }
-
-    /// Names the target of a step: the mount, or the number of mounts.
-    static String hits(ReloadPlan plan, Step step) {
-        return switch (step) {
-            case Step.Reload r when r.mounts().size() == 1 ->
-                    plan.mounts().get(r.mounts().getFirst()).path().value();
-            case Step.Reload r -> Plurals.of(r.mounts().size(), "mount");
-            case Step.SetVersion s when s.version().isEmpty() ->
-                    Messages.text("reload.step.unpin", plan.mounts().get(s.mount()).plugin());
-            case Step.SetVersion s ->
-                    Messages.text("reload.step.version.of", s.subject(plan), s.version());
-            case Step.MoveConnection c -> c.subject(plan);
-            case Step.PinConnections _ -> Messages.text("reload.connections.pin");
-            case Step.StepDown _, Step.ChangeCatalog _ -> what(plan);
-        };
+    private static String moved(ReloadTarget.Connections move) {
+        if (move.connections().isEmpty() && move.leftOut().isEmpty()) {
+            return Messages.text("reload.connections.pin");
+        }
+        return move.connections().size() == 1
+                ? move.connections().getFirst().toString()
+                : Plurals.of(move.connections().size(), "connection");
     }
 
     /// Says in which order a plan sets versions and reloads. Empty if there is only one thing to do.
     static String how(ReloadPlan plan) {
         if (plan.stepsDown()) {
-            return Messages.text("reload.how.stepDown", what(plan));
+            return Messages.text("reload.how.stepDown", plan.nodes().getFirst().name());
         }
         List<Step.Reload> reloads = steps(plan, Step.Reload.class);
         if (reloads.isEmpty()) {
@@ -286,8 +222,10 @@ public final class PlanWords {
         }
         if (first.role() == Step.Role.CANARY) {
             return plan.unseen().isEmpty()
-                    ? Messages.text("reload.how.canary", hits(plan, first), nodes, mounts - 1)
-                    : Messages.text("reload.how.canary.unseen", hits(plan, first), mounts - 1);
+                    ? Messages.text(
+                            "reload.how.canary", StepWords.mounts(plan, first), nodes, mounts - 1)
+                    : Messages.text(
+                            "reload.how.canary.unseen", StepWords.mounts(plan, first), mounts - 1);
         }
         return reloads.size() == mounts
                 ? Messages.text("reload.how.oneAtATime")

@@ -2,21 +2,22 @@ package dev.reseat.ui.reload;
 
 import dev.reseat.profile.Remembered;
 import dev.reseat.reload.Check;
-import dev.reseat.reload.NextStep;
+import dev.reseat.reload.FollowUp;
 import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.SecretValues;
-import dev.reseat.reload.Verdict;
 import dev.reseat.session.Approval;
 import dev.reseat.session.Choices;
 import dev.reseat.session.Connection;
 import dev.reseat.session.Doubt;
 import dev.reseat.session.Refusal;
 import dev.reseat.session.Scope;
+import dev.reseat.session.Session;
 import dev.reseat.session.Started;
+import dev.reseat.session.VersionOptions;
 import dev.reseat.ui.state.CurrentSnapshot;
 import dev.reseat.ui.state.FxValue;
 import dev.reseat.ui.state.LatestOnlyWorker;
@@ -32,6 +33,7 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
@@ -53,7 +55,7 @@ public final class ReloadModel {
     private final LaterCheck later;
     private final NextStepsModel nextSteps;
     private final RehearsalModel rehearsal;
-    private final LatestOnlyWorker<PlanInput> latest;
+    private final LatestOnlyWorker<Supplier<PlanInput.Planned>> latest;
     private final FxValue<Optional<PlanInput.Planned>> planned;
     private final PlanOptions options = new PlanOptions(this::plan);
     private final ReadOnlyObjectWrapper<ReloadState> state =
@@ -96,7 +98,7 @@ public final class ReloadModel {
 
         this.latest =
                 new LatestOnlyWorker<>(
-                        threads.background(), q -> planned.publish(Optional.of(q.answer())));
+                        threads.background(), q -> planned.publish(Optional.of(q.get())));
         planned.property().addListener((_, _, now) -> now.ifPresent(this::show));
         choice.mountsProperty()
                 .addListener((_, _, now) -> {
@@ -143,8 +145,10 @@ public final class ReloadModel {
             state.set(new ReloadState.Nothing());
             return;
         }
-        PlanInput.Wanted what = options.wanted(choice.mounts(), assessment.get().snapshot());
-        latest.ask(new PlanInput(asked, assessment.get(), what, session.get().get()));
+        PlanInput input = options.wanted(choice.mounts(), assessment.get().snapshot());
+        long number = asked;
+        Session on = session.get().get();
+        latest.ask(() -> input.plan(number, assessment.get(), on));
     }
 
     private void show(PlanInput.Planned newest) {
@@ -343,10 +347,8 @@ public final class ReloadModel {
         if (state.get() instanceof ReloadState.Ended e) {
             ReloadRun run = e.view().run();
             state.set(new ReloadState.Nothing());
-            Verdict verdict = run.verdict().orElseThrow();
-            if ((verdict.good() || verdict.detail() == Verdict.Detail.UNFINISHED)
-                    && reaches(run.plan())) {
-                choice.drop(SelectionRules.dealtWith(run));
+            if (reaches(run.plan())) {
+                choice.drop(Choices.dealtWith(run));
             }
             options.reset();
             plan();
@@ -375,7 +377,7 @@ public final class ReloadModel {
     }
 
     /// Plans what the user chose to do after a verdict. Sends nothing. Does nothing during a reload.
-    public void follow(NextStep step) {
+    public void follow(FollowUp step) {
         ReloadChoice wanted = Choices.of(step, Choices.USUAL_PACE);
         if (!(wanted.target() instanceof ReloadTarget.OfMounts(var mounts))) {
             change(wanted.target());
@@ -429,10 +431,6 @@ public final class ReloadModel {
         }
     }
 
-    Threads threads() {
-        return threads;
-    }
-
     NextStepsModel nextSteps() {
         return nextSteps;
     }
@@ -466,13 +464,10 @@ public final class ReloadModel {
 
     /// Returns why a scope can't be chosen on this cluster. Empty if it can.
     Optional<String> objection(Scope scope) {
-        Optional<ClusterSnapshot> shown = snapshots.shownProperty().get().map(Assessment::snapshot);
-        if (shown.isEmpty()) {
-            return Optional.of(Messages.text("reload.scope.unread"));
-        }
-        boolean alone = scope == Scope.NODE_BY_NODE && Scope.inService(shown.get()).size() < 2;
-        return scope.objection(shown.get().traits())
-                .or(() -> Optional.of(Messages.text("reload.scope.alone")).filter(_ -> alone));
+        return assessmentProperty()
+                .get()
+                .map(a -> scope.objection(a.snapshot()))
+                .orElse(Optional.of(Messages.text("reload.scope.unread")));
     }
 
     /// Sets the scope of the present plan, or else of the next one.

@@ -124,7 +124,7 @@ public final class ReloadPanelView extends VBox {
     }
 
     private void show(RunSituation run) {
-        title.setText(PlanWords.run(run.run().plan(), run.view().over()));
+        title.setText(PlanWords.run(run.run().plan()));
         BadgeText mark = run.past() || run.view().over() ? VerdictBadge.of(run.run()) : RUNNING;
         badge.show(mark.word(), mark.tone());
         Visibility.show(badge, true);

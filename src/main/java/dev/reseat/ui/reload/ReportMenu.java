@@ -22,15 +22,16 @@ final class ReportMenu extends MenuButton {
         this.report = report;
         setId("reload-report");
         setMinWidth(USE_PREF_SIZE);
-        item(
-                "copy",
-                Messages.text("report.copy"),
-                () -> shown.get().ifPresent(s -> report.copy(s, TextClipboard::copy)));
-        item("save", Messages.text("report.save"), () -> shown.get().ifPresent(this::choose));
-    }
-
-    private void item(String name, String text, Runnable action) {
-        getItems().add(PanelWidgets.menuItem("reload-report-" + name, text, action));
+        Runnable copy = () -> shown.get().ifPresent(s -> report.copy(s, TextClipboard::copy));
+        Runnable save = () -> shown.get().ifPresent(this::choose);
+        getItems()
+                .add(
+                        PanelWidgets.menuItem(
+                                "reload-report-copy", Messages.text("report.copy"), copy));
+        getItems()
+                .add(
+                        PanelWidgets.menuItem(
+                                "reload-report-save", Messages.text("report.save"), save));
     }
 
     private void choose(RunView run) {

@@ -1,7 +1,6 @@
 package dev.reseat.ui.reload;
 
-import dev.reseat.reload.NextStep;
-import dev.reseat.reload.ReloadTarget;
+import dev.reseat.reload.FollowUp;
 import dev.reseat.ui.kit.Action;
 import dev.reseat.vault.Namespace;
 import java.util.List;
@@ -11,12 +10,10 @@ import java.util.function.Function;
 
 /// What the page of a run offers.
 ///
-/// @param follow plans a reload, and sends nothing
-/// @param change plans a move of database connections, and sends nothing
+/// @param follow plans a step, and sends nothing
 /// @param copying copies programs to simulated nodes that lack them; empty on a real cluster
 record RunActions(
-        Consumer<NextStep> follow,
+        Consumer<FollowUp> follow,
         Runnable checkAgain,
         Consumer<Namespace> go,
-        Function<List<String>, Optional<Action>> copying,
-        Consumer<ReloadTarget> change) {}
+        Function<List<String>, Optional<Action>> copying) {}

@@ -6,7 +6,6 @@ import dev.reseat.reload.EventWords;
 import dev.reseat.reload.Journal;
 import dev.reseat.reload.Leftovers;
 import dev.reseat.reload.PlannedMount;
-import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.Plurals;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
@@ -25,7 +24,6 @@ import dev.reseat.ui.text.RunCount;
 import dev.reseat.ui.text.Tone;
 import dev.reseat.ui.text.VerdictBadge;
 import dev.reseat.vault.Namespace;
-import dev.reseat.vault.NodeRole;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -76,7 +74,7 @@ final class RunCards {
                 now.view().over()
                         ? ConnectionResults.of(run)
                         : new ConnectionResults(List.of(), List.of());
-        this.quotes = new RunQuotes(run, trouble, connections);
+        this.quotes = new RunQuotes(now.view(), trouble, connections);
         this.leftovers = now.view().over() && now.known() ? Leftovers.of(run).sentences() : "";
         String answer = answer();
         boolean free = plan.mounts().isEmpty();
@@ -122,11 +120,12 @@ final class RunCards {
         Line[] said = notes.stream().skip(noteFits ? 1 : 0).map(Line::plain).toArray(Line[]::new);
         List<Card> cards = new ArrayList<>();
         cards.add(notRecorded());
+        cards.add(RunRecord.trials(now.view()));
         cards.add(
                 spoken("run-cause")
                         .with(said)
                         .with(elsewhere())
-                        .with(quotes.cause(cause(), notes)));
+                        .with(quotes.cause(trouble.suspect().map(this::cause).orElse(""), notes)));
         cards.addAll(settled() ? List.of() : next.cards());
         cards.addAll(List.of(warnings(), lasting(), connections(), notReloaded()));
         cards.removeIf(Card::empty);
@@ -137,9 +136,13 @@ final class RunCards {
     ///
     /// @param logs offers to read the logs next time
     List<Card> offers(Card logs) {
-        return Stream.concat(Stream.of(logs), settled() ? next.cards().stream() : Stream.empty())
-                .filter(c -> !c.empty())
-                .toList();
+        List<Card> cards = new ArrayList<>(List.of(logs));
+        cards.addAll(settled() ? next.cards() : List.of());
+        if (plan.mounts().isEmpty()) {
+            cards.add(RunRecord.of(plan));
+        }
+        cards.removeIf(Card::empty);
+        return cards;
     }
 
     private boolean settled() {
@@ -159,19 +162,20 @@ final class RunCards {
     }
 
     /// @param node the node whose reports are listed; negative for none
-    /// @param most limits its mounts
+    /// @param most limits its mounts, and the request IDs
     List<Card> details(int node, int most) {
         List<Card> cards = new ArrayList<>(next.rest());
         if (node >= 0) {
             cards.add(reports(node, most));
         }
         cards.addAll(quotes.details());
+        Card record =
+                plan.mounts().isEmpty() ? Card.section("run-verdict", "") : RunRecord.of(plan);
         cards.add(
-                Card.section("run-record", Messages.text("run.record.title"))
-                        .with(
-                                Line.muted(now.running() ? "" : RunFacts.verdict(run)),
-                                Line.muted(RunFacts.second(RunFacts.begun(now.view()), zone)),
-                                Line.muted(RunFacts.where(plan))));
+                record.with(
+                        Line.muted(RunFacts.verdict(run)),
+                        Line.muted(RunFacts.second(RunFacts.begun(now.view()), zone))));
+        cards.add(AuditTrail.of(now.view(), most));
         cards.removeIf(Card::empty);
         return cards;
     }
@@ -286,14 +290,7 @@ final class RunCards {
                 .orElse(verdict.sentence());
     }
 
-    /// Says which program a node couldn't start. Empty unless the run has changed a mount that is down.
-    private String cause() {
-        return trouble.broken()
-                .filter(m -> !damage.none() && m.changes() && !RunFacts.downAsBefore(run, m))
-                .map(this::cause)
-                .orElse("");
-    }
-
+    /// Says which program a node couldn't start.
     private String cause(PlannedMount mount) {
         String nodes = RunFacts.named(damage.nodes());
         String version = mount.expectation().label();
@@ -348,21 +345,9 @@ final class RunCards {
                         Line.plain(why), Line.muted(Messages.text("reload.notRecorded.advice")));
     }
 
-    /// Names what is left set. Warns of writes to a mount that is down, which endanger its standby (OpenBao 2.7).
+    /// Names what is left set. Warns of writes to a mount that is down.
     private Card warnings() {
-        boolean crashes =
-                plan.traits().hazards().failureRestartsNode() && now.known() && !trouble.hangs();
-        String newActive = run.takenOver().map(ReloadEvent.TakenOver::node).orElse("");
-        List<String> standbys =
-                run.nodes().stream()
-                        .filter(n ->
-                                crashes
-                                        && (newActive.isEmpty()
-                                                ? n.role() != NodeRole.ACTIVE
-                                                : !n.name().equals(newActive)))
-                        .map(PlannedNode::name)
-                        .filter(n -> damage.at(n) > 0)
-                        .toList();
+        List<String> standbys = now.known() ? trouble.endangered() : List.of();
         String words = Messages.text("run.noWrites", RunFacts.named(standbys));
         return spoken("run-warning")
                 .with(

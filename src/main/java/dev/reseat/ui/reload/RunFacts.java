@@ -3,25 +3,21 @@ package dev.reseat.ui.reload;
 import dev.reseat.reload.Cell;
 import dev.reseat.reload.CellState;
 import dev.reseat.reload.Journal;
-import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.Plurals;
-import dev.reseat.reload.ReloadEvent.CellRef;
-import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.Step;
 import dev.reseat.reload.StepState;
+import dev.reseat.reload.StepWords;
 import dev.reseat.ui.state.RunView;
 import dev.reseat.ui.text.CellBadge;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.vault.PluginBuild;
-import dev.reseat.vault.Probe;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
-import java.util.stream.IntStream;
 
 /// Summarizes a run in words. Pure.
 public final class RunFacts {
@@ -54,64 +50,27 @@ public final class RunFacts {
         return nodes.size() <= NODES ? String.join(", ", nodes) : Plurals.of(nodes.size(), "node");
     }
 
-    /// Returns true if the run can't be why a mount doesn't work: it answers again but can't save, or the run went back and didn't
-    /// get to it.
-    static boolean downAsBefore(ReloadRun run, PlannedMount mount) {
-        int m = run.plan().mounts().indexOf(mount);
-        return IntStream.range(0, run.nodes().size())
-                .mapToObj(n -> new CellRef(m, n))
-                .anyMatch(p ->
-                        run.cannotSave(p)
-                                || (!run.touched(m)
-                                        && run.cells().at(p).probeBefore() instanceof Probe.Down));
-    }
-
     /// Names the request that is out, or what is awaited after it: `Reloading auth/corp/ on 5 nodes`.
     static String currentStep(ReloadRun run) {
-        Step step = run.plan().steps().get(current(run));
-        StepState state = run.steps().get(step.number());
-        String key =
-                switch (step) {
-                    case Step.SetVersion _,
-                            Step.ChangeCatalog _,
-                            Step.MoveConnection _,
-                            Step.PinConnections _,
-                            Step.StepDown _ ->
-                            "run.step.other";
-                    case Step.Reload _ ->
-                            state instanceof StepState.Pending
-                                    ? "run.step.next"
-                                    : state instanceof StepState.Out
-                                            ? "run.step.out"
-                                            : "run.step.checking";
-                };
+        Step step = run.plan().steps().get(run.currentStep());
+        if (!(step instanceof Step.Reload reload)) {
+            return StepWords.capitalized(run.plan(), step);
+        }
         return Messages.text(
-                key,
-                PlanWords.hits(run.plan(), step),
+                switch (run.steps().get(step.number())) {
+                    case StepState.Pending _ -> "run.step.next";
+                    case StepState.Out _ -> "run.step.out";
+                    case StepState.Ended _ -> "run.step.checking";
+                },
+                StepWords.mounts(run.plan(), reload),
                 step.nodes().size() == 1
                         ? run.nodes().get(step.nodes().getFirst()).name()
-                        : Plurals.of(step.nodes().size(), "node"),
-                PlanWords.step(run.plan(), step));
+                        : Plurals.of(step.nodes().size(), "node"));
     }
 
     static String stepNumber(ReloadRun run) {
         int all = run.plan().steps().size();
-        return all == 1 ? "" : Messages.text("run.step.number", current(run) + 1, all);
-    }
-
-    /// The newest step that was sent, or the next one once its mounts have their results.
-    private static int current(ReloadRun run) {
-        List<Step> steps = run.plan().steps();
-        int newest = 0;
-        while (newest + 1 < steps.size()
-                && !(run.steps().get(newest + 1) instanceof StepState.Pending)) {
-            newest++;
-        }
-        boolean more = newest + 1 < steps.size() && run.stopped().isEmpty();
-        boolean ended =
-                run.steps().get(newest) instanceof StepState.Ended
-                        && run.cells().counts().reloading() == 0;
-        return more && ended ? newest + 1 : newest;
+        return all == 1 ? "" : Messages.text("run.step.number", run.currentStep() + 1, all);
     }
 
     /// Formats `23 Nov 2026, 17:41:03`.
@@ -140,15 +99,6 @@ public final class RunFacts {
         return run.verdict()
                 .map(v -> Messages.text("run.record", v.shown(), v.sentence(), v.beside()).strip())
                 .orElse("");
-    }
-
-    static String where(ReloadPlan plan) {
-        return Messages.text(
-                "past.at",
-                plan.origin().connection(),
-                Journal.Where.of(plan).placeBesideName(),
-                plan.origin().namespace().label(),
-                plan.traits().label());
     }
 
     /// Says what a node reports of a mount. The mount table of a mount that is down still names a version, so it doesn't count.

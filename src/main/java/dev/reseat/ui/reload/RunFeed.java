@@ -12,11 +12,9 @@ import dev.reseat.ui.state.LatestOnlyWorker;
 import dev.reseat.ui.state.PlanPlaces;
 import dev.reseat.ui.state.RunView;
 import dev.reseat.ui.state.Threads;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -35,8 +33,9 @@ public final class RunFeed {
 
     // the run publishes one change at a time
     private EventLog events = EventLog.EMPTY;
+    private @Nullable PlanPlaces places;
 
-    private record Step(Progress progress, EventLog events) {}
+    private record Step(Progress progress, EventLog events, PlanPlaces places) {}
 
     public RunFeed(Threads threads, Consumer<RunView> show) {
         this.threads = threads;
@@ -52,36 +51,23 @@ public final class RunFeed {
         threads.ask(
                 () -> start(session, approval, secrets),
                 started -> {
-                    switch (started) {
-                        case Started.Begun _ -> {}
-                        case Refusal refusal -> {
-                            if (!forgotten) {
-                                refused.accept(refusal);
-                            }
-                        }
+                    if (started instanceof Refusal refusal && !forgotten) {
+                        refused.accept(refusal);
                     }
                 });
     }
 
     private Started start(Session session, Approval approval, SecretValues secrets) {
-        AtomicReference<@Nullable PlanPlaces> places = new AtomicReference<>();
+
         // a fast run has more events than the window can show
         LatestOnlyWorker<Step> latest =
                 new LatestOnlyWorker<>(
                         threads.background(),
-                        s -> {
-                            PlanPlaces found =
-                                    places.updateAndGet(known ->
-                                            known == null
-                                                    ? PlanPlaces.of(s.progress().run().plan())
-                                                    : known);
-                            shown.publish(
-                                    Optional.of(
-                                            new RunView(
-                                                    s.progress(),
-                                                    s.events(),
-                                                    Objects.requireNonNull(found))));
-                        });
+                        s ->
+                                shown.publish(
+                                        Optional.of(
+                                                new RunView(
+                                                        s.progress(), s.events(), s.places()))));
         try {
             Started started =
                     session.apply(
@@ -105,7 +91,8 @@ public final class RunFeed {
                 .newest()
                 .filter(e -> e.number() > events.size())
                 .ifPresent(e -> events = events.plus(e));
-        return new Step(progress, events);
+        places = places == null ? PlanPlaces.of(progress.run().plan()) : places;
+        return new Step(progress, events, places);
     }
 
     private boolean decide() {

@@ -1,13 +1,13 @@
 package dev.reseat.ui.reload;
 
 import dev.reseat.reload.CheckAgain;
-import dev.reseat.reload.NextStep;
-import dev.reseat.reload.ReloadTarget;
+import dev.reseat.reload.FollowUp;
 import dev.reseat.reload.StepState;
 import dev.reseat.ui.kit.CardStack;
 import dev.reseat.ui.kit.CardView;
 import dev.reseat.ui.kit.Fold;
 import dev.reseat.ui.kit.PanelWidgets;
+import dev.reseat.ui.kit.Sticky;
 import dev.reseat.ui.kit.TabStops;
 import dev.reseat.ui.kit.Visibility;
 import dev.reseat.ui.state.RunView;
@@ -58,9 +58,10 @@ final class RunPage extends VBox {
     private final MountList mounts = new MountList("run-mounts");
     private final CardStack offers = new CardStack("run-cards", headline::requestFocus);
     private final CardStack folded = new CardStack("reload-parts", headline::requestFocus);
-    private final RequestIds ids = new RequestIds(LINES);
+
     private final Fold details;
     private final ScrollPane scroll;
+    private final Sticky blue;
     private final Label stopWords = PanelWidgets.muted("");
     private final Button stop = new Button(Messages.text("reload.stop"));
     private final Button unwatch = new Button(Messages.text("reload.unwatch"));
@@ -80,9 +81,7 @@ final class RunPage extends VBox {
             ObservableValue<Boolean> elsewhere) {
         this.model = model;
         this.opened = opened;
-        this.actions =
-                new RunActions(
-                        this::follow, this::checkAgain, host::go, host::copying, this::change);
+        this.actions = new RunActions(this::follow, this::checkAgain, host::go, host::copying);
         this.zone = model.clock().getZone();
         facts.setId("reload-run-scope");
         Visibility.whileSaying(facts);
@@ -102,13 +101,13 @@ final class RunPage extends VBox {
         results.managedProperty().bind(elsewhere);
         details =
                 Fold.details(
-                        "run-evidence",
-                        () -> PanelWidgets.column("reload-parts", folded, ids, results));
+                        "run-evidence", () -> PanelWidgets.column("reload-parts", folded, results));
         scroll =
                 PanelWidgets.scroll(
                         PanelWidgets.column(
                                 "reload-body", head, progress, cards, mounts, offers, details));
         scroll.setId("run-page");
+        blue = new Sticky(scroll, nodes);
         VBox.setVgrow(scroll, Priority.ALWAYS);
         check = PanelWidgets.button("reload-check-again", "", this::checkAgain);
         report =
@@ -169,6 +168,7 @@ final class RunPage extends VBox {
         int node = showNodes(shown);
         Node focused = getScene() == null ? null : getScene().getFocusOwner();
         cards.show(page.cards());
+        blue.hold(cards.lookup(".primary"));
         if (focused != null && focused.getScene() == null) {
             // the button is gone, and the headline says why
             headline.requestFocus();
@@ -178,10 +178,7 @@ final class RunPage extends VBox {
         mounts.show(RunRows.of(shown));
         Visibility.show(mounts, !mounts.getItems().isEmpty());
         details.summary(page.summary());
-        details.fill(() -> {
-            folded.show(page.details(node, LINES));
-            ids.show(shown.view());
-        });
+        details.fill(() -> folded.show(page.details(node, LINES)));
         showButtons(shown, cards.lookup("#" + check.getId()) != null);
         if (shown.running()) {
             tick.play();
@@ -271,14 +268,9 @@ final class RunPage extends VBox {
         }
     }
 
-    private void follow(NextStep step) {
+    private void follow(FollowUp step) {
         opened.now();
         model.follow(step);
-    }
-
-    private void change(ReloadTarget target) {
-        opened.now();
-        model.change(target);
     }
 
     private void checkAgain() {

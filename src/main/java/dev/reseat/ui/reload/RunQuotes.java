@@ -2,12 +2,15 @@ package dev.reseat.ui.reload;
 
 import dev.reseat.reload.ConnectionResults;
 import dev.reseat.reload.NodeLogs;
+import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.RunTrouble;
 import dev.reseat.reload.Verdict;
 import dev.reseat.ui.kit.Card;
 import dev.reseat.ui.kit.Line;
+import dev.reseat.ui.state.RunView;
 import dev.reseat.ui.text.Messages;
+import dev.reseat.vault.Probe;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -24,22 +27,28 @@ final class RunQuotes {
     private final List<String> messages;
     private final Optional<String> cause;
 
-    RunQuotes(ReloadRun run, RunTrouble trouble, ConnectionResults results) {
-        this.run = run;
+    RunQuotes(RunView view, RunTrouble trouble, ConnectionResults results) {
+        this.run = view.run();
         this.hangs = trouble.hangs();
-        List<String> connections =
-                results.down().stream()
-                        .map(d -> d.result().words())
+        List<String> others =
+                Stream.concat(results.down().stream().map(d -> d.result().words()), rehearsed(view))
                         .filter(w -> !w.isBlank())
                         .toList();
-        messages =
-                Stream.concat(trouble.messages().stream(), connections.stream())
-                        .distinct()
-                        .toList();
+        messages = Stream.concat(trouble.messages().stream(), others.stream()).distinct().toList();
         cause =
-                Stream.concat(trouble.causes().stream(), connections.stream())
+                Stream.concat(trouble.causes().stream(), others.stream())
                         .findFirst()
-                        .or(this::logged);
+                        .or(trouble::loggedCause);
+    }
+
+    private static Stream<String> rehearsed(RunView view) {
+        return view.run().plan().rehearses()
+                ? view.events().all().stream()
+                        .map(e ->
+                                e instanceof ReloadEvent.Tried(_, _, _, Probe.Down d)
+                                        ? d.words()
+                                        : "")
+                : Stream.empty();
     }
 
     /// Quotes the cause: the server's answer, or else a logged error. Names missing logs unless the run is verified.
@@ -58,16 +67,6 @@ final class RunQuotes {
             new Line(Line.Mark.QUOTE, shortened(quote)),
             Line.muted(verified ? "" : String.join(" ", run.logs().gaps()))
         };
-    }
-
-    private Optional<String> logged() {
-        return run.logs().events().isEmpty()
-                ? Optional.empty()
-                : run.placedCells()
-                        .map(ReloadRun.Placed::cell)
-                        .filter(c -> c.state().bad() && !c.log().cause().isEmpty())
-                        .map(c -> c.log().cause())
-                        .findFirst();
     }
 
     /// Leaves out the middle, because a server puts the cause at the end of its message.

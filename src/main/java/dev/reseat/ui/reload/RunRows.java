@@ -91,9 +91,7 @@ final class RunRows {
                         "board.stage.on",
                         now.known() ? CellStatus.DOWN.word() : Messages.text("run.wasDown"),
                         RunFacts.named(nodes)),
-                now.known() ? Tone.DANGER : Tone.NEUTRAL,
-                null,
-                true);
+                now.known() ? Tone.DANGER : Tone.NEUTRAL);
     }
 
     /// Lists all connections of a move. After a reload of engines, lists those that are down.
@@ -126,8 +124,6 @@ final class RunRows {
                 result.connection().toString(),
                 result.down() || result.open() ? "" : result.program() + " · ",
                 result.state().shown(),
-                known ? tone : Tone.NEUTRAL,
-                null,
-                true);
+                known ? tone : Tone.NEUTRAL);
     }
 }

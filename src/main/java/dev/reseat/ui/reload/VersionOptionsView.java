@@ -3,10 +3,11 @@ package dev.reseat.ui.reload;
 import dev.reseat.reload.ReloadChoice.Pinning;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadTarget;
+import dev.reseat.session.VersionOptions;
+import dev.reseat.session.VersionOptions.Wanted;
 import dev.reseat.ui.kit.PanelWidgets;
 import dev.reseat.ui.kit.SteadyChoice;
 import dev.reseat.ui.kit.Visibility;
-import dev.reseat.ui.reload.VersionOptions.Wanted;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.vault.PluginBuild;
 import java.util.ArrayList;
@@ -46,10 +47,7 @@ final class VersionOptionsView extends VBox {
         create.setAccessibleText(Messages.text("reload.version.new.say"));
         create.setMinWidth(USE_PREF_SIZE);
         getChildren()
-                .setAll(
-                        PlanOptionsView.choiceRow("reload.version", choice.control(), create),
-                        pin,
-                        note);
+                .setAll(PlanOptionsView.row("reload.version", choice.control(), create), pin, note);
     }
 
     private void choose() {

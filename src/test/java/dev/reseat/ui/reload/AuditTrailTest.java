@@ -8,6 +8,7 @@ import dev.reseat.fakes.SampleCluster;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.Progress;
 import dev.reseat.reload.ReloadEvent;
+import dev.reseat.ui.kit.Line;
 import dev.reseat.ui.state.RunView;
 import dev.reseat.vault.Answer;
 import java.util.ArrayList;
@@ -24,8 +25,10 @@ class AuditTrailTest {
                 p -> p.run().newest().ifPresent(events::add));
     }
 
-    private List<AuditTrail.Entry> trail() {
-        return AuditTrail.of(RunView.of(new Progress(runs.run(), ""), events));
+    private List<String> trail() {
+        return AuditTrail.of(RunView.of(new Progress(runs.run(), ""), events), 12).lines().stream()
+                .map(Line::text)
+                .toList();
     }
 
     @Test
@@ -50,14 +53,13 @@ class AuditTrailTest {
         runs.answered(1, new Answer.Lost("the connection broke"));
         assertEquals(
                 List.of(
-                        new AuditTrail.Entry("4f1c2b9e-8d0a-4c1e-9f00-000000000000", ""),
-                        new AuditTrail.Entry(
-                                "",
-                                "Batch 2: "
-                                        + SampleCluster.READ
-                                                .plusSeconds(1)
-                                                .truncatedTo(java.time.temporal.ChronoUnit.SECONDS)
-                                        + " · sys/plugins/reload/backend · bao-0")),
+                        "4f1c2b9e-8d0a-4c1e-9f00-000000000000",
+                        "This step got no request ID. Search the audit log by time and path:",
+                        "Step 2: "
+                                + SampleCluster.READ
+                                        .plusSeconds(1)
+                                        .truncatedTo(java.time.temporal.ChronoUnit.SECONDS)
+                                + " · sys/plugins/reload/backend · bao-0"),
                 trail());
     }
 }

@@ -13,6 +13,8 @@ import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.rehearsal.PluginChange;
+import dev.reseat.session.Scope;
+import dev.reseat.session.VersionOptions;
 import dev.reseat.vault.Catalog;
 import dev.reseat.vault.MountPath;
 import dev.reseat.vault.Plugin;
@@ -83,7 +85,7 @@ class MovePlanTest {
     void aCopyOfTheClusterGetsTheSamePlan() {
         desk.connect(Environment.STAGING);
         desk.model.move(List.of(PlanningDesk.CI, PlanningDesk.CORP), "v0.9.1");
-        desk.model.options().scopeProperty().set(PlanOptions.NODE_BY_NODE);
+        desk.model.options().scopeProperty().set(PlanOptions.SCOPES.indexOf(Scope.NODE_BY_NODE));
         ReloadPlan plan = desk.planned();
 
         PlanningDesk copy = new PlanningDesk();

@@ -12,6 +12,7 @@ import dev.reseat.fakes.FakeRuns;
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.reload.Expectation;
 import dev.reseat.reload.NextStep;
+import dev.reseat.reload.Pace;
 import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadEvent;
@@ -19,6 +20,7 @@ import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.Verdict;
+import dev.reseat.session.Scope;
 import dev.reseat.ui.state.RunView;
 import dev.reseat.vault.ClusterSnapshot;
 import dev.reseat.vault.ExternalMounts;
@@ -55,7 +57,7 @@ class ReloadModelTest {
         desk.model.options().scopeProperty().set(0);
         assertEquals(ReloadScope.LOCAL, desk.planned().choice().scope());
         assertEquals(1, desk.planned().nodes().size());
-        desk.model.options().paceProperty().set(2);
+        desk.model.options().paceProperty().set(Pace.TOGETHER);
         assertEquals(1, desk.planned().steps().size());
     }
 
@@ -90,7 +92,7 @@ class ReloadModelTest {
         desk.connect(Environment.LOCAL);
         desk.snapshots.publish(SampleCluster.full());
         desk.choice.set(List.of(CORP));
-        desk.model.options().scopeProperty().set(PlanOptions.NODE_BY_NODE);
+        desk.model.options().scopeProperty().set(PlanOptions.SCOPES.indexOf(Scope.NODE_BY_NODE));
         assertEquals(
                 List.of("bao-1", "bao-2", "bao-3", "bao-0"),
                 desk.planned().nodes().stream().map(PlannedNode::name).toList());
@@ -104,8 +106,8 @@ class ReloadModelTest {
         desk.connect(Environment.LOCAL);
         desk.choice.set(List.of(CORP, PARTNERS, CI));
         desk.model.options().targetProperty().set(PlanOptions.BY_PLUGIN);
-        desk.model.options().scopeProperty().set(PlanOptions.NODE_BY_NODE);
-        desk.model.options().paceProperty().set(2);
+        desk.model.options().scopeProperty().set(PlanOptions.SCOPES.indexOf(Scope.NODE_BY_NODE));
+        desk.model.options().paceProperty().set(Pace.TOGETHER);
         ReloadPlan before = desk.planned();
         Runnable again = desk.model.options().keep();
         desk.connection.set(Optional.empty());
@@ -131,7 +133,7 @@ class ReloadModelTest {
     void aMountStaysChosenUntilEveryNodeHasReloadedIt() {
         desk.connect(Environment.LOCAL);
         desk.choice.set(List.of(CORP));
-        desk.model.options().scopeProperty().set(PlanOptions.NODE_BY_NODE);
+        desk.model.options().scopeProperty().set(PlanOptions.SCOPES.indexOf(Scope.NODE_BY_NODE));
         desk.model.review();
         desk.model.send("");
         ReloadPlan plan = desk.runs.started().getFirst();

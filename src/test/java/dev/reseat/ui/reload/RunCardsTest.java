@@ -12,6 +12,7 @@ import dev.reseat.fakes.RecordedCalls;
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.fakes.Trials;
 import dev.reseat.reload.Journal;
+import dev.reseat.reload.NextStep;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.Progress;
 import dev.reseat.reload.ReloadEvent;
@@ -60,11 +61,14 @@ class RunCardsTest {
 
     private final RunActions recorded =
             new RunActions(
-                    step -> done.add(step.kind() + " " + step.mounts()),
+                    step ->
+                            done.add(
+                                    step.kind()
+                                            + " "
+                                            + (step instanceof NextStep s ? s.mounts() : step)),
                     () -> done.add("check"),
                     namespace -> done.add("go to " + namespace.label()),
-                    this::copying,
-                    target -> done.add("change " + target));
+                    this::copying);
 
     private Optional<Action> copying(List<String> nodes) {
         return simulated

@@ -188,9 +188,12 @@ class CalmPlanTest {
     void aLongNameOfTheChosenNodeIsShownInFull() {
         Toolkit.run(() -> {
             SampleWindow window = plan(PlanSample.window(Example.BAO_2_7), PlanSample.MOUNTS);
-            assertSays(
-                    drawn(window.press("#reload-scope-local"), "#reload-panel"),
-                    PlanSample.HOST + " · active");
+            assertEquals(
+                    PlanSample.HOST + " · active",
+                    drawn(window.press("#reload-scope-local"), "#reload-node"));
+            assertTrue(
+                    node(window, "#reload-node").getLayoutBounds().getHeight()
+                            > node(window, "#reload-pace").getLayoutBounds().getHeight());
         });
     }
 

@@ -7,13 +7,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.Example;
+import dev.reseat.fakes.FakePast;
 import dev.reseat.fakes.FakeRuns;
+import dev.reseat.fakes.PastRun;
+import dev.reseat.fakes.Trials;
 import dev.reseat.vault.signin.Environment;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import javafx.geometry.Bounds;
 import javafx.scene.Node;
+import javafx.scene.control.Button;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.ScrollPane;
@@ -82,6 +86,91 @@ class CalmResultTest {
                 assertTrue(texts(window).contains(names.formatted(3)), "a whole name");
             });
         }
+    }
+
+    static Stream<Named<Consumer<FakeRuns>>> failures() {
+        return Stream.of(Named.of("down", RunEnds::down), Named.of("lost", RunEnds::lost));
+    }
+
+    @ParameterizedTest
+    @MethodSource("failures")
+    void theBlueButtonIsInSightBelowTheNodesInASmallWindow(Consumer<FakeRuns> end) {
+        for (String names : List.of(HELM, EC2)) {
+            Toolkit.run(() -> {
+                SampleWindow window = window(names, 960, 500);
+                end.accept(RunEnds.begin(window, MOUNTS));
+                Bounds blue = place(find(window, "#run-page .primary"));
+                assertTrue(place(find(window, "#run-page")).contains(blue), names);
+                assertTrue(place(find(window, "#reload-nodes")).getMaxY() < blue.getMinY(), names);
+            });
+        }
+    }
+
+    @Test
+    void theBlueButtonReturnsToItsPlaceWhenTheUserScrollsThere() {
+        Toolkit.run(() -> {
+            SampleWindow window = window(EC2, 960, 500);
+            RunEnds.down(RunEnds.begin(window, MOUNTS));
+            Node line = find(window, "#run-page .primary").getParent().getParent();
+            assertTrue(line.getTranslateY() < 0);
+            ((ScrollPane) find(window, "#run-page")).setVvalue(0.6);
+            find(window, "#run-page");
+            assertEquals(0, line.getTranslateY(), 0);
+        });
+    }
+
+    @Test
+    void theTitleNamesThePluginAndStaysWhenTheRunEnds() {
+        Toolkit.run(() -> {
+            SampleWindow window = window(HELM, 1280, 800);
+            FakeRuns runs = RunEnds.begin(window, MOUNTS);
+            assertTrue(texts(window).contains("Reload of corp-sso"));
+            RunEnds.verified(runs);
+            assertTrue(texts(window).contains("Reload of corp-sso"));
+        });
+    }
+
+    @Test
+    void aLongPathBreaksAfterASeparator() {
+        Toolkit.run(() -> {
+            SampleWindow window = window(HELM, 1280, 800);
+            RunEnds.lost(RunEnds.begin(window, MOUNTS));
+            String warning =
+                    texts(window).stream()
+                            .filter(t -> t.contains("but don’t run it"))
+                            .findFirst()
+                            .orElseThrow();
+            assertTrue(warning.matches("(?s).*auth/payments/\\S*[/-]\\n.*"), warning);
+        });
+    }
+
+    @Test
+    void whatAStepOffersToCopyIsAButton() {
+        Toolkit.run(() -> {
+            SampleWindow window = window("bao-%d", 1280, 800);
+            RunEnds.down(RunEnds.begin(window, MOUNTS), Trials.MISSING);
+            assertTrue(find(window, "#run-copy-sum") instanceof Button);
+            assertEquals(0, seen(window).filter(Hyperlink.class::isInstance).count());
+        });
+    }
+
+    @Test
+    void aPastRehearsalListsItsNodesAndQuotesTheFailure() {
+        Toolkit.run(() -> {
+            SampleWindow window = SampleWindow.connected(new FakePast().whole(PastRun.rehearsal()));
+            window.shown(1280, 800);
+            window.laidOut();
+            window.go(Screen.EVIDENCE).parts.past().open(PastRun.rehearsal().plan().id());
+            String said = String.join("|", texts(window)).replace("\n", "");
+            for (String words :
+                    List.of(
+                            "bao-0|starts",
+                            "bao-4|doesn’t start",
+                            Trials.MISSING.strip(),
+                            "Namespace|")) {
+                assertTrue(said.contains(words), said);
+            }
+        });
     }
 
     private static List<Bounds> bars(SampleWindow window) {

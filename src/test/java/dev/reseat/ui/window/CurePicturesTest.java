@@ -72,7 +72,7 @@ class CurePicturesTest {
                                 SampleWindow.staging(
                                         SampleCluster.withLongNodeNames(SampleCluster.reachable())),
                         w -> ReloadPicturesTest.partial(w.begin(SampleWindow.THREE).runs),
-                        "Reload auth/corp/ on very-long-bao-4"),
+                        "Reload 1 mount on 1 node…"),
                 picture(
                         "cure-unsaved-plan",
                         CurePicturesTest::unsaved,

@@ -179,7 +179,10 @@ final class Gallery {
         return node instanceof ButtonBase button
                 && !button.getStyleClass().contains("code")
                 && button.getChildrenUnmodifiable().stream()
-                        .anyMatch(
-                                n -> n instanceof Text t && !t.getText().equals(button.getText()));
+                        .anyMatch(n ->
+                                n instanceof Text t
+                                        && !t.getText()
+                                                .replace("\n", "")
+                                                .equals(button.getText().replace("\n", "")));
     }
 }

@@ -83,6 +83,10 @@ final class RunEnds {
 
     /// The plugin refuses to start on the last node.
     static void down(FakeRuns runs) {
+        down(runs, CAUSE);
+    }
+
+    static void down(FakeRuns runs, String cause) {
         Step first = runs.run().plan().steps().getFirst();
         int canary = first.mounts().getFirst();
         int last = first.nodes().getLast();
@@ -93,7 +97,7 @@ final class RunEnds {
         ReloadEvent.CellRef place = new ReloadEvent.CellRef(canary, last);
         runs.then(n ->
                         new ReloadEvent.Probed(
-                                n, SampleCluster.READ, place, new Probe.Down(500, CAUSE), 4))
+                                n, SampleCluster.READ, place, new Probe.Down(500, cause), 4))
                 .stopped(Cause.BAD_SIGN, "Stopped early.")
                 .closed();
     }

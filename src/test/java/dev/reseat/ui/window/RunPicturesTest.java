@@ -9,6 +9,7 @@ import static dev.reseat.ui.window.RunEnds.MOUNTS;
 
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.FakeRuns;
+import dev.reseat.fakes.Trials;
 import dev.reseat.vault.ClusterSnapshot;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -37,6 +38,11 @@ class RunPicturesTest {
                 picture("real-progress", helm, run(RunEnds::halfway), "1 of 3 mounts verified"),
                 picture("real-verified", helm, run(RunEnds::verified), "3 mounts now run v0.9.2"),
                 picture("real-down", helm, run(RunEnds::down), CAUSE),
+                picture(
+                        "real-missing",
+                        helm,
+                        run(runs -> RunEnds.down(runs, Trials.MISSING)),
+                        "Copy sha256"),
                 picture("real-lost", helm, run(RunEnds::lost), "The result is unknown"),
                 picture(
                         "real-details",
@@ -59,6 +65,8 @@ class RunPicturesTest {
                         },
                         "payments-prod"),
                 small("real-progress", ec2, run(RunEnds::halfway), EC2.formatted(4)),
+                small("real-helm-down", helm, run(RunEnds::down), CAUSE),
+                small("real-lost", ec2, run(RunEnds::lost), "Check again"),
                 small("real-down", ec2, run(RunEnds::down), "1 mount is down on 1 node"),
                 picture("real-vault-down", vault, run(RunEnds::down), CAUSE),
                 small("real-vault-verified", vault, run(RunEnds::verified), EC2.formatted(0)),

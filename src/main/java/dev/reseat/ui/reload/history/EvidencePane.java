@@ -3,14 +3,15 @@ package dev.reseat.ui.reload.history;
 import dev.reseat.reload.Plurals;
 import dev.reseat.reload.ReloadRun;
 import dev.reseat.ui.kit.Badge;
+import dev.reseat.ui.kit.CardStack;
 import dev.reseat.ui.kit.EmptyState;
 import dev.reseat.ui.kit.Icon;
 import dev.reseat.ui.kit.PanelWidgets;
 import dev.reseat.ui.kit.Segmented;
 import dev.reseat.ui.kit.Visibility;
+import dev.reseat.ui.reload.AuditTrail;
 import dev.reseat.ui.reload.EventList;
 import dev.reseat.ui.reload.EvidenceTable;
-import dev.reseat.ui.reload.RequestIds;
 import dev.reseat.ui.reload.RequestView;
 import dev.reseat.ui.state.RunView;
 import dev.reseat.ui.text.BadgeText;
@@ -46,7 +47,7 @@ final class EvidencePane extends VBox {
             new Segmented("reload-part", List.of("events", "requests"), part);
     private final EventList events;
     private final RequestView requests = new RequestView("reload-sent");
-    private final RequestIds ids = new RequestIds(IDS);
+    private final CardStack ids = new CardStack("reload-part", () -> {});
     private final StackPane lower;
     private final EmptyState empty = new EmptyState(Icon.HISTORY);
     private final Button recent;
@@ -113,7 +114,7 @@ final class EvidencePane extends VBox {
                 focusContent();
             }
         }
-        ids.show(run);
+        ids.show(Stream.of(AuditTrail.of(run, IDS)).filter(c -> !c.empty()).toList());
     }
 
     /// Shows a message instead of a run.

@@ -1,4 +1,4 @@
-package dev.reseat.ui.reload;
+package dev.reseat.session;
 
 import dev.reseat.reload.ReloadChoice.Pinning;
 import dev.reseat.reload.ReloadTarget;
@@ -6,7 +6,7 @@ import dev.reseat.vault.Assessment;
 import dev.reseat.vault.Catalog;
 import dev.reseat.vault.Mount;
 import dev.reseat.vault.MountPath;
-import dev.reseat.vault.Plugin;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// @param versions in the catalog, highest first; the last one can be the server's own plugin
 /// @param set the versions that the mounts are set to; an empty one for none
 /// @param pinned the version that decides for all mounts of the plugin; empty if there is no pin
-record VersionOptions(
+public record VersionOptions(
         ReloadTarget.OfPlugin plugin,
         List<String> versions,
         Set<String> set,
@@ -30,15 +30,15 @@ record VersionOptions(
     /// @param plugin null if it was decided for exactly these mounts
     /// @param version null for what each mount is set to
     /// @param byBatch as in [dev.reseat.reload.ReloadChoice]
-    record Wanted(
+    public record Wanted(
             ReloadTarget.@Nullable OfPlugin plugin,
             @Nullable String version,
             boolean byBatch,
             Pinning pinning) {
-        static final Wanted AS_SET = new Wanted(null, null, false, Pinning.KEEP);
+        public static final Wanted AS_SET = new Wanted(null, null, false, Pinning.KEEP);
 
         /// Returns true if both want the same version, or the same without a pin.
-        boolean isLike(Wanted other) {
+        public boolean isLike(Wanted other) {
             return Objects.equals(version, other.version)
                     && (pinning == Pinning.REMOVE) == (other.pinning == Pinning.REMOVE);
         }
@@ -46,9 +46,9 @@ record VersionOptions(
 
     /// Returns the versions for mounts of one plugin. Empty if several plugins are selected, or if the catalog can't be read
     /// or keeps no versions.
-    static Optional<VersionOptions> of(Assessment assessment, Set<MountPath> chosen) {
+    public static Optional<VersionOptions> of(Assessment assessment, Set<MountPath> chosen) {
         Optional<Catalog> catalog = assessment.snapshot().catalog().known();
-        Set<ReloadTarget.OfPlugin> plugins = new java.util.HashSet<>();
+        Set<ReloadTarget.OfPlugin> plugins = new HashSet<>();
         Set<String> set = new TreeSet<>();
         String pinned = "";
         for (MountPath path : chosen) {
@@ -72,8 +72,7 @@ record VersionOptions(
         List<String> versions =
                 catalog.get().plugins().reversed().stream()
                         .filter(p -> p.type() == plugin.type() && p.name().equals(plugin.name()))
-                        .map(Plugin::build)
-                        .map(b -> b.version())
+                        .map(p -> p.build().version())
                         .filter(v -> !v.isEmpty())
                         .toList();
         boolean pins = assessment.snapshot().traits().pins();
@@ -81,7 +80,7 @@ record VersionOptions(
     }
 
     /// Returns what is wanted, or the usual if that was for another plugin or the catalog no longer has it.
-    static Wanted possible(Optional<VersionOptions> offered, Wanted wanted) {
+    public static Wanted possible(Optional<VersionOptions> offered, Wanted wanted) {
         return wanted.plugin() == null || offered.filter(o -> o.has(wanted)).isPresent()
                 ? wanted
                 : Wanted.AS_SET;

@@ -1,0 +1,56 @@
+package dev.reseat.reload;
+
+import dev.reseat.vault.PluginBuild;
+import java.util.Objects;
+
+/// Says what a plan does to a mount or a database connection, for the window and the commands. Pure.
+///
+/// @param lead the words up to the new build, such as `v0.9.1 → `; all words if none is known to start
+/// @param build the new build, which the window shows in color; may be empty
+public record ChangeWords(String lead, String build) {
+    private static final String TO = " → ";
+
+    /// Says `v0.9.1 → v0.9.2`, `starts v0.9.2` or `restarts v0.9.2`.
+    public static ChangeWords of(PlannedMount mount) {
+        PluginBuild runs = mount.before();
+        return switch (mount.expectation()) {
+            case Expectation.Changes(var to) when runs == null || untold(runs, to) ->
+                    new ChangeWords("starts ", to.label());
+            case Expectation.Changes(var to) -> {
+                String before = Objects.requireNonNull(runs).label();
+                yield new ChangeWords(
+                        before + TO,
+                        to.label().equals(before) ? "new binary " + to.shortSha() : to.label());
+            }
+            case Expectation.SameBinary(var same) ->
+                    new ChangeWords("restarts " + same.label(), "");
+            case Expectation.Builtin _ -> new ChangeWords("restarts", "");
+            case Expectation.Unknown u ->
+                    new ChangeWords(
+                            mount.ran().map(b -> b.label() + TO).orElse("") + u.label(), "");
+        };
+    }
+
+    /// After a failed reload a mount reports no sha256, and at most the version that it couldn't start.
+    private static boolean untold(PluginBuild runs, PluginBuild to) {
+        return runs.sha256().isEmpty()
+                && (runs.version().isEmpty()
+                        || (!runs.builtin() && runs.version().equals(to.version())));
+    }
+
+    /// Says `v1.0.0 → v1.1.0` or `reopens with v1.0.0`.
+    public static ChangeWords of(PlannedConnection connection) {
+        PluginBuild starts = connection.starts();
+        String before = connection.before();
+        if (starts == null) {
+            return new ChangeWords((before.isEmpty() ? "" : before + TO) + "unknown", "");
+        }
+        return connection.changes()
+                ? new ChangeWords((before.isEmpty() ? "no version" : before) + TO, starts.label())
+                : new ChangeWords(before.isEmpty() ? "reopens" : "reopens with " + before, "");
+    }
+
+    public String text() {
+        return lead + build;
+    }
+}

@@ -1,0 +1,61 @@
+package dev.reseat.ui.kit;
+
+import dev.reseat.ui.text.CellStatus;
+import dev.reseat.ui.text.NodeFact;
+import dev.reseat.ui.text.StatusCounts;
+import java.util.List;
+import javafx.scene.AccessibleRole;
+import javafx.scene.layout.Pane;
+import javafx.scene.layout.Region;
+import javafx.scene.shape.Rectangle;
+
+/// A bar that shows which shares of a node's mounts are in which state.
+public final class NodeBar extends Pane {
+    private static final List<CellStatus> ORDER =
+            List.of(
+                    CellStatus.PROVED,
+                    CellStatus.DONE,
+                    CellStatus.FAILED,
+                    CellStatus.DOWN,
+                    CellStatus.NOT_SEEN,
+                    CellStatus.RELOADING);
+
+    private final Rectangle outline = new Rectangle();
+    private StatusCounts counts = new StatusCounts();
+
+    public NodeBar() {
+        getStyleClass().add("reload-bar");
+        setAccessibleRole(AccessibleRole.IMAGE_VIEW);
+        setClip(outline);
+        for (CellStatus status : ORDER) {
+            Region part = new Region();
+            part.getStyleClass().addAll("reload-bar-part", status.tone().styleClass());
+            getChildren().add(part);
+        }
+    }
+
+    public void show(NodeFact fact) {
+        counts = fact.counts();
+        setAccessibleText(fact.name() + ": " + counts.sentence("board.stage.node"));
+        requestLayout();
+    }
+
+    @Override
+    protected void layoutChildren() {
+        outline.setWidth(getWidth());
+        outline.setHeight(getHeight());
+        outline.setArcWidth(getHeight());
+        outline.setArcHeight(getHeight());
+        double x = 0;
+        for (int i = 0; i < ORDER.size(); i++) {
+            int count = counts.count(ORDER.get(i));
+            double share = getWidth() * count / Math.max(1, counts.all());
+            // one failure among thousands must show
+            double width = count > 0 && ORDER.get(i).bad() ? Math.max(share, getHeight()) : share;
+            getChildren()
+                    .get(i)
+                    .resizeRelocate(Math.min(x, getWidth() - width), 0, width, getHeight());
+            x += width;
+        }
+    }
+}
