@@ -99,7 +99,9 @@ final class NextStepCards {
         return Card.section(id, title)
                 .with(
                         Line.muted(
-                                acts.isEmpty() || !title.isEmpty()
+                                acts.isEmpty()
+                                                || !title.isEmpty()
+                                                || next.best() instanceof Recommendation.Nothing
                                         ? ""
                                         : Messages.text("run.instead")))
                 .with(lines(acts, button(offer)));

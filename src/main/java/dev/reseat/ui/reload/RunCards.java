@@ -158,7 +158,9 @@ final class RunCards {
 
     /// Says what the fold holds.
     String summary() {
-        return Messages.text("run.details", next.folded().size(), run.logs().quotes().size());
+        return plan.rehearses()
+                ? ""
+                : Messages.text("run.details", next.folded().size(), run.logs().quotes().size());
     }
 
     /// @param node the node whose reports are listed; negative for none

@@ -191,7 +191,10 @@ class RunCardsTest {
                 1. Copy the corp-sso v0.9.2 program to the plugin directory of bao-3.
                 2. Reload 4 mounts on bao-3…
 
-                Go back to v0.9.1…
+                Or:
+                1. Check that the file of corp-sso v0.9.1 on each node still has the sha256 9b1d44e0…. \
+                Reseat couldn’t read whether a later version has overwritten it.
+                2. Go back to v0.9.1…
 
                 1 more is in another namespace. Reload there:
 
@@ -391,7 +394,9 @@ class RunCardsTest {
 
                 auth/corp-ci/ responds, but runs the same binary as before, so its restart can’t be checked.
 
-                Go back to v0.9.1…\
+                1. Check that the file of corp-sso v0.9.1 on each node still has the sha256 9b1d44e0…. \
+                Reseat couldn’t read whether a later version has overwritten it.
+                2. Go back to v0.9.1…\
                 """,
                 text(cards()));
         assertEquals(
