@@ -11,6 +11,8 @@ import dev.reseat.reload.RunName;
 import dev.reseat.reload.ScopeWords;
 import dev.reseat.reload.StepWords;
 import dev.reseat.session.Scope;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -92,19 +94,36 @@ final class PlanText {
     }
 
     private static void checks(List<Check> checks, Output out) {
-        for (Check check : checks) {
+        lines(checks).forEach(line -> out.say(line.tone(), line.text()));
+    }
+
+    /// Formats checks, the gravest first. Only the risks are called warnings, as only they are yellow in the window.
+    static List<Output.Line> lines(List<Check> checks) {
+        List<Output.Line> lines = new ArrayList<>();
+        Comparator<Check> gravest = Comparator.comparing(PlanText::level).reversed();
+        for (Check check : checks.stream().sorted(gravest).toList()) {
             Tone tone =
-                    switch (check.level()) {
+                    switch (level(check)) {
                         case PASS, NOTE -> Tone.PLAIN;
                         case WARNING -> check.alarming() ? Tone.BAD : Tone.WARNING;
                         case STOP -> Tone.BAD;
                     };
-            out.say(
-                    tone,
-                    "  %-7s  %s [%s]"
-                            .formatted(Words.of(check.level()), check.text(), check.code()));
-            check.command().lines().forEach(line -> out.say("             " + line));
+            String text =
+                    "  %-7s  %s [%s]".formatted(Words.of(level(check)), check.text(), check.code());
+            lines.add(new Output.Line(tone, text));
+            check.command()
+                    .lines()
+                    .forEach(
+                            line -> lines.add(new Output.Line(Tone.PLAIN, "             " + line)));
         }
+        return lines;
+    }
+
+    private static Check.Level level(Check check) {
+        return switch (check.level()) {
+            case NOTE, WARNING -> check.risk() ? Check.Level.WARNING : Check.Level.NOTE;
+            case PASS, STOP -> check.level();
+        };
     }
 
     private static String change(PlannedMount mount) {
