@@ -152,7 +152,9 @@ final class PlanView extends VBox {
             toTop();
             first.getChildren().getFirst().requestFocus();
         }
-        offer(button);
+        boolean untried = !busy && model.rehearsal().comesFirst(plan);
+        offer(button, untried);
+        Visibility.show(send, !untried);
         boolean refused = tokenRefused.getValue();
         rehearse.setDisable(refused && !busy);
         // then the next step is another token
@@ -185,11 +187,11 @@ final class PlanView extends VBox {
                 model::cancel);
     }
 
-    private void offer(Optional<Action> button) {
+    private void offer(Optional<Action> button, boolean blue) {
         Visibility.show(rehearse, button.isPresent());
         button.ifPresent(b -> {
             rehearse.setText(b.text());
-            PanelWidgets.emphasize(rehearse, b.kind() == Action.Kind.RECOMMENDED ? "primary" : "");
+            PanelWidgets.emphasize(rehearse, blue || b.kind() == Action.Kind.RECOMMENDED ? "primary" : "");
             PanelWidgets.explain(rehearse, b.about());
             rehearse.setOnAction(_ -> b.run().run());
         });

@@ -135,6 +135,11 @@ final class RehearsalModel {
                         .toList());
     }
 
+    boolean comesFirst(ReloadPlan plan) {
+        return newest.get().filter(r -> r.isAbout(plan)).isEmpty()
+                && session.get().filter(s -> s.rehearsesFirst(plan)).isPresent();
+    }
+
     boolean running() {
         return newest.get().filter(Rehearsed::running).isPresent();
     }

@@ -1,0 +1,67 @@
+package dev.reseat.ui.window;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.reseat.fakes.Example;
+import dev.reseat.fakes.Trials;
+import dev.reseat.fakes.Plans;
+import dev.reseat.reload.rehearsal.RehearsalResult.Starts;
+import dev.reseat.vault.Catalog;
+import dev.reseat.vault.ClusterSnapshot;
+import dev.reseat.vault.MountPath;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import javafx.scene.Node;
+import org.junit.jupiter.api.Test;
+
+/// A mount that works returns to a version whose file was overwritten only after a rehearsal, where the token may rehearse.
+@Headless
+class RehearsalFirstTest {
+    private static ClusterSnapshot setBack(String newFile) {
+        Catalog catalog =
+                new Catalog(Plans.ROWS, List.of())
+                        .with(Map.of(Plans.ROWS.getFirst(), "docs", Plans.ROWS.getLast(), newFile), Set.of());
+        return Example.snapshot(
+                        Example.BAO_2_7,
+                        List.of(Example.mount("docs/", "docs", Plans.OLD.version(), Plans.NEW)),
+                        Plans.ROWS)
+                .withCatalog(Example.known(catalog));
+    }
+
+    private static SampleWindow plan(ClusterSnapshot cluster) {
+        SampleWindow window = SampleWindow.staging(cluster);
+        window.shown(1280, 800);
+        window.laidOut();
+        window.choose(List.of(new MountPath("docs/"))).arrange();
+        return window;
+    }
+
+    private static boolean blue(SampleWindow window, String id) {
+        Node button = window.laidOut().lookup(id);
+        return button.isVisible() && button.getStyleClass().contains("primary");
+    }
+
+    @Test
+    void theRehearsalIsTheOnlyWayOnUntilItHasRun() {
+        Toolkit.run(() -> {
+            SampleWindow window = plan(setBack("docs").withRights(Example.known(Trials.all())));
+            assertTrue(blue(window, "#reload-rehearse"));
+            assertFalse(window.laidOut().lookup("#reload-review").isVisible());
+
+            window.runs.rehearsing(Trials.of(window.plan(), _ -> new Starts()));
+            window.press("#reload-rehearse").arrange();
+            assertTrue(blue(window, "#reload-review"));
+            assertFalse(blue(window, "#reload-rehearse"));
+        });
+    }
+
+    @Test
+    void aFileOfItsOwnOrATokenThatMayNotRehearseNeedsNone() {
+        Toolkit.run(() -> {
+            assertTrue(blue(plan(setBack("docs-2").withRights(Example.known(Trials.all()))), "#reload-review"));
+            assertTrue(blue(plan(setBack("docs")), "#reload-review"));
+        });
+    }
+}
