@@ -191,7 +191,8 @@ final class PlanView extends VBox {
         Visibility.show(rehearse, button.isPresent());
         button.ifPresent(b -> {
             rehearse.setText(b.text());
-            PanelWidgets.emphasize(rehearse, blue || b.kind() == Action.Kind.RECOMMENDED ? "primary" : "");
+            PanelWidgets.emphasize(
+                    rehearse, blue || b.kind() == Action.Kind.RECOMMENDED ? "primary" : "");
             PanelWidgets.explain(rehearse, b.about());
             rehearse.setOnAction(_ -> b.run().run());
         });

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.Example;
-import dev.reseat.fakes.Trials;
 import dev.reseat.fakes.Plans;
+import dev.reseat.fakes.Trials;
 import dev.reseat.reload.rehearsal.RehearsalResult.Starts;
 import dev.reseat.vault.Catalog;
 import dev.reseat.vault.ClusterSnapshot;
@@ -22,7 +22,13 @@ class RehearsalFirstTest {
     private static ClusterSnapshot setBack(String newFile) {
         Catalog catalog =
                 new Catalog(Plans.ROWS, List.of())
-                        .with(Map.of(Plans.ROWS.getFirst(), "docs", Plans.ROWS.getLast(), newFile), Set.of());
+                        .with(
+                                Map.of(
+                                        Plans.ROWS.getFirst(),
+                                        "docs",
+                                        Plans.ROWS.getLast(),
+                                        newFile),
+                                Set.of());
         return Example.snapshot(
                         Example.BAO_2_7,
                         List.of(Example.mount("docs/", "docs", Plans.OLD.version(), Plans.NEW)),
@@ -60,7 +66,10 @@ class RehearsalFirstTest {
     @Test
     void aFileOfItsOwnOrATokenThatMayNotRehearseNeedsNone() {
         Toolkit.run(() -> {
-            assertTrue(blue(plan(setBack("docs-2").withRights(Example.known(Trials.all()))), "#reload-review"));
+            assertTrue(
+                    blue(
+                            plan(setBack("docs-2").withRights(Example.known(Trials.all()))),
+                            "#reload-review"));
             assertTrue(blue(plan(setBack("docs")), "#reload-review"));
         });
     }

@@ -402,8 +402,14 @@ public final class NewVersionView extends Overlay {
                         .with(new Line(Line.Mark.WARNING, followers));
         return Stream.concat(
                         Stream.of(latest).filter(card -> !card.empty()),
-                        now.flatMap(d -> new DeclarationCard(d).card()).stream())
+                        now.filter(_ -> !missing).map(NewVersionView::inCatalog).stream())
                 .toList();
+    }
+
+    private static Card inCatalog(Declaration found) {
+        Tone usable = found.state() == Declaration.State.DECLARED ? Tone.SUCCESS : Tone.NEUTRAL;
+        return Card.framed("version-declared", found.usable() ? usable : Tone.DANGER, "")
+                .with(Line.plain(found.sentences()));
     }
 
     /// Says what is wrong with the form, the last failure first. A form that nobody has filled in yet has no mistake.
