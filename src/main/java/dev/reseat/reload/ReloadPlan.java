@@ -161,6 +161,11 @@ public record ReloadPlan(
         return origin.traits();
     }
 
+    /// The plugins of its mounts, each once.
+    public List<String> plugins() {
+        return mounts.stream().map(PlannedMount::plugin).distinct().toList();
+    }
+
     /// Returns true if it reloads nothing, but makes another node active.
     public boolean stepsDown() {
         return choice.target() instanceof ReloadTarget.ActiveNode;

@@ -127,7 +127,7 @@ public final class ConfirmView extends Overlay {
         connection.ifPresent(c -> environment.show(c.environment()));
         objections.show(PlanCards.objections(plan, outdated));
         place.show(plan, connection);
-        List<String> plugins = PlanWords.plugins(plan);
+        List<String> plugins = plan.plugins();
         place.fact("reload.confirm.plugins", plugins.size() > 1 ? Plurals.some(plugins) : "");
         place.fact("reload.confirm.scope", plugins.isEmpty() ? "" : ScopeWords.of(plan));
         place.fact("reload.confirm.order", PlanWords.unusual(plan) ? PlanWords.how(plan) : "");

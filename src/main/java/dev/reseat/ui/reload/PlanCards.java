@@ -11,6 +11,7 @@ import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.Tone;
 import dev.reseat.vault.Namespace;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -115,17 +116,17 @@ public final class PlanCards {
     ///
     /// @param said checks that another card shows
     static Card passed(ReloadPlan plan, List<Check> said) {
-        Map<Boolean, List<Check>> good =
+        Stream<Line> lines =
                 plan.checks().stream()
                         .filter(c ->
                                 !c.risk() && c.level() != Check.Level.STOP && !said.contains(c))
-                        .collect(Collectors.partitioningBy(c -> c.level() == Check.Level.PASS));
-        Stream<Line> lines =
-                Stream.concat(
-                        good.getOrDefault(true, List.of()).stream()
-                                .map(c -> new Line(Line.Mark.GOOD, c.text())),
-                        good.getOrDefault(false, List.of()).stream()
-                                .map(c -> Line.muted(c.text())));
+                        .map(c ->
+                                new Line(
+                                        c.level() == Check.Level.PASS
+                                                ? Line.Mark.GOOD
+                                                : Line.Mark.MUTED,
+                                        c.text()))
+                        .sorted(Comparator.comparing(line -> line.mark() != Line.Mark.GOOD));
         return Card.section("reload-passed", Messages.text("reload.checks"))
                 .with(lines.toArray(Line[]::new));
     }
@@ -172,11 +173,8 @@ public final class PlanCards {
     static List<Card> objections(ReloadPlan plan, boolean outdated) {
         List<Card> cards = new ArrayList<>();
         if (outdated) {
-            cards.add(
-                    Card.framed(
-                            "reload-confirm-newer",
-                            Tone.DANGER,
-                            Messages.text("reload.confirm.newer")));
+            String newer = Messages.text("reload.confirm.newer");
+            cards.add(Card.framed("reload-confirm-newer", Tone.DANGER, newer));
         }
         List<Check> fails = plan.checks().stream().filter(Check::alarming).toList();
         if (!fails.isEmpty()) {

@@ -50,7 +50,7 @@ public final class PlanWords {
         if (plan.stepsDown() || plan.changesSettings()) {
             return action(plan);
         }
-        List<String> plugins = plugins(plan);
+        List<String> plugins = plan.plugins();
         return plugins.isEmpty()
                 ? Messages.text("reload.title")
                 : Messages.text(
@@ -60,13 +60,9 @@ public final class PlanWords {
                         plugins.getFirst());
     }
 
-    static List<String> plugins(ReloadPlan plan) {
-        return plan.mounts().stream().map(PlannedMount::plugin).distinct().toList();
-    }
-
     /// Names plugin and version for the confirmation: `Move ledger to v1.1.0`.
     static String question(ReloadPlan plan) {
-        List<String> plugins = plugins(plan);
+        List<String> plugins = plan.plugins();
         if (plugins.size() != 1) {
             return plugins.isEmpty() ? action(plan) : title(plan);
         }
@@ -94,7 +90,7 @@ public final class PlanWords {
 
     /// Names a run, with the same words before and after its end: `Move of ledger to v1.1.0`.
     static String run(ReloadPlan plan) {
-        List<String> plugins = plugins(plan);
+        List<String> plugins = plan.plugins();
         if (plugins.isEmpty()) {
             return plan.choice().target() instanceof ReloadTarget.Connections
                     ? action(plan)

@@ -4,7 +4,6 @@ import dev.reseat.reload.Check;
 import dev.reseat.reload.Plurals;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.rehearsal.PluginChange;
-import dev.reseat.reload.rehearsal.RehearsalResult;
 import dev.reseat.reload.rehearsal.RehearsalResult.Awaited;
 import dev.reseat.reload.rehearsal.RehearsalResult.Fails;
 import dev.reseat.reload.rehearsal.RehearsalResult.Trial;
@@ -24,27 +23,16 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /// Tells where a plan's new plugin versions don't start, and the progress and result of a rehearsal. Pure.
-final class RehearsalCards {
+///
+/// @param check rehearses, or asks the nodes again
+/// @param copying copies programs to simulated nodes; empty on a real cluster
+record RehearsalCards(
+        ReloadPlan plan,
+        RehearsalModel.Known known,
+        Runnable check,
+        Function<List<String>, Optional<Action>> copying) {
     /// Limits the failures that are described one by one.
     private static final int MOST = 5;
-
-    private final ReloadPlan plan;
-    private final RehearsalModel.Known known;
-    private final Runnable check;
-    private final Function<List<String>, Optional<Action>> copying;
-
-    /// @param check rehearses, or asks the nodes again
-    /// @param copying copies programs to simulated nodes; empty on a real cluster
-    RehearsalCards(
-            ReloadPlan plan,
-            RehearsalModel.Known known,
-            Runnable check,
-            Function<List<String>, Optional<Action>> copying) {
-        this.copying = copying;
-        this.plan = plan;
-        this.known = known;
-        this.check = check;
-    }
 
     /// The button that finds out if the versions start.
     Optional<Action> button() {
@@ -93,7 +81,9 @@ final class RehearsalCards {
                                             .with(new Line(Line.Mark.GOOD, c.text()))
                                     : card(cards, Tone.SUCCESS, c.text()));
         }
-        known.rehearsed().filter(r -> !r.running()).ifPresent(r -> troubles(r.result(), cards));
+        known.rehearsed()
+                .filter(r -> !r.running() && !r.result().left().isEmpty())
+                .ifPresent(r -> cards.add(card(cards, Tone.ATTENTION, r.result().left())));
         return cards;
     }
 
@@ -198,11 +188,5 @@ final class RehearsalCards {
                         Messages.text(
                                 "reload.rehearse.fails", failed.getFirst(), Plurals.some(nodes)))
                 .with(Line.plain(why), Line.plain("", simulated));
-    }
-
-    private static void troubles(RehearsalResult ended, List<Card> cards) {
-        if (!ended.left().isEmpty()) {
-            cards.add(card(cards, Tone.ATTENTION, ended.left()));
-        }
     }
 }

@@ -97,8 +97,7 @@ final class RunPage extends VBox {
         Hyperlink results =
                 PanelWidgets.link(
                         "reload-to-evidence", Messages.text("run.results"), host::showResults);
-        results.visibleProperty().bind(elsewhere);
-        results.managedProperty().bind(elsewhere);
+        elsewhere.subscribe(away -> Visibility.show(results, away));
         details =
                 Fold.details(
                         "run-evidence", () -> PanelWidgets.column("reload-parts", folded, results));
