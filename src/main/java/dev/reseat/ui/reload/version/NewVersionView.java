@@ -6,6 +6,7 @@ import dev.reseat.release.VersionForm;
 import dev.reseat.reload.Check;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.plan.Inheritance;
+import dev.reseat.session.Connection;
 import dev.reseat.ui.kit.Card;
 import dev.reseat.ui.kit.CardStack;
 import dev.reseat.ui.kit.FileQuestion;
@@ -17,7 +18,6 @@ import dev.reseat.ui.kit.PanelWidgets;
 import dev.reseat.ui.kit.SteadyCaret;
 import dev.reseat.ui.kit.TextClipboard;
 import dev.reseat.ui.kit.Visibility;
-import dev.reseat.ui.reload.KubernetesLine;
 import dev.reseat.ui.reload.NameField;
 import dev.reseat.ui.reload.PlanCards;
 import dev.reseat.ui.reload.version.NewVersionModel.Subject;
@@ -25,6 +25,7 @@ import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.Tone;
 import dev.reseat.vault.EntrySource;
 import dev.reseat.vault.PluginBlock;
+import dev.reseat.vault.Tunnel;
 import java.io.File;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,7 +54,7 @@ public final class NewVersionView extends Overlay {
     private final TextField image = field("version-image");
     private final TextArea arguments = area("version-arguments");
     private final TextArea variables = area("version-variables");
-    private final KubernetesLine place = new KubernetesLine();
+    private final Label place = PanelWidgets.words("", "code", "muted");
     private final NameField name = new NameField("version-confirm-name");
     private final Button choose;
     private final Button register;
@@ -195,7 +196,12 @@ public final class NewVersionView extends Overlay {
             return;
         }
         title.setText(Messages.text("version.title", subject.get().name()));
-        place.show(model.connection());
+        place.setText(
+                model.connection()
+                        .flatMap(Connection::kubernetes)
+                        .map(Tunnel.Kubernetes::label)
+                        .orElse(""));
+        Visibility.show(place, !place.getText().isEmpty());
         body.setVvalue(0);
         showState();
         open();
