@@ -52,5 +52,5 @@ done
 maven 1000 test
 sed -n '/^Skipped tests/,/^\[INFO\]/p' "$work/maven.log" | grep . || fail "nothing says what was skipped"
 say "mvn test, user 1000: $(grep 'Tests run' "$work/maven.log" | tail -1)"
-maven 0 test '-Dtest=dev.reseat.app.*Test,dev.reseat.profile.*Test,dev.reseat.profile.json.*Test'
+maven 0 test '-Dtest=dev/reseat/app/**/*Test,dev/reseat/cli/*Test,dev/reseat/profile/**/*Test'
 say "mvn test, user 0: $(grep 'Tests run' "$work/maven.log" | tail -1)"

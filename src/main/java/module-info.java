@@ -30,6 +30,10 @@ module dev.reseat {
             info.picocli,
             javafx.graphics,
             tools.jackson.databind;
+    opens dev.reseat.app.copy to
+            tools.jackson.databind;
+    opens dev.reseat.app.files to
+            tools.jackson.databind;
     opens dev.reseat.cli to
             info.picocli;
     opens dev.reseat.history to
@@ -42,8 +46,18 @@ module dev.reseat {
             tools.jackson.databind;
     opens dev.reseat.vault to
             tools.jackson.databind;
+    opens dev.reseat.vault.address to
+            tools.jackson.databind;
+    opens dev.reseat.vault.answer to
+            tools.jackson.databind;
+    opens dev.reseat.vault.plugins to
+            tools.jackson.databind;
+    opens dev.reseat.vault.snapshot to
+            tools.jackson.databind;
+    opens dev.reseat.vault.traits to
+            tools.jackson.databind;
 
     // the log's first state
     provides ch.qos.logback.classic.spi.Configurator with
-            dev.reseat.app.QuietLog;
+            dev.reseat.app.system.QuietLog;
 }

@@ -13,6 +13,9 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.methods;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.tngtech.archunit.base.DescribedPredicate;
@@ -21,7 +24,10 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
-import dev.reseat.reload.Runner;
+import dev.reseat.client.HttpCluster;
+import dev.reseat.client.send.ReloadSender;
+import dev.reseat.reload.execute.EventRecorder;
+import dev.reseat.reload.execute.Runner;
 import dev.reseat.reload.plan.Planner;
 import dev.reseat.reload.rehearsal.Rehearsal;
 import dev.reseat.session.Runs;
@@ -30,10 +36,12 @@ import dev.reseat.tunnel.AskPassProgram;
 import dev.reseat.tunnel.ChildProcesses;
 import dev.reseat.vault.Cluster;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/// Which room may know which, and what none may do. Rules about rooms that are still empty hold already.
+/// Holds the rules about which package may use which, and about what none may do.
 class ArchitectureTest {
     @SuppressWarnings("NullAway.Init")
     private static JavaClasses all;
@@ -48,7 +56,7 @@ class ArchitectureTest {
     }
 
     private static void holds(ArchRule rule) {
-        rule.allowEmptyShould(true).check(all);
+        rule.check(all);
     }
 
     /// What of our own a room may import besides itself.
@@ -84,6 +92,11 @@ class ArchitectureTest {
     }
 
     @Test
+    void textKnowsNoOtherRoom() {
+        mayKnow("text", List.of(), "every other room may use it");
+    }
+
+    @Test
     void vaultKnowsTheJdkOnly() {
         holds(
                 classes()
@@ -91,7 +104,11 @@ class ArchitectureTest {
                         .resideInAPackage("dev.reseat.vault..")
                         .should()
                         .onlyDependOnClassesThat()
-                        .resideInAnyPackage("dev.reseat.vault..", "java..", "org.jspecify..")
+                        .resideInAnyPackage(
+                                "dev.reseat.vault..",
+                                "dev.reseat.text..",
+                                "java..",
+                                "org.jspecify..")
                         .because("the field's nouns outlive every library"));
     }
 
@@ -106,6 +123,7 @@ class ArchitectureTest {
                         .resideInAnyPackage(
                                 "dev.reseat.reload..",
                                 "dev.reseat.vault..",
+                                "dev.reseat.text..",
                                 "java..",
                                 "org.jspecify..")
                         .because(
@@ -114,14 +132,17 @@ class ArchitectureTest {
 
     @Test
     void tunnelKnowsVaultOnly() {
-        mayKnow("tunnel", List.of("vault"), "it opens ports and knows nothing of what they carry");
+        mayKnow(
+                "tunnel",
+                List.of("text", "vault"),
+                "it opens ports and knows nothing of what they carry");
     }
 
     @Test
     void clientKnowsVaultAndTunnel() {
         mayKnow(
                 "client",
-                List.of("vault", "tunnel"),
+                List.of("text", "vault", "tunnel"),
                 "the wire carries what it is told and judges nothing");
     }
 
@@ -135,14 +156,14 @@ class ArchitectureTest {
 
     @Test
     void historyKnowsVaultAndReload() {
-        mayKnow("history", List.of("vault", "reload"), "it keeps runs and asks no server");
+        mayKnow("history", List.of("text", "vault", "reload"), "it keeps runs and asks no server");
     }
 
     @Test
     void releaseKnowsNoWindowAndAsksNoServer() {
         mayKnow(
                 "release",
-                List.of("vault", "reload"),
+                List.of("text", "vault", "reload"),
                 "a command line takes a release by the same rules");
     }
 
@@ -150,7 +171,7 @@ class ArchitectureTest {
     void profileKnowsNoWindow() {
         mayKnow(
                 "profile",
-                List.of("vault", "tunnel", "client"),
+                List.of("text", "vault", "tunnel", "client"),
                 "a program without a window finds the same folders and connections");
     }
 
@@ -158,7 +179,7 @@ class ArchitectureTest {
     void sessionKnowsNoWindow() {
         mayKnow(
                 "session",
-                List.of("vault", "reload", "history", "profile"),
+                List.of("text", "vault", "reload", "history", "profile"),
                 "the rules of safety hold for whoever asks");
     }
 
@@ -166,7 +187,7 @@ class ArchitectureTest {
     void windowKnowsNeitherWireNorJournal() {
         mayKnow(
                 "ui",
-                List.of("vault", "tunnel", "reload", "release", "profile", "session"),
+                List.of("text", "vault", "tunnel", "reload", "release", "profile", "session"),
                 "views show snapshots and runs, wherever these come from");
     }
 
@@ -174,7 +195,9 @@ class ArchitectureTest {
     void commandLineKnowsNoWindow() {
         mayKnow(
                 "cli",
-                List.of("vault", "tunnel", "reload", "release", "history", "profile", "session"),
+                List.of(
+                        "text", "vault", "tunnel", "reload", "release", "history", "profile",
+                        "session"),
                 "it is a second face on the session, and starts without a display");
     }
 
@@ -182,7 +205,7 @@ class ArchitectureTest {
     void tourDrivesTheWindow() {
         mayKnow(
                 "tour",
-                List.of("vault", "reload", "profile", "session", "ui"),
+                List.of("text", "vault", "reload", "profile", "session", "ui"),
                 "it does what a user can do, and no more");
     }
 
@@ -191,7 +214,9 @@ class ArchitectureTest {
         holds(
                 noClasses()
                         .that()
-                        .resideOutsideOfPackages("dev.reseat.session..", "dev.reseat.reload..")
+                        .resideOutsideOfPackage("dev.reseat.session..")
+                        .and()
+                        .doNotBelongToAnyOf(Planner.class, Runner.class, Rehearsal.class)
                         .should()
                         .callConstructorWhere(
                                 target(
@@ -215,14 +240,29 @@ class ArchitectureTest {
                 noClasses()
                         .that()
                         .resideOutsideOfPackages(
-                                "dev.reseat.reload..",
-                                "dev.reseat.client..",
-                                "dev.reseat.session..")
+                                "dev.reseat.reload.execute", "dev.reseat.reload.rehearsal")
                         .should()
                         .accessTargetWhere(
                                 target(owner(assignableTo(Cluster.class)))
                                         .and(target(name("send"))))
                         .because("only a run or a rehearsal sends a change"));
+        holds(
+                noClasses()
+                        .that()
+                        .resideOutsideOfPackages(
+                                "dev.reseat.reload.execute", "dev.reseat.reload.rehearsal")
+                        .should()
+                        .dependOnClassesThat(belongToAnyOf(EventRecorder.class))
+                        .because("only the code that sends may record what was sent"));
+        holds(
+                noClasses()
+                        .that()
+                        .doNotBelongToAnyOf(HttpCluster.class, ReloadSender.class)
+                        .should()
+                        .accessTargetWhere(
+                                target(owner(assignableTo(ReloadSender.class)))
+                                        .and(target(name("send"))))
+                        .because("the port refuses a change on a read-only connection"));
     }
 
     @Test
@@ -281,8 +321,7 @@ class ArchitectureTest {
     @Test
     void librariesStayInTheirRooms() {
         List<String> window = List.of("ui", "tour", "app");
-        for (String library :
-                List.of("javafx..", "org.controlsfx..", "atlantafx..", "org.kordamp..")) {
+        for (String library : List.of("javafx..", "org.controlsfx..", "atlantafx..")) {
             onlyIn(library, window, "everything else runs without a window");
         }
         onlyIn("okhttp3..", List.of("client"), "one room talks to servers");
@@ -369,7 +408,7 @@ class ArchitectureTest {
                         // Its pauses are part of one read, in real time like the limits of its
                         // sockets.
                         .and()
-                        .doNotHaveFullyQualifiedName("dev.reseat.client.Replicated")
+                        .doNotHaveFullyQualifiedName("dev.reseat.client.http.RetryOn412")
                         .should()
                         .callMethodWhere(
                                 target(owner(name("java.lang.Thread"))).and(target(name("sleep"))))
@@ -410,5 +449,16 @@ class ArchitectureTest {
                         .should()
                         .beFreeOfCycles()
                         .because("a part that cannot be taken out cannot be understood alone"));
+    }
+
+    @Test
+    void packagesStaySmall() {
+        Map<String, Long> sizes =
+                all.stream()
+                        .filter(c ->
+                                c.isTopLevelClass() && !c.getSimpleName().equals("package-info"))
+                        .collect(groupingBy(JavaClass::getPackageName, TreeMap::new, counting()));
+        sizes.values().removeIf(size -> size < 39);
+        assertEquals(Map.of(), sizes, "split these by job");
     }
 }

@@ -3,16 +3,16 @@ package dev.reseat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.reseat.reload.CellState;
 import dev.reseat.reload.Verdict;
 import dev.reseat.reload.rehearsal.Rehearsal;
-import dev.reseat.vault.PluginBuild;
+import dev.reseat.reload.state.CellState;
 import dev.reseat.vault.PluginErrorGuide;
-import dev.reseat.vault.Product;
-import dev.reseat.vault.ServerTraits;
-import dev.reseat.vault.ServerVersion;
-import dev.reseat.vault.TraitsTable;
+import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.signin.AuthMethod;
+import dev.reseat.vault.traits.Product;
+import dev.reseat.vault.traits.ServerTraits;
+import dev.reseat.vault.traits.ServerVersion;
+import dev.reseat.vault.traits.TraitsTable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -118,11 +118,11 @@ class ManualTest {
                 List.of(
                         new CellState.Waiting(),
                         new CellState.Reloading(),
-                        new CellState.Proved(build),
-                        new CellState.DoneWithoutProof(""),
+                        new CellState.Verified(build),
+                        new CellState.Unverified(""),
                         new CellState.Failed(""),
                         new CellState.Down(""),
-                        new CellState.NotSeen(""))) {
+                        new CellState.Unknown(""))) {
             assertExplained(page, state.shown(), state.word());
         }
     }

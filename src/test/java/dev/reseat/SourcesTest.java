@@ -22,8 +22,7 @@ class SourcesTest {
                         MAIN,
                         p ->
                                 !p.endsWith("module-info.java")
-                                        && !Files.exists(p.resolveSibling("package-info.java"))
-                                        && !p.startsWith(MAIN.resolve("dev/reseat/app")));
+                                        && !Files.exists(p.resolveSibling("package-info.java")));
         assertEquals(List.of(), silent, "no package-info.java beside these");
     }
 

@@ -1,7 +1,12 @@
 package dev.reseat.app;
 
-import dev.reseat.client.EnvironmentProxies;
+import dev.reseat.app.files.PreferencesFile;
+import dev.reseat.app.files.ReportFile;
+import dev.reseat.app.files.SeenClusters;
+import dev.reseat.app.files.TemporaryMountsFile;
+import dev.reseat.app.system.SystemClock;
 import dev.reseat.client.HttpSignIn;
+import dev.reseat.client.http.EnvironmentProxies;
 import dev.reseat.history.SqliteJournal;
 import dev.reseat.profile.Defaults;
 import dev.reseat.profile.Directories;
@@ -10,13 +15,13 @@ import dev.reseat.profile.JsonConnections;
 import dev.reseat.profile.Keychain;
 import dev.reseat.profile.SavedConnection;
 import dev.reseat.profile.SystemKeychain;
-import dev.reseat.reload.ReloadRun;
+import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.session.DetachedRun;
 import dev.reseat.session.JournaledRuns;
-import dev.reseat.session.LeftRun;
 import dev.reseat.tour.Tour;
 import dev.reseat.tunnel.Tunnels;
 import dev.reseat.ui.kit.Theme;
-import dev.reseat.ui.reload.ReloadModel;
+import dev.reseat.ui.reload.model.ReloadModel;
 import dev.reseat.ui.state.Notifications;
 import dev.reseat.ui.state.OpenWindows;
 import dev.reseat.ui.state.PracticeStart;
@@ -27,8 +32,8 @@ import dev.reseat.ui.state.UiServices;
 import dev.reseat.ui.text.Notice;
 import dev.reseat.ui.window.Link;
 import dev.reseat.ui.window.WindowModel;
-import dev.reseat.vault.NodeAddress;
-import dev.reseat.vault.ServerAddress;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.address.ServerAddress;
 import dev.reseat.vault.signin.EnvironmentDefaults;
 import dev.reseat.vault.signin.EnvironmentDefaults.Sourced;
 import dev.reseat.vault.signin.SignIn;
@@ -125,7 +130,7 @@ final class App implements AutoCloseable {
                                 () -> SqliteJournal.open(folders.journalFile(), Clock.systemUTC()),
                                 new SystemClock(),
                                 io,
-                                new ThrowAwayFile(folders.throwAwayFile(), trouble::add)));
+                                new TemporaryMountsFile(folders.throwAwayFile(), trouble::add)));
         looks = opened(new PreferencesFile(folders.looksFile(), io, trouble::add));
         connections = opened(SavedConnections.open(folders.connectionsFile(), threads, trouble));
         seen = opened(new SeenClusters(folders.seenClusters(), io));
@@ -210,7 +215,7 @@ final class App implements AutoCloseable {
     }
 
     /// Shows in all windows what becomes of a run that its own window has left. If none is visible at the end, the next start does.
-    private void follow(LeftRun left) {
+    private void follow(DetachedRun left) {
         threads.fx()
                 .execute(() -> {
                     if (!left.over()) {
@@ -242,7 +247,7 @@ final class App implements AutoCloseable {
     }
 
     private void tellEnd(ReloadRun run) {
-        shared.background().show(new LeftRun(run, true, () -> {}));
+        shared.background().show(new DetachedRun(run, true, () -> {}));
     }
 
     private void offerAll() {

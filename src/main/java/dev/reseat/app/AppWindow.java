@@ -4,15 +4,15 @@ import dev.reseat.profile.SavedConnection;
 import dev.reseat.session.Connection;
 import dev.reseat.session.Runs;
 import dev.reseat.ui.refresh.LiveState;
-import dev.reseat.ui.reload.ReloadModel;
+import dev.reseat.ui.reload.model.ReloadModel;
 import dev.reseat.ui.state.OpenConnection;
 import dev.reseat.ui.state.UiServices;
 import dev.reseat.ui.text.Notice;
 import dev.reseat.ui.window.ExternalRequest;
 import dev.reseat.ui.window.ReloadFeature;
 import dev.reseat.ui.window.WindowModel;
-import dev.reseat.vault.NodeAddress;
-import dev.reseat.vault.VaultFailure;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.signin.EnvironmentDefaults;
 import dev.reseat.vault.signin.SignIn;
 import java.util.Objects;
@@ -68,7 +68,7 @@ final class AppWindow implements AutoCloseable {
 
     /// Creates the stage in the saved size, as far as the screen has room.
     Window stage(Settings saved) {
-        ScreenRoom room = ScreenRoom.primary();
+        ScreenBounds room = ScreenBounds.primary();
         Window made = stage(room.contentWidth(saved.width()), room.contentHeight(saved.height()));
         made.keepOn(room);
         return made;

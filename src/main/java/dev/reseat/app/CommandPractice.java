@@ -1,13 +1,14 @@
 package dev.reseat.app;
 
-import dev.reseat.cli.Failure;
-import dev.reseat.cli.Host;
+import dev.reseat.app.copy.CopyFile;
+import dev.reseat.cli.CommandEnvironment;
+import dev.reseat.cli.CommandFailure;
 import dev.reseat.practice.BadDay;
-import dev.reseat.practice.Fault;
+import dev.reseat.practice.state.Fault;
 import dev.reseat.ui.state.Practice;
 import dev.reseat.ui.state.PracticeStart;
-import dev.reseat.vault.ServerAddress;
-import dev.reseat.vault.Token;
+import dev.reseat.vault.address.ServerAddress;
+import dev.reseat.vault.address.Token;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -18,19 +19,19 @@ import java.util.Optional;
 
 /// The practice cluster of one command.
 record CommandPractice(String name, ServerAddress address, Token token, PracticeHost host)
-        implements Host.PracticeServer {
+        implements CommandEnvironment.PracticeServer {
 
     /// @param server the name of a server, or the file of a saved copy; empty for the usual server
-    static CommandPractice start(String server, String badDay) throws Failure {
+    static CommandPractice start(String server, String badDay) throws CommandFailure {
         PracticeHost host = new PracticeHost();
         List<String> servers = host.flavours().stream().map(Practice.Entry::id).toList();
         List<String> days = host.badDays().stream().map(Practice.Entry::id).toList();
         if (!days.contains(badDay)) {
-            throw Failure.unknown("problem", badDay, days);
+            throw CommandFailure.unknown("problem", badDay, days);
         }
         boolean simulated = server.isEmpty() || servers.contains(server);
         if (!simulated && !new File(server).exists()) {
-            throw Failure.unknown("practice server or file", server, servers);
+            throw CommandFailure.unknown("practice server or file", server, servers);
         }
         Practice.Started started =
                 simulated
@@ -44,23 +45,24 @@ record CommandPractice(String name, ServerAddress address, Token token, Practice
                             at.token(),
                             host);
             case Practice.Started.Not not ->
-                    throw new Failure(Failure.Code.NOT_CONNECTED, not.why());
+                    throw new CommandFailure(CommandFailure.Code.NOT_CONNECTED, not.why());
         };
     }
 
-    private static PracticeStart copy(Path file, BadDay day) throws Failure {
+    private static PracticeStart copy(Path file, BadDay day) throws CommandFailure {
         try {
             CopyFile copy = CopyFile.read(file);
             return new PracticeStart("", copy, faults(day, copy.nodes()), Optional.empty());
         } catch (IOException e) {
-            throw new Failure(
-                    Failure.Code.FILE,
+            throw new CommandFailure(
+                    CommandFailure.Code.FILE,
                     "%s can’t be used as a copy: %s.".formatted(file, e.getMessage()));
         }
     }
 
     /// Gives the problem to nodes of a copy. The first node is the active one.
-    private static Map<String, String> faults(BadDay day, List<String> nodes) throws Failure {
+    private static Map<String, String> faults(BadDay day, List<String> nodes)
+            throws CommandFailure {
         Map<String, String> faults = new HashMap<>();
         switch (day) {
             case ALL_WELL -> {}
@@ -73,15 +75,15 @@ record CommandPractice(String name, ServerAddress address, Token token, Practice
                 faults.put(nodes.getFirst(), Fault.STEPS_DOWN.id());
             }
             default ->
-                    throw new Failure(
-                            Failure.Code.USAGE,
+                    throw new CommandFailure(
+                            CommandFailure.Code.USAGE,
                             "A copy can’t simulate %s. Choose one-node-slow, one-node-failing, standby-sealed, answer-lost or takeover-without-binary."
                                     .formatted(day.id()));
         }
         if (nodes.size() == 1
                 && (day == BadDay.STANDBY_SEALED || day == BadDay.TAKEOVER_WITHOUT_BINARY)) {
-            throw new Failure(
-                    Failure.Code.USAGE,
+            throw new CommandFailure(
+                    CommandFailure.Code.USAGE,
                     day.id() + " needs a standby, but this copy has only one node.");
         }
         return faults;

@@ -1,5 +1,12 @@
 package dev.reseat.app;
 
+import dev.reseat.app.system.Display;
+import dev.reseat.app.system.Logging;
+import dev.reseat.app.system.NativeLibraries;
+import dev.reseat.app.system.StartFailure;
+import dev.reseat.app.system.SystemLibrary;
+import dev.reseat.app.system.Terminal;
+import dev.reseat.app.system.UserFolders;
 import dev.reseat.profile.ConnectionsFile;
 import dev.reseat.profile.Defaults;
 import dev.reseat.profile.Directories;

@@ -1,8 +1,9 @@
 package dev.reseat.app;
 
+import dev.reseat.app.system.StartFailure;
 import dev.reseat.cli.Commands;
 import dev.reseat.cli.Help;
-import dev.reseat.cli.Nearest;
+import dev.reseat.cli.SimilarNames;
 import dev.reseat.session.ExitCode;
 import dev.reseat.tunnel.AskPassProgram;
 import java.util.ArrayList;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 
 /// Entry point. Parses the command line, and answers `--help` and `--version` without JavaFX. Only this class,
-/// [Launcher] and [CommandHost] print to the terminal and exit.
+/// [Launcher] and [CommandWiring] print to the terminal and exit.
 public final class Main {
     private static final Pattern WORD = Pattern.compile("\"([^\"]*)\"|(\\S+)");
 
@@ -58,7 +59,8 @@ public final class Main {
         int next = Boolean.getBoolean("reseat.train") ? args.indexOf("+") : -1;
         int code =
                 Commands.run(
-                        next < 0 ? args : args.subList(0, next), new CommandHost(System.getenv()));
+                        next < 0 ? args : args.subList(0, next),
+                        new CommandWiring(System.getenv()));
         return next < 0 ? code : command(args.subList(next + 1, args.size()));
     }
 
@@ -84,7 +86,7 @@ public final class Main {
                 .or(() ->
                         Optional.of(args[0])
                                 .filter(word -> word.matches("[a-zA-Z]+"))
-                                .flatMap(word -> Nearest.to(word, Commands.NAMES))
+                                .flatMap(word -> SimilarNames.to(word, Commands.NAMES))
                                 .map(name ->
                                         "There is no command "
                                                 + args[0]

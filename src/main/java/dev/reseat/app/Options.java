@@ -1,10 +1,10 @@
 package dev.reseat.app;
 
 import dev.reseat.practice.BadDay;
-import dev.reseat.practice.Flavour;
+import dev.reseat.practice.SimulatedServer;
 import dev.reseat.tour.TourRequest;
 import dev.reseat.ui.window.Link;
-import dev.reseat.vault.MountPath;
+import dev.reseat.vault.plugins.MountPath;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -41,7 +41,7 @@ import picocli.CommandLine.Parameters;
             "Reload Vault and OpenBao plugins, and see on every node whether it worked.",
             "Without a command, opens the window. reseat COMMAND --help explains a command."
         })
-final class Options {
+public final class Options {
     @Option(
             names = "--practice",
             arity = "0..1",
@@ -99,7 +99,7 @@ final class Options {
     static final class Servers implements Iterable<String> {
         @Override
         public Iterator<String> iterator() {
-            return Stream.of(Flavour.values()).map(Flavour::id).iterator();
+            return Stream.of(SimulatedServer.values()).map(SimulatedServer::id).iterator();
         }
     }
 

@@ -1,19 +1,20 @@
 package dev.reseat.app;
 
+import dev.reseat.app.copy.CopyFile;
 import dev.reseat.practice.BadDay;
-import dev.reseat.practice.Fault;
-import dev.reseat.practice.Flavour;
-import dev.reseat.practice.Option;
 import dev.reseat.practice.PracticeCluster;
-import dev.reseat.reload.rehearsal.PluginChange;
+import dev.reseat.practice.SimulatedServer;
+import dev.reseat.practice.state.Fault;
+import dev.reseat.practice.state.Option;
+import dev.reseat.reload.plan.PluginChange;
 import dev.reseat.ui.state.Practice;
 import dev.reseat.ui.state.PracticeStart;
 import dev.reseat.ui.text.Messages;
-import dev.reseat.vault.Assessment;
-import dev.reseat.vault.Namespace;
-import dev.reseat.vault.NodeAddress;
-import dev.reseat.vault.ServerAddress;
-import dev.reseat.vault.Token;
+import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.address.ServerAddress;
+import dev.reseat.vault.address.Token;
+import dev.reseat.vault.snapshot.Assessment;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -28,12 +29,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Runs the practice cluster for the window, at most one at a time.
-final class PracticeHost implements Practice, AutoCloseable {
+public final class PracticeHost implements Practice, AutoCloseable {
     private @Nullable PracticeCluster running;
 
     @Override
     public List<Entry> flavours() {
-        return entries(Flavour.values());
+        return entries(SimulatedServer.values());
     }
 
     @Override
@@ -57,7 +58,9 @@ final class PracticeHost implements Practice, AutoCloseable {
 
     @Override
     public synchronized Started start(String flavourId, String badDayId) {
-        return start("", () -> PracticeCluster.start(Flavour.of(flavourId), BadDay.of(badDayId)));
+        return start(
+                "",
+                () -> PracticeCluster.start(SimulatedServer.of(flavourId), BadDay.of(badDayId)));
     }
 
     @Override
@@ -74,7 +77,7 @@ final class PracticeHost implements Practice, AutoCloseable {
                 file.namespace(),
                 () ->
                         PracticeCluster.start(
-                                Flavour.of(file.server()), file.served(), faults, planned));
+                                SimulatedServer.of(file.server()), file.served(), faults, planned));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.reseat.app;
 
+import dev.reseat.app.system.Browser;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javafx.application.Application;

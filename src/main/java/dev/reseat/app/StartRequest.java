@@ -1,7 +1,7 @@
 package dev.reseat.app;
 
 import dev.reseat.profile.EnvironmentOffer;
-import dev.reseat.vault.NodeAddress;
+import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.signin.EnvironmentDefaults.Sourced;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -2,7 +2,7 @@ package dev.reseat.app;
 
 import dev.reseat.ui.connect.FirstPicture;
 import dev.reseat.ui.kit.Appearance;
-import dev.reseat.ui.kit.OpenLink;
+import dev.reseat.ui.kit.desktop.OpenLink;
 import dev.reseat.ui.state.Threads;
 import dev.reseat.ui.window.ExternalRequest;
 import dev.reseat.ui.window.MainWindow;
@@ -45,19 +45,19 @@ final class Window {
         model.connectionProperty()
                 .subscribe(c ->
                         stage.setTitle(c.map(now -> now.name() + " · Reseat").orElse("Reseat")));
-        limitLeastSize(ScreenRoom.primary());
+        limitLeastSize(ScreenBounds.primary());
         stage.setScene(scene);
     }
 
     /// Lets the window get as small as the screen needs.
-    private void limitLeastSize(ScreenRoom room) {
+    private void limitLeastSize(ScreenBounds room) {
         stage.setMinWidth(room.contentWidth(Settings.LEAST_WIDTH));
         stage.setMinHeight(room.contentHeight(Settings.LEAST_HEIGHT));
     }
 
     /// Places the window on a screen, and keeps it on one when a screen is unplugged or scaled. Call it before the window is
     /// shown.
-    void keepOn(ScreenRoom room) {
+    void keepOn(ScreenBounds room) {
         Rectangle2D place = room.centered(scene.getWidth(), scene.getHeight());
         stage.setX(place.getMinX());
         stage.setY(place.getMinY());
@@ -73,7 +73,7 @@ final class Window {
     }
 
     private void fit() {
-        ScreenRoom room = ScreenRoom.of(stage);
+        ScreenBounds room = ScreenBounds.of(stage);
         limitLeastSize(room);
         if (stage.isMaximized() || stage.isFullScreen() || stage.isIconified()) {
             return;
@@ -158,7 +158,7 @@ final class Window {
     /// Places the window beside another one, so that it doesn't cover it. Call it before the window is shown.
     void cascade(Window other) {
         Stage from = other.stage;
-        Rectangle2D screen = ScreenRoom.of(from).visible();
+        Rectangle2D screen = ScreenBounds.of(from).visible();
         // the frame is as wide as the other one's
         double width = scene.getWidth() + from.getWidth() - other.scene.getWidth();
         double height = scene.getHeight() + from.getHeight() - other.scene.getHeight();

@@ -1,3 +1,2 @@
-/// Starts and assembles the program. {@link dev.reseat.app.Main} reads the command line. {@link dev.reseat.app.App} creates
-/// every part by constructor and closes it in reverse order. Depends on all other packages; none depends on it.
+/// Starts the program in [Main], and creates and closes all its parts in [App].
 package dev.reseat.app;

@@ -3,7 +3,7 @@ package dev.reseat.cli;
 import dev.reseat.reload.Check;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.session.Approval;
-import dev.reseat.session.Doubt;
+import dev.reseat.session.HistoryCheck;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -63,7 +63,7 @@ final class ApprovalOptions {
 
     static final class Risks implements Iterable<String> {
         static final List<String> ALL =
-                Stream.concat(Approval.RISKS.stream(), Stream.of(Doubt.Code.values()))
+                Stream.concat(Approval.RISKS.stream(), Stream.of(HistoryCheck.Code.values()))
                         .map(Enum::name)
                         .toList();
 
@@ -73,14 +73,14 @@ final class ApprovalOptions {
         }
     }
 
-    void check() throws Failure {
+    void check() throws CommandFailure {
         for (String code : accepted) {
             if (!Risks.ALL.contains(code)) {
-                throw Failure.unknown("risk", code, Risks.ALL);
+                throw CommandFailure.unknown("risk", code, Risks.ALL);
             }
         }
         if (report != null) {
-            Report.check(report);
+            ReportSaver.check(report);
         }
     }
 
@@ -91,7 +91,7 @@ final class ApprovalOptions {
                                 .filter(code -> accepted.contains(code.name()))
                                 .toList())
                 .despite(
-                        Stream.of(Doubt.Code.values())
+                        Stream.of(HistoryCheck.Code.values())
                                 .filter(code -> accepted.contains(code.name()))
                                 .collect(Collectors.toSet()))
                 .named(typed)

@@ -1,8 +1,8 @@
 package dev.reseat.cli;
 
-import dev.reseat.reload.NextStep;
 import dev.reseat.reload.ReloadChoice;
-import dev.reseat.session.Choices;
+import dev.reseat.reload.advice.NextStep;
+import dev.reseat.session.ChoiceBuilder;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -35,23 +35,24 @@ final class BackCommand extends Subcommand {
     @Mixin ClusterOptions where = new ClusterOptions();
 
     @Override
-    int run(Invocation call) throws Failure {
-        Change change = Change.connect(call, where, approval);
-        List<ReloadChoice> ways = change.following(run, NextStep.Kind.GO_BACK, Choices.USUAL_PACE);
+    int run(Invocation call) throws CommandFailure {
+        ChangeWorkflow change = ChangeWorkflow.connect(call, where, approval);
+        List<ReloadChoice> ways =
+                change.following(run, NextStep.Kind.GO_BACK, ChoiceBuilder.USUAL_PACE);
         if (ways.isEmpty()) {
-            throw new Failure(
-                    Failure.Code.NO_SUCH_STEP,
+            throw new CommandFailure(
+                    CommandFailure.Code.NO_SUCH_STEP,
                     "This run has no way back. It changed no version, its mounts are set back already, or the catalog no longer has the old binary.");
         }
         List<String> versions = ways.stream().map(NextCommands::version).toList();
         if (version == null && ways.size() > 1) {
-            throw Failure.usage(
+            throw CommandFailure.usage(
                     "The mounts ran different versions. Go back to one after the other with --to: "
                             + String.join(", ", versions)
                             + ".");
         }
         if (version != null && !versions.contains(version)) {
-            throw Failure.unknown("way back to", version, versions);
+            throw CommandFailure.unknown("way back to", version, versions);
         }
         return change.make(ways.get(version == null ? 0 : versions.indexOf(version)));
     }

@@ -2,10 +2,10 @@ package dev.reseat.cli;
 
 import dev.reseat.profile.EnvironmentOffer;
 import dev.reseat.session.Connection;
-import dev.reseat.vault.Namespace;
-import dev.reseat.vault.NodeAddress;
-import dev.reseat.vault.ServerAddress;
-import dev.reseat.vault.Tunnel;
+import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.address.ServerAddress;
+import dev.reseat.vault.address.Tunnel;
 import dev.reseat.vault.signin.EnvironmentDefaults.Sourced;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -103,7 +103,7 @@ final class ClusterOptions {
     }
 
     /// Returns the environment with the options in place of their variables.
-    Map<String, String> over(Map<String, String> environment) throws Failure {
+    Map<String, String> over(Map<String, String> environment) throws CommandFailure {
         Map<String, String> all = new HashMap<>(environment);
         if (address != null) {
             aim(all, NodeAddress.typed(address));
@@ -115,7 +115,8 @@ final class ClusterOptions {
     }
 
     /// Keeps the spelling of a variable that names the server, because token helpers store tokens by it.
-    private static void aim(Map<String, String> environment, NodeAddress wanted) throws Failure {
+    private static void aim(Map<String, String> environment, NodeAddress wanted)
+            throws CommandFailure {
         Sourced<String> set = EnvironmentOffer.address(environment);
         if (set == null) {
             environment.put("BAO_ADDR", wanted.value());
@@ -123,7 +124,7 @@ final class ClusterOptions {
             // An agent goes before the server's variable, but may lead anywhere.
             environment.put("BAO_AGENT_ADDR", "");
             if (!names(EnvironmentOffer.address(environment), wanted)) {
-                throw Failure.usage(
+                throw CommandFailure.usage(
                         "--address is %s, but %s is %s, and your token goes only there. Set that variable and the token for the server that you mean."
                                 .formatted(wanted, set.from(), NodeAddress.typed(set.value())));
             }
@@ -134,20 +135,20 @@ final class ClusterOptions {
         return variable != null && NodeAddress.typed(variable.value()).sameAs(server);
     }
 
-    void check() throws Failure {
+    void check() throws CommandFailure {
         if (Stream.of(address != null, connection != null, kubernetes(), practice != null)
                         .filter(given -> given)
                         .count()
                 > 1) {
-            throw Failure.usage(
+            throw CommandFailure.usage(
                     "Use only one of --address, --connection, --kube-… and --practice.");
         }
         if (badDay != null && practice == null) {
-            throw Failure.usage("--bad-day needs --practice.");
+            throw CommandFailure.usage("--bad-day needs --practice.");
         }
         // An unset variable in a script must not mean the root.
         if (serverNamespace != null && !serverNamespace.matches("(?!.*://)\\S+")) {
-            throw Failure.usage(
+            throw CommandFailure.usage(
                     "--namespace needs a path without blanks, such as team/app, or / for the root.");
         }
         if (address != null) {
@@ -158,10 +159,10 @@ final class ClusterOptions {
         }
     }
 
-    private static void check(String option, String typed) throws Failure {
+    private static void check(String option, String typed) throws CommandFailure {
         Optional<String> problem = ServerAddress.problemWith(typed);
         if (problem.isPresent()) {
-            throw Failure.usage(option + ": " + problem.get());
+            throw CommandFailure.usage(option + ": " + problem.get());
         }
     }
 

@@ -32,7 +32,7 @@ public final class Commands {
     /// Runs a command to its end, and returns its exit code.
     ///
     /// @param arguments the first is one of [#NAMES]
-    public static int run(List<String> arguments, Host host) {
+    public static int run(List<String> arguments, CommandEnvironment host) {
         CommandLine line = definition(arguments.getFirst());
         Subcommand command = line.getCommand();
         try {
@@ -40,7 +40,7 @@ public final class Commands {
         } catch (CommandLine.ParameterException e) {
             String help = " Try reseat " + arguments.getFirst() + " --help.";
             return new Output(host, arguments.contains("--json"))
-                    .fail(Failure.usage(Help.explain(e) + help));
+                    .fail(CommandFailure.usage(Help.explain(e) + help));
         }
         if (command.help) {
             line.setCommandName("reseat " + arguments.getFirst());
@@ -51,15 +51,15 @@ public final class Commands {
         try (Invocation call = new Invocation(host, output, command.data)) {
             try {
                 return delivered(command, command.run(call), host);
-            } catch (Failure e) {
+            } catch (CommandFailure e) {
                 return output.fail(e);
             }
         } catch (RuntimeException e) {
             System.getLogger(Commands.class.getName())
                     .log(System.Logger.Level.ERROR, "a command failed", e);
             return output.fail(
-                    new Failure(
-                            Failure.Code.DEFECT,
+                    new CommandFailure(
+                            CommandFailure.Code.DEFECT,
                             "Reseat failed: "
                                     + e
                                     + ". See its log, and for what was sent: "
@@ -69,7 +69,7 @@ public final class Commands {
     }
 
     /// The output is all that a reading command does. A change keeps its code, so that no script repeats it.
-    private static int delivered(Subcommand command, int code, Host host) {
+    private static int delivered(Subcommand command, int code, CommandEnvironment host) {
         if (!host.outputLost()) {
             return code;
         }

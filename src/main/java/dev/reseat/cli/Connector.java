@@ -5,29 +5,29 @@ import dev.reseat.profile.ConnectionMistake;
 import dev.reseat.profile.ConnectionsFile;
 import dev.reseat.profile.Directories;
 import dev.reseat.profile.EnteredSecrets;
-import dev.reseat.profile.Entrance;
 import dev.reseat.profile.EnvironmentOffer;
 import dev.reseat.profile.EnvironmentSecrets;
+import dev.reseat.profile.GuardedSignIn;
 import dev.reseat.profile.KeychainSecrets;
 import dev.reseat.profile.KnownClusters;
 import dev.reseat.profile.MissingField;
 import dev.reseat.profile.OfferedConnection;
-import dev.reseat.profile.Remembered;
 import dev.reseat.profile.SavedConnection;
 import dev.reseat.profile.SavedRoute;
+import dev.reseat.profile.TextStore;
 import dev.reseat.session.Connection;
 import dev.reseat.tunnel.ChildProcesses;
 import dev.reseat.tunnel.Installation;
 import dev.reseat.tunnel.TunnelFailure;
 import dev.reseat.tunnel.Tunnels;
-import dev.reseat.vault.ExtraHeaders;
-import dev.reseat.vault.Namespace;
-import dev.reseat.vault.NodeAddress;
-import dev.reseat.vault.ServerAddress;
-import dev.reseat.vault.Token;
-import dev.reseat.vault.TokenHelper;
-import dev.reseat.vault.Tunnel;
-import dev.reseat.vault.VaultFailure;
+import dev.reseat.vault.address.ExtraHeaders;
+import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.address.ServerAddress;
+import dev.reseat.vault.address.Token;
+import dev.reseat.vault.address.TokenHelper;
+import dev.reseat.vault.address.Tunnel;
+import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.signin.AuthMethod;
 import dev.reseat.vault.signin.Environment;
 import dev.reseat.vault.signin.EnvironmentDefaults;
@@ -47,16 +47,16 @@ import org.jspecify.annotations.Nullable;
 final class Connector {
     static final String SECRET = ChildProcesses.SECRET;
 
-    private final Host host;
+    private final CommandEnvironment host;
     private final Output output;
     private final Directories folders;
     private final ClusterOptions options;
-    private final Remembered memory;
+    private final TextStore memory;
     private final EnvironmentOffer environment;
-    private final Questions questions;
+    private final TerminalQuestions questions;
 
-    Connector(Invocation call, Directories folders, ClusterOptions options, Remembered memory)
-            throws Failure {
+    Connector(Invocation call, Directories folders, ClusterOptions options, TextStore memory)
+            throws CommandFailure {
         this.host = call.host();
         this.output = call.output();
         this.folders = folders;
@@ -68,10 +68,10 @@ final class Connector {
                         folders.home(),
                         host.defaults(),
                         folders.certificates());
-        this.questions = new Questions(host, options.allowHttp);
+        this.questions = new TerminalQuestions(host, options.allowHttp);
     }
 
-    Connection to(Host.PracticeServer practice) throws Failure {
+    Connection to(CommandEnvironment.PracticeServer practice) throws CommandFailure {
         SavedConnection unsaved =
                 SavedConnection.of(
                         Map.of(
@@ -79,9 +79,9 @@ final class Connector {
                                 practice.name(),
                                 "environment",
                                 Environment.PRACTICE.name()));
-        Entrance.Entered in =
+        GuardedSignIn.Entered in =
                 enter(
-                        new Entrance(
+                        new GuardedSignIn(
                                 host.signIn(environment, questions),
                                 new KnownClusters(List.of(), memory),
                                 unsaved,
@@ -92,7 +92,7 @@ final class Connector {
     }
 
     /// @param changing true if the command may change the cluster, so that it needs the marks of the saved connections
-    Connection connect(boolean changing) throws Failure {
+    Connection connect(boolean changing) throws CommandFailure {
         EnvironmentDefaults offer = environment.read();
         host.defaults().trouble().forEach(output::note);
         environment.trouble().lines().forEach(output::note);
@@ -100,22 +100,22 @@ final class Connector {
         List<SavedConnection> saved = file.connections();
         // A session would refuse the change too, but only after the sign-in.
         if (!file.unmarked().isEmpty() && (changing || options.connection != null)) {
-            throw new Failure(Failure.Code.FILE, file.unmarked());
+            throw new CommandFailure(CommandFailure.Code.FILE, file.unmarked());
         }
         SavedConnection used = chosen(saved, offer);
         if (options.connection != null && options.serverNamespace == null) {
             tellOtherNamespace(used, offer.namespace());
         }
         ConnectionAccess access = access(used, offer);
-        Entrance entrance =
-                new Entrance(
+        GuardedSignIn entrance =
+                new GuardedSignIn(
                         host.signIn(environment, questions),
                         new KnownClusters(saved, memory),
                         used,
                         options.connection != null);
         KeychainSecrets kept = new KeychainSecrets(host.keychain());
         ServerAddress server = withHeaders(kept, access.server(), used);
-        Entrance.Entered in = enter(entrance, server, withSecret(kept, access.login(), used));
+        GuardedSignIn.Entered in = enter(entrance, server, withSecret(kept, access.login(), used));
         // A mark that comes from a saved connection asks for that one's name.
         boolean guarded =
                 used.environment() != in.connection().environment() && !in.markedLike().isEmpty();
@@ -145,7 +145,7 @@ final class Connector {
 
     /// Asks for the secret if the keychain doesn't give it.
     private Login withSecret(KeychainSecrets kept, Login login, SavedConnection used)
-            throws Failure {
+            throws CommandFailure {
         try {
             return kept.complete(login, used);
         } catch (IOException e) {
@@ -155,7 +155,8 @@ final class Connector {
 
     /// Asks for the values of the headers if the keychain doesn't give them.
     private ServerAddress withHeaders(
-            KeychainSecrets kept, ServerAddress server, SavedConnection used) throws Failure {
+            KeychainSecrets kept, ServerAddress server, SavedConnection used)
+            throws CommandFailure {
         try {
             return kept.complete(server, used);
         } catch (IOException e) {
@@ -166,8 +167,8 @@ final class Connector {
                     try {
                         headers = headers.with(Map.of(name, value));
                     } catch (IllegalArgumentException wrong) {
-                        throw new Failure(
-                                Failure.Code.NO_SECRET,
+                        throw new CommandFailure(
+                                CommandFailure.Code.NO_SECRET,
                                 "The header can’t be used: " + wrong.getMessage() + ".");
                     }
                 }
@@ -186,19 +187,19 @@ final class Connector {
                 + used.name();
     }
 
-    private String header(String name, String why) throws Failure {
+    private String header(String name, String why) throws CommandFailure {
         return typed("value of the header " + name, why + "Set VAULT_HEADERS and VAULT_ADDR.");
     }
 
     private SavedConnection chosen(List<SavedConnection> saved, EnvironmentDefaults offer)
-            throws Failure {
+            throws CommandFailure {
         String name = options.connection;
         if (name != null) {
             return saved.stream()
                     .filter(c -> c.name().equals(name))
                     .findFirst()
                     .orElseThrow(() ->
-                            Failure.unknown(
+                            CommandFailure.unknown(
                                     "saved connection",
                                     name,
                                     saved.stream().map(SavedConnection::name).toList()));
@@ -213,20 +214,23 @@ final class Connector {
                                         TunnelFailure.Kind.NO_CONTEXT,
                                         TunnelFailure.Kind.NO_NAMESPACE)
                                 .contains(e.kind());
-                throw new Failure(
-                        misnamed ? Failure.Code.UNKNOWN_NAME : Failure.Code.NOT_CONNECTED,
+                throw new CommandFailure(
+                        misnamed
+                                ? CommandFailure.Code.UNKNOWN_NAME
+                                : CommandFailure.Code.NOT_CONNECTED,
                         e.sentence());
             }
         }
         if (offer.address() == null) {
-            throw new Failure(
-                    Failure.Code.NO_ADDRESS,
+            throw new CommandFailure(
+                    CommandFailure.Code.NO_ADDRESS,
                     "Set VAULT_ADDR or BAO_ADDR, or use --connection, --kube-context or --practice.");
         }
         return new OfferedConnection(offer).connection();
     }
 
-    private SavedConnection inKubernetes(EnvironmentDefaults offer) throws TunnelFailure, Failure {
+    private SavedConnection inKubernetes(EnvironmentDefaults offer)
+            throws TunnelFailure, CommandFailure {
         Tunnels tunnels = host.tunnels();
         List<String> contexts = tunnels.contexts();
         String context =
@@ -234,10 +238,10 @@ final class Connector {
                         options.context, contexts.isEmpty() ? "" : contexts.getFirst());
         if (!contexts.contains(context)) {
             throw contexts.isEmpty()
-                    ? new Failure(
-                            Failure.Code.NOT_CONNECTED,
+                    ? new CommandFailure(
+                            CommandFailure.Code.NOT_CONNECTED,
                             "kubectl knows no context. Check KUBECONFIG.")
-                    : Failure.unknown("Kubernetes context", context, contexts);
+                    : CommandFailure.unknown("Kubernetes context", context, contexts);
         }
         String namespace =
                 options.namespace == null ? tunnels.usualNamespace(context) : options.namespace;
@@ -268,11 +272,12 @@ final class Connector {
         return SavedConnection.of(texts);
     }
 
-    private static String onlyCluster(List<Installation> found, String namespace) throws Failure {
+    private static String onlyCluster(List<Installation> found, String namespace)
+            throws CommandFailure {
         List<String> pods = found.stream().map(each -> each.pods().getFirst().name()).toList();
         if (pods.size() != 1) {
-            throw new Failure(
-                    Failure.Code.UNKNOWN_NAME,
+            throw new CommandFailure(
+                    CommandFailure.Code.UNKNOWN_NAME,
                     pods.isEmpty()
                             ? "No pod in the namespace %s runs Vault or OpenBao. Name another with --kube-namespace."
                                     .formatted(namespace)
@@ -283,7 +288,7 @@ final class Connector {
     }
 
     private ConnectionAccess access(SavedConnection used, EnvironmentDefaults offer)
-            throws Failure {
+            throws CommandFailure {
         EnvironmentSecrets secrets = new EnvironmentSecrets(offer);
         ConnectionAccess access =
                 new ConnectionAccess(
@@ -291,8 +296,8 @@ final class Connector {
         Optional<ConnectionMistake> mistake = access.mistake();
         if (mistake.isPresent()) {
             String field = mistake.get().kind().name().toLowerCase(Locale.ROOT).replace('_', ' ');
-            throw new Failure(
-                    Failure.Code.NOT_CONNECTED,
+            throw new CommandFailure(
+                    CommandFailure.Code.NOT_CONNECTED,
                     "The connection can’t be used (%s). %s %s"
                             .formatted(field, mistake.get().value(), mistake.get().why())
                             .replace("  ", " ")
@@ -308,7 +313,8 @@ final class Connector {
     }
 
     /// Returns empty to leave the secret to the environment or the keychain.
-    private String givenSecret(SavedConnection used, EnvironmentDefaults offer) throws Failure {
+    private String givenSecret(SavedConnection used, EnvironmentDefaults offer)
+            throws CommandFailure {
         Sourced<Token> token = offer.token();
         if (options.connection == null && !options.kubernetes()) {
             TokenHelper helper = offer.helper();
@@ -317,8 +323,9 @@ final class Connector {
                         ? helper.get(new NodeAddress(used.address())).reveal()
                         : "";
             } catch (IOException e) {
-                throw new Failure(
-                        Failure.Code.NO_SECRET, "The token helper failed: " + e.getMessage() + ".");
+                throw new CommandFailure(
+                        CommandFailure.Code.NO_SECRET,
+                        "The token helper failed: " + e.getMessage() + ".");
             }
         }
         String given = host.environment().getOrDefault(SECRET, "");
@@ -332,7 +339,7 @@ final class Connector {
     }
 
     private EnteredSecrets ask(MissingField missing, SavedConnection used, EnteredSecrets known)
-            throws Failure {
+            throws CommandFailure {
         return switch (missing.kind()) {
             case SECRET ->
                     new EnteredSecrets(
@@ -358,8 +365,8 @@ final class Connector {
                 yield new EnteredSecrets(known.secret(), known.passphrase(), headers);
             }
             case NAME, CLIENT_CERTIFICATE ->
-                    throw new Failure(
-                            Failure.Code.NO_SECRET,
+                    throw new CommandFailure(
+                            CommandFailure.Code.NO_SECRET,
                             "The connection %s lacks its %s. Add that in the window."
                                     .formatted(
                                             used.name(),
@@ -369,32 +376,32 @@ final class Connector {
         };
     }
 
-    private String typed(String what, String advice) throws Failure {
+    private String typed(String what, String advice) throws CommandFailure {
         return questions
                 .ask("Enter the " + what + ":", true)
                 .filter(answer -> !answer.isBlank())
                 .orElseThrow(() ->
-                        new Failure(
-                                Failure.Code.NO_SECRET,
+                        new CommandFailure(
+                                CommandFailure.Code.NO_SECRET,
                                 "The %s is missing. %s".formatted(what, advice)));
     }
 
-    private Entrance.Entered enter(Entrance entrance, ServerAddress server, Login login)
-            throws Failure {
+    private GuardedSignIn.Entered enter(GuardedSignIn entrance, ServerAddress server, Login login)
+            throws CommandFailure {
         // The auth method and its secret stay in the connection's own namespace.
         ServerAddress there = options.namedNamespace().map(server::in).orElse(server);
         return switch (entrance.signIn(there, login.orIn(server.namespace()), questions)) {
-            case Entrance.Entered in -> in;
-            case Entrance.Failed(VaultFailure why) ->
-                    throw new Failure(
-                            Failure.Code.NOT_CONNECTED,
+            case GuardedSignIn.Entered in -> in;
+            case GuardedSignIn.Failed(VaultFailure why) ->
+                    throw new CommandFailure(
+                            CommandFailure.Code.NOT_CONNECTED,
                             SignInAdvice.of(why, options.connection != null));
-            case Entrance.OtherCluster other -> throw unexpected(other);
-            case Entrance.Cancelled _ -> throw questions.unanswered();
+            case GuardedSignIn.OtherCluster other -> throw unexpected(other);
+            case GuardedSignIn.Cancelled _ -> throw questions.unanswered();
         };
     }
 
-    private Failure unexpected(Entrance.OtherCluster other) {
+    private CommandFailure unexpected(GuardedSignIn.OtherCluster other) {
         output.document().put("detail", other.code().name());
         String what =
                 switch (other.code()) {
@@ -412,8 +419,8 @@ final class Connector {
                 other.knownAs().stream()
                         .map(SavedConnection::name)
                         .collect(Collectors.joining(", "));
-        return new Failure(
-                Failure.Code.UNEXPECTED_CLUSTER,
+        return new CommandFailure(
+                CommandFailure.Code.UNEXPECTED_CLUSTER,
                 what
                         + (names.isEmpty() ? "" : " You saved it as " + names + ".")
                         + " Reseat hasn’t sent your password or token. Check where the address leads, and accept the cluster in the window if it’s the right one.");

@@ -3,10 +3,10 @@ package dev.reseat.cli;
 import dev.reseat.profile.EnvironmentOffer;
 import dev.reseat.profile.SavedConnection;
 import dev.reseat.session.Connection;
-import dev.reseat.session.OutsideAct;
-import dev.reseat.vault.ClusterSnapshot;
-import dev.reseat.vault.NodeAddress;
+import dev.reseat.session.ManualStep;
+import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.signin.EnvironmentDefaults.Sourced;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,7 +14,7 @@ import java.util.Optional;
 /// Leads printed commands to another node, because the one at the connection's address has stopped serving.
 ///
 /// @param act what the user changes before a command reaches that node; empty if nothing
-record Detour(NodeAddress from, NodeAddress to, Optional<OutsideAct> act) {
+record Detour(NodeAddress from, NodeAddress to, Optional<ManualStep> act) {
     /// Returns empty if the connection's address still serves.
     static Optional<Detour> of(
             Invocation call, ClusterOptions where, Connection on, ClusterSnapshot now) {
@@ -23,7 +23,7 @@ record Detour(NodeAddress from, NodeAddress to, Optional<OutsideAct> act) {
                 .map(to -> new Detour(on.address(), to, act(call, where, on.address(), to)));
     }
 
-    private static Optional<OutsideAct> act(
+    private static Optional<ManualStep> act(
             Invocation call, ClusterOptions where, NodeAddress from, NodeAddress to) {
         if (where.connection != null) {
             return act(
@@ -43,10 +43,10 @@ record Detour(NodeAddress from, NodeAddress to, Optional<OutsideAct> act) {
                         : "export %s=%s".formatted(set.from(), call.quoted(to.value())));
     }
 
-    private static Optional<OutsideAct> act(String text, String command) {
+    private static Optional<ManualStep> act(String text, String command) {
         return Optional.of(
-                new OutsideAct(
-                        OutsideAct.Kind.CHANGE_ADDRESS,
+                new ManualStep(
+                        ManualStep.Kind.CHANGE_ADDRESS,
                         text,
                         List.of(),
                         Optional.empty(),

@@ -1,13 +1,13 @@
 package dev.reseat.cli;
 
 import dev.reseat.cli.Output.Tone;
-import dev.reseat.reload.NextStep;
+import dev.reseat.reload.advice.NextStep;
 import dev.reseat.session.Connection;
-import dev.reseat.vault.Assessment;
-import dev.reseat.vault.FailedReload;
-import dev.reseat.vault.FailedReloads;
-import dev.reseat.vault.MountLocation;
-import dev.reseat.vault.Namespace;
+import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.plugins.MountLocation;
+import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.FailedReload;
+import dev.reseat.vault.snapshot.FailedReloads;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -72,7 +72,8 @@ public final class Help {
                         .toList();
         Optional<String> hint =
                 insteadOf(word)
-                        .or(() -> Nearest.to(word, options).map(n -> "Did you mean " + n + "?"));
+                        .or(() ->
+                                SimilarNames.to(word, options).map(n -> "Did you mean " + n + "?"));
         return ("There is no option " + word + ". " + hint.orElse("")).strip();
     }
 }

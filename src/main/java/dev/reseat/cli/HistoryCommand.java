@@ -1,12 +1,12 @@
 package dev.reseat.cli;
 
 import dev.reseat.cli.Output.Tone;
-import dev.reseat.reload.Journal;
-import dev.reseat.reload.JournalException;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.Verdict;
+import dev.reseat.reload.journal.Journal;
+import dev.reseat.reload.journal.JournalException;
 import dev.reseat.session.ExitCode;
-import dev.reseat.vault.Tunnel;
+import dev.reseat.vault.address.Tunnel;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -51,13 +51,13 @@ final class HistoryCommand extends Subcommand {
     @Nullable Path report;
 
     @Override
-    int run(Invocation call) throws Failure {
+    int run(Invocation call) throws CommandFailure {
         if (limit < 1 || (report != null && run == null)) {
-            throw Failure.usage(
+            throw CommandFailure.usage(
                     limit < 1 ? "--limit must be at least 1." : "--report needs a run.");
         }
         if (report != null) {
-            Report.check(report);
+            ReportSaver.check(report);
         }
         call.tellInterrupted();
         return run == null ? list(call) : show(call, call.find(run));
@@ -80,17 +80,17 @@ final class HistoryCommand extends Subcommand {
         PlanText.print(stored.plan(), false, out);
         RunText.print(stored.run(), false, Optional.empty(), out);
         return out.end(
-                Report.FORMAT,
-                Report.deliver(call, stored, report) ? ExitCode.DONE : ExitCode.STUCK);
+                ReportSaver.FORMAT,
+                ReportSaver.deliver(call, stored, report) ? ExitCode.DONE : ExitCode.STUCK);
     }
 
-    private int list(Invocation call) throws Failure {
+    private int list(Invocation call) throws CommandFailure {
         Output out = call.output();
         List<Journal.Summary> rows;
         try {
             rows = call.hasHistory() ? call.runs().recent(limit) : List.of();
         } catch (JournalException e) {
-            throw new Failure(Failure.Code.FILE, String.valueOf(e.getMessage()));
+            throw new CommandFailure(CommandFailure.Code.FILE, String.valueOf(e.getMessage()));
         }
         ArrayNode runs = out.document().putArray("runs");
         List<Map.Entry<Tone, List<String>>> table = new ArrayList<>();

@@ -1,29 +1,29 @@
 package dev.reseat.cli;
 
 import dev.reseat.profile.Directories;
-import dev.reseat.profile.Remembered;
+import dev.reseat.profile.TextStore;
 import dev.reseat.profile.json.JsonFile;
-import dev.reseat.reload.Journal;
-import dev.reseat.reload.JournalException;
-import dev.reseat.reload.Leftovers;
-import dev.reseat.reload.Plurals;
-import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.RunId;
 import dev.reseat.reload.RunName;
 import dev.reseat.reload.Verdict;
-import dev.reseat.reload.rehearsal.ThrowAwayMount;
-import dev.reseat.reload.rehearsal.ThrowAwayMounts;
+import dev.reseat.reload.journal.Journal;
+import dev.reseat.reload.journal.JournalException;
+import dev.reseat.reload.rehearsal.TemporaryMount;
+import dev.reseat.reload.rehearsal.TemporaryMounts;
+import dev.reseat.reload.state.PendingVersions;
+import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.session.Connection;
 import dev.reseat.session.JournaledRuns;
-import dev.reseat.session.KeptTestReads;
 import dev.reseat.session.Refusal;
+import dev.reseat.session.SavedTestReads;
 import dev.reseat.session.Session;
-import dev.reseat.vault.Assessment;
+import dev.reseat.text.Plurals;
 import dev.reseat.vault.Cluster;
-import dev.reseat.vault.Namespace;
-import dev.reseat.vault.Node;
-import dev.reseat.vault.NodeAddress;
+import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.signin.Environment;
+import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.Node;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,52 +45,52 @@ import tools.jackson.databind.node.ObjectNode;
 
 /// One call of a command: its files, its connection, and how it ends. It writes no settings, so it can run beside a window.
 final class Invocation implements AutoCloseable {
-    private final Host host;
+    private final CommandEnvironment host;
     private final Output output;
     private final @Nullable Path data;
     private final Directories folders;
     private final Deque<Runnable> closing = new ArrayDeque<>();
-    private final ThrowAwayMounts throwAways;
+    private final TemporaryMounts throwAways;
     private final JournaledRuns runs;
-    private final Signals signals;
+    private final StopSignals signals;
     private volatile boolean changes;
-    private Optional<Host.PracticeServer> practice = Optional.empty();
+    private Optional<CommandEnvironment.PracticeServer> practice = Optional.empty();
 
     /// Adds cluster and namespace to a command, once they are known.
     private Consumer<ShellCommand> target = _ -> {};
 
-    Invocation(Host host, Output output, @Nullable Path data) {
+    Invocation(CommandEnvironment host, Output output, @Nullable Path data) {
         this.host = host;
         this.output = output;
         this.data = data;
         this.folders = host.open(data);
         this.throwAways = host.throwAways(folders, output::note);
         this.runs = host.runs(folders, new OnlyWhenChanging());
-        this.signals = new Signals(host, output, this::abort);
+        this.signals = new StopSignals(host, output, this::abort);
         closing.push(runs::close);
         host.onSignal(signals::received);
     }
 
     /// Keeps a command that only reads from removing what a rehearsal has left.
-    private final class OnlyWhenChanging implements ThrowAwayMounts {
+    private final class OnlyWhenChanging implements TemporaryMounts {
         @Override
-        public List<ThrowAwayMount> all() {
+        public List<TemporaryMount> all() {
             return changes ? throwAways.all() : List.of();
         }
 
         @Override
-        public void add(ThrowAwayMount mount) throws IOException {
+        public void add(TemporaryMount mount) throws IOException {
             throwAways.add(mount);
         }
 
         @Override
-        public void remove(ThrowAwayMount mount) {
+        public void remove(TemporaryMount mount) {
             throwAways.remove(mount);
         }
     }
 
     /// What the user has said in the window. Changes last until the command ends.
-    private record Memory(Map<String, String> texts) implements Remembered {
+    private record Memory(Map<String, String> texts) implements TextStore {
         @Override
         public Optional<String> read(String name) {
             return Optional.ofNullable(texts.get(name));
@@ -102,7 +102,7 @@ final class Invocation implements AutoCloseable {
         }
     }
 
-    Host host() {
+    CommandEnvironment host() {
         return host;
     }
 
@@ -114,11 +114,11 @@ final class Invocation implements AutoCloseable {
         return runs;
     }
 
-    Signals signals() {
+    StopSignals signals() {
         return signals;
     }
 
-    Optional<Host.PracticeServer> practice() {
+    Optional<CommandEnvironment.PracticeServer> practice() {
         return practice;
     }
 
@@ -166,8 +166,8 @@ final class Invocation implements AutoCloseable {
                             .put("namespace", run.plan().origin().namespace().path())
                             .put("verdict", verdict.word().name());
             ArrayNode set = one.putArray("leftSet");
-            Leftovers.of(run).entries().stream()
-                    .filter(Leftovers.Entry::pending)
+            PendingVersions.of(run).entries().stream()
+                    .filter(PendingVersions.Entry::pending)
                     .forEach(e -> set.add(e.mount().value()));
             output.note(
                     "The run %s on %s%s (%s) was interrupted: %s. %s %s"
@@ -186,10 +186,10 @@ final class Invocation implements AutoCloseable {
     /// Signs in, and tells what earlier runs have left. Blocks.
     ///
     /// @param changing false for a command that must send no change
-    Session connect(ClusterOptions where, boolean changing) throws Failure {
+    Session connect(ClusterOptions where, boolean changing) throws CommandFailure {
         where.check();
         if (changing && folders.homeless()) {
-            throw new Failure(
+            throw new CommandFailure(
                     new Refusal(
                             Refusal.Code.NOT_RECORDED,
                             "Nothing was sent, because there is no home folder for the history."),
@@ -199,7 +199,7 @@ final class Invocation implements AutoCloseable {
         // Opening the journal takes as long as signing in.
         CompletableFuture<List<ReloadRun>> interrupted =
                 CompletableFuture.supplyAsync(this::interrupted, Thread::startVirtualThread);
-        Remembered memory =
+        TextStore memory =
                 new Memory(
                         new ConcurrentHashMap<>(
                                 new JsonFile(folders.looksFile()).read(output::note)));
@@ -215,7 +215,7 @@ final class Invocation implements AutoCloseable {
                 .accept(where.trusted.stream().map(NodeAddress::typed).collect(Collectors.toSet()));
         Session session =
                 Session.open(
-                        connection, runs, InstantSource.system(), new KeptTestReads(memory)::of);
+                        connection, runs, InstantSource.system(), new SavedTestReads(memory)::of);
         runs.awaitConnected();
         throwAways.all().stream()
                 .filter(m -> m.isOn(connection.address(), connection.cluster()))
@@ -226,7 +226,7 @@ final class Invocation implements AutoCloseable {
         return session;
     }
 
-    private Connection signIn(ClusterOptions where, Remembered memory) throws Failure {
+    private Connection signIn(ClusterOptions where, TextStore memory) throws CommandFailure {
         Connector connector = new Connector(this, folders, where, memory);
         if (where.practice != null) {
             practice =
@@ -289,7 +289,7 @@ final class Invocation implements AutoCloseable {
     }
 
     /// Finds a run by the beginning of its ID.
-    Journal.Stored find(String typed) throws Failure {
+    Journal.Stored find(String typed) throws CommandFailure {
         try {
             List<RunId> all =
                     hasHistory()
@@ -302,7 +302,7 @@ final class Invocation implements AutoCloseable {
                             .filter(id -> !typed.isEmpty() && id.value().startsWith(typed))
                             .toList();
             if (found.size() > 1) {
-                throw Failure.usage(
+                throw CommandFailure.usage(
                         "More than one run begins with %s: %s."
                                 .formatted(
                                         typed,
@@ -310,10 +310,10 @@ final class Invocation implements AutoCloseable {
             }
             Optional<Journal.Stored> run =
                     found.isEmpty() ? Optional.empty() : runs.read(found.getFirst());
-            return run.orElseThrow(
-                    () -> Failure.unknown("run", typed, all.stream().map(RunText::id).toList()));
+            return run.orElseThrow(() ->
+                    CommandFailure.unknown("run", typed, all.stream().map(RunText::id).toList()));
         } catch (JournalException e) {
-            throw new Failure(Failure.Code.FILE, String.valueOf(e.getMessage()));
+            throw new CommandFailure(CommandFailure.Code.FILE, String.valueOf(e.getMessage()));
         }
     }
 
@@ -324,7 +324,7 @@ final class Invocation implements AutoCloseable {
         // Every run is busy for a moment after its verdict.
         finished.copy().completeOnTimeout(null, 1, TimeUnit.SECONDS).join();
         if (runs.busy()) {
-            output.warn(Signals.WAITS);
+            output.warn(StopSignals.WAITS);
         }
         finished.join();
         if (cluster.ownsToken()) {
@@ -345,7 +345,9 @@ final class Invocation implements AutoCloseable {
     private void abort() {
         int code =
                 output.fail(
-                        new Failure(Failure.Code.INTERRUPTED, "Interrupted. No reload was sent."));
+                        new CommandFailure(
+                                CommandFailure.Code.INTERRUPTED,
+                                "Interrupted. No reload was sent."));
         close();
         host.exit(code);
     }

@@ -1,23 +1,23 @@
 package dev.reseat.cli;
 
 import dev.reseat.cli.Output.Tone;
-import dev.reseat.reload.FollowUp;
-import dev.reseat.reload.NextStep;
-import dev.reseat.reload.NextStep.Kind;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
-import dev.reseat.session.Aftermath;
-import dev.reseat.session.Choices;
+import dev.reseat.reload.advice.FollowUp;
+import dev.reseat.reload.advice.NextStep;
+import dev.reseat.reload.advice.NextStep.Kind;
+import dev.reseat.session.CheckedRun;
+import dev.reseat.session.ChoiceBuilder;
+import dev.reseat.session.ManualStep;
 import dev.reseat.session.NextSteps;
-import dev.reseat.session.OutsideAct;
 import dev.reseat.session.Recommendation;
 import dev.reseat.session.Scope;
 import dev.reseat.session.Session;
-import dev.reseat.vault.Namespace;
+import dev.reseat.vault.address.Namespace;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -33,7 +33,7 @@ record NextCommands(
         ApprovalOptions approval,
         boolean rehearse,
         Optional<Pace> pace,
-        Aftermath after,
+        CheckedRun after,
         NextSteps steps,
         Optional<Detour> detour,
         BiConsumer<ShellCommand, Namespace> aimAt) {
@@ -43,7 +43,7 @@ record NextCommands(
             String purpose,
             ShellCommand command,
             boolean recommended,
-            List<OutsideAct> before) {
+            List<ManualStep> before) {
         Next through(Detour detour) {
             detour.apply(command);
             return new Next(
@@ -61,12 +61,12 @@ record NextCommands(
             ClusterOptions where,
             ApprovalOptions approval,
             Session session,
-            Aftermath after) {
+            CheckedRun after) {
         return new NextCommands(
                 call,
                 approval,
                 after.series().rehearsed(),
-                after.series().pace().filter(p -> p != Choices.USUAL_PACE),
+                after.series().pace().filter(p -> p != ChoiceBuilder.USUAL_PACE),
                 after,
                 after.next(session),
                 Detour.of(call, where, session.connection(), after.now().snapshot()),
@@ -128,7 +128,7 @@ record NextCommands(
                     next.recommended() ? Tone.STRONG : Tone.PLAIN,
                     (next.recommended() ? "Next: " : "Or: ") + next.purpose() + ":");
             next.before().stream()
-                    .filter(act -> !next.recommended() && act.kind() == OutsideAct.Kind.CHECK_FILES)
+                    .filter(act -> !next.recommended() && act.kind() == ManualStep.Kind.CHECK_FILES)
                     .forEach(act -> out.say("  First: " + act.text()));
             out.say("  " + next.command().text());
             ObjectNode one =
@@ -138,7 +138,7 @@ record NextCommands(
                             .put("command", next.command().text());
             next.command().arguments().forEach(one.putArray("arguments")::add);
             ArrayNode before = one.putArray("before");
-            for (OutsideAct act : next.before()) {
+            for (ManualStep act : next.before()) {
                 before.addObject()
                         .put("kind", act.kind().name())
                         .put("text", act.text())
@@ -153,7 +153,7 @@ record NextCommands(
 
     /// Names the command for the rest of a move whose token has ended. Nothing could plan it, so it lacks `--yes`.
     private void printRest(Output out) {
-        if (steps.beforeCheck().stream().anyMatch(a -> a.kind() == OutsideAct.Kind.SIGN_IN)
+        if (steps.beforeCheck().stream().anyMatch(a -> a.kind() == ManualStep.Kind.SIGN_IN)
                 && after.possible().stream().anyMatch(s -> s.kind() == Kind.CONTINUE)) {
             ShellCommand rest =
                     call.aimed(
@@ -166,7 +166,7 @@ record NextCommands(
     }
 
     /// Returns the command that helps with an act. Nothing could plan a reload in another namespace, so that lacks `--yes`.
-    private String command(OutsideAct act) {
+    private String command(ManualStep act) {
         if (act.elsewhere().isEmpty()) {
             return act.command();
         }
@@ -179,13 +179,13 @@ record NextCommands(
 
     private ShellCommand paced(ShellCommand command) {
         return command.flag("--rehearse", rehearse)
-                .option("--pace", pace.map(Words::of).orElse(null));
+                .option("--pace", pace.map(EnumOptions::of).orElse(null));
     }
 
     /// Leaves out the advice that stands below the server's message already.
-    private void printFirst(List<OutsideAct> acts, Output out) {
+    private void printFirst(List<ManualStep> acts, Output out) {
         List<String> said = RunText.advice(after.run(), after.now().snapshot().catalog().known());
-        List<OutsideAct> open = acts.stream().filter(a -> !said.contains(a.text())).toList();
+        List<ManualStep> open = acts.stream().filter(a -> !said.contains(a.text())).toList();
         if (!open.isEmpty()) {
             out.say(Tone.STRONG, "First, outside Reseat:");
         }
@@ -197,7 +197,7 @@ record NextCommands(
 
     private Next next(NextSteps.Offer offer) {
         Kind kind = offer.kind();
-        ReloadChoice choice = Choices.of(offer.step(), Choices.USUAL_PACE);
+        ReloadChoice choice = ChoiceBuilder.of(offer.step(), ChoiceBuilder.USUAL_PACE);
         NextStep step = offer.step() instanceof NextStep reload ? reload : null;
         String run = RunText.id(after.run().plan().id());
         // The run itself doesn't know the reload that opens connections again.
@@ -215,7 +215,8 @@ record NextCommands(
         if (step != null && form == Kind.HEAL) {
             step.mounts().forEach(m -> command.option("--mount", m));
             command.option(
-                    "--scope", nodes(step, form).isEmpty() ? Words.of(Scope.of(choice)) : null);
+                    "--scope",
+                    nodes(step, form).isEmpty() ? EnumOptions.of(Scope.of(choice)) : null);
         }
         call.aimed(command);
         if (step != null) {

@@ -1,6 +1,6 @@
 package dev.reseat.cli;
 
-import dev.reseat.vault.HiddenCharacters;
+import dev.reseat.text.HiddenCharacters;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +17,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class Output {
     private static final String ESCAPE = "\033[";
 
-    private final Host host;
+    private final CommandEnvironment host;
     private final boolean json;
     private final boolean redraws;
     private final boolean colors;
@@ -44,10 +44,10 @@ final class Output {
         }
     }
 
-    record Line(Tone tone, String text) {}
+    record StyledText(Tone tone, String text) {}
 
     /// @param json true to print the document, and the lines to standard error
-    Output(Host host, boolean json) {
+    Output(CommandEnvironment host, boolean json) {
         this.host = host;
         this.json = json;
         Map<String, String> variables = host.environment();
@@ -121,7 +121,7 @@ final class Output {
     }
 
     /// Replaces the lines that were drawn last. Turns wrapping off meanwhile, so that each takes one row.
-    synchronized void draw(List<Line> lines) {
+    synchronized void draw(List<StyledText> lines) {
         String all =
                 lines.stream()
                         .map(l -> painted(l.tone(), l.text()))
@@ -165,7 +165,7 @@ final class Output {
     }
 
     /// Prints why a command ends, and its document.
-    synchronized int fail(Failure failure) {
+    synchronized int fail(CommandFailure failure) {
         print(erased() + painted(Tone.PLAIN, failure.why()), true);
         document.put("code", failure.code()).put("why", failure.why());
         return end("reseat-refusal/1", failure.exitCode());

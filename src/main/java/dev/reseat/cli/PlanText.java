@@ -1,15 +1,15 @@
 package dev.reseat.cli;
 
 import dev.reseat.cli.Output.Tone;
-import dev.reseat.reload.ChangeWords;
+import dev.reseat.reload.ChangeText;
 import dev.reseat.reload.Check;
-import dev.reseat.reload.Expectation;
+import dev.reseat.reload.ExpectedBuild;
 import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.RunName;
-import dev.reseat.reload.ScopeWords;
-import dev.reseat.reload.StepWords;
+import dev.reseat.reload.ScopeText;
+import dev.reseat.reload.StepText;
 import dev.reseat.session.Scope;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -37,7 +37,7 @@ final class PlanText {
             out.say(
                     "Scope: "
                             + (scope == Scope.GLOBAL
-                                    ? ScopeWords.of(plan)
+                                    ? ScopeText.of(plan)
                                     : scope.label() + ": " + nodes));
         }
         list(out, "Mounts", plan.mounts(), m -> List.of(m.path().value(), m.plugin(), change(m)));
@@ -45,7 +45,7 @@ final class PlanText {
                 out,
                 "Database connections",
                 plan.connections(),
-                c -> List.of(c.config().toString(), c.plugin(), ChangeWords.of(c).text()));
+                c -> List.of(c.config().toString(), c.plugin(), ChangeText.of(c).text()));
         list(out, "Left out", plan.leftOut(), l -> List.of(l.path().value(), l.why()));
         list(
                 out,
@@ -56,7 +56,7 @@ final class PlanText {
                 out,
                 "Requests",
                 plan.steps(),
-                s -> List.of((s.number() + 1) + ".", StepWords.of(plan, s)));
+                s -> List.of((s.number() + 1) + ".", StepText.of(plan, s)));
         List<Check> checks =
                 plan.checks().stream()
                         .filter(c -> c.code() != Check.Code.FAILED_BEFORE && (passed || !passed(c)))
@@ -98,8 +98,8 @@ final class PlanText {
     }
 
     /// Formats checks, the gravest first. Only the risks are called warnings, as only they are yellow in the window.
-    static List<Output.Line> lines(List<Check> checks) {
-        List<Output.Line> lines = new ArrayList<>();
+    static List<Output.StyledText> lines(List<Check> checks) {
+        List<Output.StyledText> lines = new ArrayList<>();
         Comparator<Check> gravest = Comparator.comparing(PlanText::level).reversed();
         for (Check check : checks.stream().sorted(gravest).toList()) {
             Tone tone =
@@ -109,12 +109,13 @@ final class PlanText {
                         case STOP -> Tone.BAD;
                     };
             String text =
-                    "  %-7s  %s [%s]".formatted(Words.of(level(check)), check.text(), check.code());
-            lines.add(new Output.Line(tone, text));
+                    "  %-7s  %s [%s]"
+                            .formatted(EnumOptions.of(level(check)), check.text(), check.code());
+            lines.add(new Output.StyledText(tone, text));
             check.command()
                     .lines()
-                    .forEach(
-                            line -> lines.add(new Output.Line(Tone.PLAIN, "             " + line)));
+                    .forEach(line ->
+                            lines.add(new Output.StyledText(Tone.PLAIN, "             " + line)));
         }
         return lines;
     }
@@ -127,7 +128,7 @@ final class PlanText {
     }
 
     private static String change(PlannedMount mount) {
-        String why = mount.expectation() instanceof Expectation.Unknown u ? ": " + u.why() : "";
-        return ChangeWords.of(mount).text() + why;
+        String why = mount.expectation() instanceof ExpectedBuild.Unknown u ? ": " + u.why() : "";
+        return ChangeText.of(mount).text() + why;
     }
 }

@@ -2,20 +2,20 @@ package dev.reseat.cli;
 
 import dev.reseat.cli.Output.Tone;
 import dev.reseat.release.Declaration;
-import dev.reseat.release.Finding;
 import dev.reseat.release.NewVersion;
 import dev.reseat.release.Program;
+import dev.reseat.release.ProgramCheck;
 import dev.reseat.release.Release;
 import dev.reseat.release.ReleaseException;
 import dev.reseat.release.VersionForm;
 import dev.reseat.release.VersionSteps;
-import dev.reseat.reload.Plurals;
 import dev.reseat.session.ExitCode;
-import dev.reseat.vault.EntrySource;
-import dev.reseat.vault.MountPath;
-import dev.reseat.vault.PluginBlock;
-import dev.reseat.vault.PluginType;
-import dev.reseat.vault.TextFile;
+import dev.reseat.text.Plurals;
+import dev.reseat.text.TextFile;
+import dev.reseat.vault.plugins.EntrySource;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.PluginBlock;
+import dev.reseat.vault.plugins.PluginType;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -119,23 +119,23 @@ final class RegisterCommand extends Subcommand {
     @Mixin ClusterOptions where = new ClusterOptions();
 
     @Override
-    int run(Invocation call) throws Failure {
-        Optional<PluginType> given = Words.pluginType(type);
+    int run(Invocation call) throws CommandFailure {
+        Optional<PluginType> given = EnumOptions.pluginType(type);
         String values = values(call.host().environment());
         Optional<String> lines = arguments();
         if (name.isBlank() || MountPath.leadsElsewhere(name)) {
-            throw Failure.usage("--name needs a plugin’s name.");
+            throw CommandFailure.usage("--name needs a plugin’s name.");
         }
         if (folder != null && !Files.isDirectory(folder)) {
-            throw Failure.usage("--save: the folder " + folder + " doesn’t exist.");
+            throw CommandFailure.usage("--save: the folder " + folder + " doesn’t exist.");
         }
         Output out = call.output();
         Program found = read(out);
-        Change change = Change.connect(call, where, approval);
+        ChangeWorkflow change = ChangeWorkflow.connect(call, where, approval);
         PluginType kind =
                 given.isPresent()
                         ? given.get()
-                        : new Names(change.now()).plugin(name, given).type();
+                        : new NameLookup(change.now()).plugin(name, given).type();
         NewVersion rules = new NewVersion(kind, name, change.now());
         VersionForm proposed = rules.form(found, version, rules.inherit(change.cluster()));
         VersionForm form =
@@ -151,7 +151,7 @@ final class RegisterCommand extends Subcommand {
                         proposed.inherited());
         describe(found, rules, form, out);
         if (!image.isEmpty() && !rules.takesImage()) {
-            throw Failure.usage("--image: this server can’t register a container image.");
+            throw CommandFailure.usage("--image: this server can’t register a container image.");
         }
         VersionSteps steps =
                 new VersionSteps(rules, form, change.connection().kubernetes().isPresent());
@@ -176,15 +176,15 @@ final class RegisterCommand extends Subcommand {
                 });
     }
 
-    private String values(Map<String, String> environment) throws Failure {
+    private String values(Map<String, String> environment) throws CommandFailure {
         StringBuilder lines = new StringBuilder();
         for (String variable : variables) {
             String value = environment.get(variable);
             if (variable.contains("=")) {
-                throw Failure.usage(
+                throw CommandFailure.usage(
                         "--env takes only a name, because other users can read arguments. Set the value in your environment.");
             } else if (value == null || value.lines().count() > 1) {
-                throw Failure.usage(
+                throw CommandFailure.usage(
                         "--env: "
                                 + variable
                                 + (value == null ? " isn’t set." : " has more than one line."));
@@ -194,16 +194,16 @@ final class RegisterCommand extends Subcommand {
         return lines.toString();
     }
 
-    private Optional<String> arguments() throws Failure {
+    private Optional<String> arguments() throws CommandFailure {
         try {
             return arguments == null ? Optional.empty() : Optional.of(TextFile.read(arguments));
         } catch (IOException e) {
-            throw Failure.usage(
+            throw CommandFailure.usage(
                     "--args-file: %s can’t be used: %s.".formatted(arguments, e.getMessage()));
         }
     }
 
-    private Program read(Output out) throws Failure {
+    private Program read(Output out) throws CommandFailure {
         List<String> names = List.of();
         try {
             Release release = Release.read(files);
@@ -212,8 +212,8 @@ final class RegisterCommand extends Subcommand {
             return program == null ? release.programOf(name) : release.named(program);
         } catch (ReleaseException e) {
             out.document().put("detail", e.code().name());
-            throw new Failure(
-                    Failure.Code.BAD_RELEASE,
+            throw new CommandFailure(
+                    CommandFailure.Code.BAD_RELEASE,
                     e.why()
                             + (names.isEmpty() || program != null
                                     ? ""
@@ -221,7 +221,7 @@ final class RegisterCommand extends Subcommand {
         }
     }
 
-    private void check(Program found, VersionSteps steps, Output out) throws Failure {
+    private void check(Program found, VersionSteps steps, Output out) throws CommandFailure {
         VersionForm form = steps.form();
         Optional<String> problem = steps.rules().problem(form, found);
         if (problem.isEmpty()) {
@@ -231,11 +231,11 @@ final class RegisterCommand extends Subcommand {
             print(steps, out);
             save(found, steps.rules(), form, out);
         } else if (form.version().isBlank()) {
-            throw Failure.usage(
+            throw CommandFailure.usage(
                     "The files don’t tell the version. Add --version, such as --version v1.2.0.");
         }
         // The sentences name fields of the window.
-        throw Failure.usage(
+        throw CommandFailure.usage(
                 problem.get()
                         + (steps.rules().way() == EntrySource.DECLARED_IMAGE
                                 ? " --image takes the image, and --command the file’s name in it."
@@ -264,7 +264,7 @@ final class RegisterCommand extends Subcommand {
                         .put("sha256", found.sha256())
                         .put("command", form.command())
                         .putArray("findings");
-        for (Finding finding : rules.findings(found)) {
+        for (ProgramCheck finding : rules.findings(found)) {
             out.say(
                     finding.warns() ? Tone.WARNING : Tone.PLAIN,
                     "  " + finding.text() + " [" + finding.code() + "]");
@@ -277,7 +277,7 @@ final class RegisterCommand extends Subcommand {
     }
 
     private void save(Program found, NewVersion rules, VersionForm form, Output out)
-            throws Failure {
+            throws CommandFailure {
         if (folder != null && !approval.dryRun) {
             String named =
                     form.command().isBlank() ? rules.nameToSave(found, form) : form.command();
@@ -286,14 +286,14 @@ final class RegisterCommand extends Subcommand {
                 found.save(file, false);
                 out.say("Saved " + file);
             } catch (ReleaseException e) {
-                throw new Failure(Failure.Code.FILE, e.why());
+                throw new CommandFailure(CommandFailure.Code.FILE, e.why());
             }
         }
     }
 
     /// Prints the steps with the block for the servers' configuration, because a request would keep them from becoming active.
     private int declare(Declaration declaration, Program found, VersionSteps steps, Output out)
-            throws Failure {
+            throws CommandFailure {
         out.document().put("state", declaration.state().name()).putNull("block");
         out.say(declaration.usable() ? Tone.GOOD : Tone.WARNING, declaration.sentences());
         if (declaration.state() == Declaration.State.MISSING) {

@@ -1,21 +1,21 @@
 package dev.reseat.cli;
 
-import dev.reseat.reload.NextStep;
 import dev.reseat.reload.Pace;
-import dev.reseat.reload.Plurals;
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadTarget;
-import dev.reseat.session.Choices;
+import dev.reseat.reload.advice.NextStep;
+import dev.reseat.session.ChoiceBuilder;
 import dev.reseat.session.Connection;
-import dev.reseat.session.Due;
+import dev.reseat.session.DueReloads;
 import dev.reseat.session.Health;
 import dev.reseat.session.Scope;
-import dev.reseat.vault.Assessment;
-import dev.reseat.vault.ClusterSnapshot;
-import dev.reseat.vault.MountPath;
-import dev.reseat.vault.Node;
-import dev.reseat.vault.NodeAddress;
-import dev.reseat.vault.PluginType;
+import dev.reseat.text.Plurals;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.PluginType;
+import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.Node;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -128,43 +128,45 @@ final class ReloadCommand extends Subcommand {
     @Mixin ApprovalOptions approval = new ApprovalOptions();
     @Mixin ClusterOptions where = new ClusterOptions();
 
-    static final class Types extends Words {
+    static final class Types extends EnumOptions {
         Types() {
             super(PluginType.values());
         }
     }
 
-    static final class Scopes extends Words {
+    static final class Scopes extends EnumOptions {
         Scopes() {
             super(Scope.values());
         }
     }
 
-    static final class Paces extends Words {
+    static final class Paces extends EnumOptions {
         Paces() {
             super(Pace.values());
         }
     }
 
     @Override
-    int run(Invocation call) throws Failure {
+    int run(Invocation call) throws CommandFailure {
         check();
         // The servers' own word for it is local.
         Optional<Scope> wanted =
-                Words.parse("scope", "local".equals(scope) ? "this-node" : scope, Scope.values());
-        Optional<Pace> asked = Words.parse("pace", pace, Pace.values());
-        Pace speed = asked.orElse(Choices.USUAL_PACE);
-        Optional<PluginType> kind = Words.pluginType(type);
-        Change change = Change.connect(call, where, approval).rehearsing(rehearse).paced(asked);
+                EnumOptions.parse(
+                        "scope", "local".equals(scope) ? "this-node" : scope, Scope.values());
+        Optional<Pace> asked = EnumOptions.parse("pace", pace, Pace.values());
+        Pace speed = asked.orElse(ChoiceBuilder.USUAL_PACE);
+        Optional<PluginType> kind = EnumOptions.pluginType(type);
+        ChangeWorkflow change =
+                ChangeWorkflow.connect(call, where, approval).rehearsing(rehearse).paced(asked);
         if (stepDown) {
             checkActive(change.now());
-            return change.make(Choices.of(new ReloadTarget.ActiveNode()));
+            return change.make(ChoiceBuilder.of(new ReloadTarget.ActiveNode()));
         }
         String earlier = continued == null ? retried : continued;
         if (earlier != null) {
             return change.make(following(change, earlier, speed));
         }
-        Names names = new Names(change.now());
+        NameLookup names = new NameLookup(change.now());
         if (plugin != null) {
             ReloadTarget.OfPlugin named = names.plugin(plugin, kind);
             if (named.type() == PluginType.DATABASE) {
@@ -183,7 +185,7 @@ final class ReloadCommand extends Subcommand {
         return reloadDue(call, change, wanted, speed);
     }
 
-    private void check() throws Failure {
+    private void check() throws CommandFailure {
         boolean follows = continued != null || retried != null;
         if (Stream.of(
                                 plugin != null,
@@ -195,37 +197,38 @@ final class ReloadCommand extends Subcommand {
                         .filter(given -> given)
                         .count()
                 != 1) {
-            throw Failure.usage(
+            throw CommandFailure.usage(
                     "Say what to reload with one of --plugin, --mount, --due, --continue, --retry and --step-down.");
         }
         if (version != null && plugin == null && mounts.isEmpty()) {
-            throw Failure.usage("--to needs --plugin or --mount.");
+            throw CommandFailure.usage("--to needs --plugin or --mount.");
         }
         if (type != null && plugin == null) {
-            throw Failure.usage("--type needs --plugin.");
+            throw CommandFailure.usage("--type needs --plugin.");
         }
         if (follows && scope != null) {
-            throw Failure.usage("--continue and --retry keep the scope of their run.");
+            throw CommandFailure.usage("--continue and --retry keep the scope of their run.");
         }
         if (stepDown && (scope != null || pace != null || rehearse || nodes.size() > 1)) {
-            throw Failure.usage(
+            throw CommandFailure.usage(
                     "--step-down reloads nothing, so it takes no --scope, --pace or --rehearse, and at most one --node.");
         }
         if (scope != null
                 && !nodes.isEmpty()
                 && !scope.equals("node-by-node")
                 && (scope.equals("global") || nodes.size() > 1)) {
-            throw Failure.usage("--scope " + scope + " contradicts --node. Leave --scope out.");
+            throw CommandFailure.usage(
+                    "--scope " + scope + " contradicts --node. Leave --scope out.");
         }
     }
 
     /// Keeps a step-down that is pasted late, or twice, from hitting the node that has taken over.
-    private void checkActive(Assessment now) throws Failure {
-        List<NodeAddress> named = new Names(now).nodes(nodes);
+    private void checkActive(Assessment now) throws CommandFailure {
+        List<NodeAddress> named = new NameLookup(now).nodes(nodes);
         Optional<Node> active = now.snapshot().active();
         if (!named.isEmpty() && active.filter(n -> !named.contains(n.asked())).isPresent()) {
-            throw new Failure(
-                    Failure.Code.NO_SUCH_STEP,
+            throw new CommandFailure(
+                    CommandFailure.Code.NO_SUCH_STEP,
                     "Nothing was sent, because %s is active now, not %s."
                             .formatted(active.get().name(), nodes.getFirst()));
         }
@@ -235,26 +238,28 @@ final class ReloadCommand extends Subcommand {
         return scope != null || pace != null || !nodes.isEmpty();
     }
 
-    private ReloadChoice following(Change change, String run, Pace speed) throws Failure {
+    private ReloadChoice following(ChangeWorkflow change, String run, Pace speed)
+            throws CommandFailure {
         List<ReloadChoice> steps =
                 change.following(
                         run,
                         continued == null ? NextStep.Kind.RETRY : NextStep.Kind.CONTINUE,
                         speed);
-        List<NodeAddress> at = new Names(change.now()).nodes(nodes);
+        List<NodeAddress> at = new NameLookup(change.now()).nodes(nodes);
         return steps.stream()
                 .filter(step -> step.nodes().containsAll(at))
                 .findFirst()
                 .orElseThrow(() ->
-                        new Failure(
-                                Failure.Code.NO_SUCH_STEP,
+                        new CommandFailure(
+                                CommandFailure.Code.NO_SUCH_STEP,
                                 "This run has nothing to "
                                         + (continued == null ? "retry" : "continue")
                                         + (at.isEmpty() ? "." : " on these nodes.")));
     }
 
-    private int reloadDue(Invocation call, Change change, Optional<Scope> wanted, Pace speed)
-            throws Failure {
+    private int reloadDue(
+            Invocation call, ChangeWorkflow change, Optional<Scope> wanted, Pace speed)
+            throws CommandFailure {
         Assessment now = change.probeAll();
         List<MountPath> found = change.chooseDue();
         Health health = new Health(now);
@@ -267,7 +272,7 @@ final class ReloadCommand extends Subcommand {
                                             Plurals.of(now.down(), "mount"),
                                             call.statusCheck().text()));
         }
-        List<Health.Concern> remaining = Due.remaining(health);
+        List<Health.Concern> remaining = DueReloads.remaining(health);
         change.leaves(remaining);
         if (found.isEmpty()) {
             return change.nothing(
@@ -281,15 +286,16 @@ final class ReloadCommand extends Subcommand {
                 change, new ReloadTarget.OfMounts(found.stream().sorted().toList()), wanted, speed);
     }
 
-    private int moveConnections(Change change, Names names, ReloadTarget.OfPlugin named)
-            throws Failure {
+    private int moveConnections(
+            ChangeWorkflow change, NameLookup names, ReloadTarget.OfPlugin named)
+            throws CommandFailure {
         if (version == null || shapesReload() || rehearse) {
-            throw Failure.usage(
+            throw CommandFailure.usage(
                     "%s is a database plugin. Move its connections with --to alone, or reload their engine with --mount."
                             .formatted(named.name()));
         }
         ReloadTarget.Connections move =
-                Choices.move(
+                ChoiceBuilder.move(
                         names.version(named, version),
                         names.connectionsOf(named),
                         names.pin(named));
@@ -297,16 +303,16 @@ final class ReloadCommand extends Subcommand {
                 ? change.nothing(
                         "No connection of %s uses another version than %s."
                                 .formatted(named.name(), move.label()))
-                : change.make(Choices.of(move));
+                : change.make(ChoiceBuilder.of(move));
     }
 
     /// Returns the standby at the connection's address. Empty for the active node.
     private static List<NodeAddress> thisNode(Connection on, ClusterSnapshot snapshot)
-            throws Failure {
+            throws CommandFailure {
         List<Node> there = Scope.standbyAt(on, snapshot);
         if (there.size() > 1) {
-            throw new Failure(
-                    Failure.Code.UNREAD,
+            throw new CommandFailure(
+                    CommandFailure.Code.UNREAD,
                     "Nothing was sent, because Reseat can’t tell which node answers at %s. Name it with --node: %s."
                             .formatted(
                                     on.address(),
@@ -315,9 +321,10 @@ final class ReloadCommand extends Subcommand {
         return there.stream().map(Node::asked).toList();
     }
 
-    private int reload(Change change, ReloadTarget target, Optional<Scope> wanted, Pace speed)
-            throws Failure {
-        Names names = new Names(change.now());
+    private int reload(
+            ChangeWorkflow change, ReloadTarget target, Optional<Scope> wanted, Pace speed)
+            throws CommandFailure {
+        NameLookup names = new NameLookup(change.now());
         ClusterSnapshot snapshot = change.now().snapshot();
         List<NodeAddress> at = names.nodes(nodes);
         Scope chosen =
@@ -327,8 +334,8 @@ final class ReloadCommand extends Subcommand {
                                 : at.size() == 1 ? Scope.THIS_NODE : Scope.NODE_BY_NODE);
         Optional<String> objection = chosen.objection(snapshot.traits());
         if (objection.isPresent()) {
-            throw new Failure(
-                    Failure.Code.SCOPE_NOT_OFFERED,
+            throw new CommandFailure(
+                    CommandFailure.Code.SCOPE_NOT_OFFERED,
                     "%s isn’t possible: %s %s"
                             .formatted(
                                     chosen.label(),

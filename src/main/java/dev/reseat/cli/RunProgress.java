@@ -1,16 +1,16 @@
 package dev.reseat.cli;
 
-import dev.reseat.cli.Output.Line;
+import dev.reseat.cli.Output.StyledText;
 import dev.reseat.cli.Output.Tone;
-import dev.reseat.reload.Cells;
-import dev.reseat.reload.EventWords;
-import dev.reseat.reload.Progress;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
-import dev.reseat.reload.ReloadRun;
-import dev.reseat.reload.StepWords;
-import dev.reseat.session.Started;
-import dev.reseat.vault.Answer;
+import dev.reseat.reload.StepText;
+import dev.reseat.reload.state.Cells;
+import dev.reseat.reload.state.EventText;
+import dev.reseat.reload.state.Progress;
+import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.session.StartResult;
+import dev.reseat.vault.answer.Answer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +33,7 @@ final class RunProgress {
     private final Output out;
     private final BlockingQueue<Progress> changes = new LinkedBlockingQueue<>();
     private final List<ReloadEvent> events = new ArrayList<>();
-    private List<Line> shown = List.of();
+    private List<StyledText> shown = List.of();
 
     RunProgress(Output out) {
         this.out = out;
@@ -45,7 +45,7 @@ final class RunProgress {
     }
 
     /// Prints until the run has ended, and returns its events.
-    List<ReloadEvent> follow(Started.Begun run) {
+    List<ReloadEvent> follow(StartResult.Begun run) {
         out.say("Run " + id(run) + " has begun. Ctrl+C stops it after the current step.");
         while (!run.ended() || !changes.isEmpty()) {
             try {
@@ -61,17 +61,17 @@ final class RunProgress {
         return events;
     }
 
-    private static String id(Started.Begun run) {
+    private static String id(StartResult.Begun run) {
         return RunText.id(run.progress().run().plan().id());
     }
 
     private void show(ReloadRun run) {
         Optional<ReloadEvent> event = run.newest().filter(e -> e.number() > events.size());
         event.ifPresent(events::add);
-        Optional<Line> news = event.flatMap(e -> line(e, run));
+        Optional<StyledText> news = event.flatMap(e -> line(e, run));
         news.ifPresent(line -> out.say(line.tone(), line.text()));
         if (out.redraws()) {
-            List<Line> nodes = nodes(run, true).stream().limit(DRAWN).toList();
+            List<StyledText> nodes = nodes(run, true).stream().limit(DRAWN).toList();
             if (!nodes.isEmpty()
                     && (news.isPresent() || !nodes.equals(shown) || run.verdict().isPresent())) {
                 out.draw(nodes);
@@ -84,7 +84,7 @@ final class RunProgress {
 
     /// Prints a node once it has finished a step.
     private void log(ReloadRun run) {
-        List<Line> nodes = new ArrayList<>(nodes(run, false));
+        List<StyledText> nodes = new ArrayList<>(nodes(run, false));
         for (int n = 0; n < nodes.size(); n++) {
             if (!shown.isEmpty()
                     && run.cells().countsOf(n).reloading() > 0
@@ -97,34 +97,34 @@ final class RunProgress {
         shown = nodes;
     }
 
-    private static Optional<Line> line(ReloadEvent event, ReloadRun run) {
+    private static Optional<StyledText> line(ReloadEvent event, ReloadRun run) {
         ReloadPlan plan = run.plan();
         return switch (event) {
             case ReloadEvent.Sent e ->
                     Optional.of(
-                            new Line(
+                            new StyledText(
                                     Tone.PLAIN,
                                     "Step %d of %d: %s"
                                             .formatted(
                                                     e.step() + 1,
                                                     plan.steps().size(),
-                                                    StepWords.of(
+                                                    StepText.of(
                                                             plan, plan.steps().get(e.step())))));
             case ReloadEvent.Answered e when e.answer() instanceof Answer.Done ->
-                    Optional.of(new Line(Tone.PLAIN, "  " + EventWords.of(e, run)));
+                    Optional.of(new StyledText(Tone.PLAIN, "  " + EventText.of(e, run)));
             case ReloadEvent.Answered _,
                     ReloadEvent.Stopped _,
                     ReloadEvent.TakenOver _,
                     ReloadEvent.Reported _ ->
-                    Optional.of(new Line(Tone.WARNING, "  " + EventWords.of(event, run)));
+                    Optional.of(new StyledText(Tone.WARNING, "  " + EventText.of(event, run)));
             default -> Optional.empty();
         };
     }
 
     /// Returns a line for each node. Empty if the run reloads no mounts.
-    static List<Line> nodes(ReloadRun run, boolean bars) {
+    static List<StyledText> nodes(ReloadRun run, boolean bars) {
         int width = run.nodes().stream().mapToInt(n -> n.name().length()).max().orElse(0);
-        List<Line> lines = new ArrayList<>();
+        List<StyledText> lines = new ArrayList<>();
         for (int n = 0; n < run.nodes().size() && !run.plan().mounts().isEmpty(); n++) {
             Cells.Counts counts = run.cells().countsOf(n);
             String name = run.nodes().get(n).name();
@@ -139,7 +139,7 @@ final class RunProgress {
                                             ? Tone.GOOD
                                             : Tone.PLAIN;
             lines.add(
-                    new Line(
+                    new StyledText(
                             tone,
                             "  "
                                     + name

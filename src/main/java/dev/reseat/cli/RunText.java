@@ -1,17 +1,17 @@
 package dev.reseat.cli;
 
 import dev.reseat.cli.Output.Tone;
-import dev.reseat.reload.AttentionNeeded;
-import dev.reseat.reload.CellState;
-import dev.reseat.reload.ConnectionResults;
-import dev.reseat.reload.Damage;
-import dev.reseat.reload.Plurals;
-import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.RunId;
 import dev.reseat.reload.Verdict;
-import dev.reseat.vault.Catalog;
-import dev.reseat.vault.Namespace;
+import dev.reseat.reload.state.CellState;
+import dev.reseat.reload.state.ConnectionResults;
+import dev.reseat.reload.state.Damage;
+import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.reload.verdict.AttentionNeeded;
+import dev.reseat.text.Plurals;
 import dev.reseat.vault.PluginErrorGuide;
+import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.plugins.Catalog;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.reseat.cli;
 
-import dev.reseat.vault.Namespace;
+import dev.reseat.vault.address.Namespace;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;

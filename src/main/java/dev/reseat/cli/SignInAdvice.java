@@ -1,7 +1,7 @@
 package dev.reseat.cli;
 
-import dev.reseat.vault.TlsCause;
-import dev.reseat.vault.VaultFailure;
+import dev.reseat.vault.address.TlsCause;
+import dev.reseat.vault.answer.VaultFailure;
 
 /// Explains a failed sign-in with the variables and options of a command, instead of the fields of the window.
 final class SignInAdvice {

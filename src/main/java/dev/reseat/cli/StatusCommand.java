@@ -1,13 +1,13 @@
 package dev.reseat.cli;
 
 import dev.reseat.cli.Output.Tone;
-import dev.reseat.reload.Plurals;
 import dev.reseat.session.ExitCode;
 import dev.reseat.session.Health;
 import dev.reseat.session.Session;
-import dev.reseat.vault.Assessment;
-import dev.reseat.vault.PluginBuild;
-import dev.reseat.vault.PluginType;
+import dev.reseat.text.Plurals;
+import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.plugins.PluginType;
+import dev.reseat.vault.snapshot.Assessment;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -41,7 +41,7 @@ final class StatusCommand extends Subcommand {
     @Mixin ClusterOptions where = new ClusterOptions();
 
     @Override
-    int run(Invocation call) throws Failure {
+    int run(Invocation call) throws CommandFailure {
         Session session = call.connect(where, false);
         Assessment first = call.read(session);
         Assessment now = check ? session.probeAll() : first;

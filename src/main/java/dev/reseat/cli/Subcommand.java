@@ -34,5 +34,5 @@ abstract class Subcommand {
     boolean help;
 
     /// Returns the exit code, after printing the document.
-    abstract int run(Invocation call) throws Failure;
+    abstract int run(Invocation call) throws CommandFailure;
 }

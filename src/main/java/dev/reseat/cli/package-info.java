@@ -1,2 +1,2 @@
-/// The commands for terminals and pipelines. They translate options into calls of a session, and print what comes back.
+/// Translates the commands' options into calls of a session, and prints the results, beginning in [Commands].
 package dev.reseat.cli;

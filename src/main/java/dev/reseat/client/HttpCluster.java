@@ -1,42 +1,71 @@
 package dev.reseat.client;
 
+import dev.reseat.client.http.ConnectionErrors;
+import dev.reseat.client.http.FailureParser;
+import dev.reseat.client.http.PartReader;
+import dev.reseat.client.http.ReadRequest;
+import dev.reseat.client.http.ReadResponse;
+import dev.reseat.client.http.RequestFailedException;
+import dev.reseat.client.http.Transport;
+import dev.reseat.client.logs.LogStreams;
+import dev.reseat.client.nodes.MountTableNode;
+import dev.reseat.client.nodes.NodesReader;
+import dev.reseat.client.read.AllNamespacesReader;
+import dev.reseat.client.read.Caches;
+import dev.reseat.client.read.DatabaseReader;
+import dev.reseat.client.read.ExternalMountsReader;
+import dev.reseat.client.read.HttpConnection;
+import dev.reseat.client.read.MountTableReader;
+import dev.reseat.client.read.NamespaceReader;
+import dev.reseat.client.read.NodeMountReader;
+import dev.reseat.client.read.NodeUptime;
+import dev.reseat.client.read.PinReader;
+import dev.reseat.client.read.ProcessStart;
+import dev.reseat.client.read.ProgramReader;
+import dev.reseat.client.read.RawJsonReader;
+import dev.reseat.client.read.ReloadStatusReader;
+import dev.reseat.client.read.RevivedMounts;
+import dev.reseat.client.read.RunningReloadReader;
+import dev.reseat.client.read.SnapshotReader;
+import dev.reseat.client.read.TestReadSender;
+import dev.reseat.client.read.VersionsReader;
 import dev.reseat.tunnel.TunnelFailure;
-import dev.reseat.vault.AllNamespaces;
-import dev.reseat.vault.AllNamespaces.NamespaceMounts;
-import dev.reseat.vault.Answer;
-import dev.reseat.vault.Catalog;
 import dev.reseat.vault.Cluster;
-import dev.reseat.vault.ClusterSnapshot;
-import dev.reseat.vault.DatabaseConnection;
-import dev.reseat.vault.ExternalMounts;
-import dev.reseat.vault.FailedRequest;
-import dev.reseat.vault.LogStream;
-import dev.reseat.vault.MountLocation;
-import dev.reseat.vault.MountPath;
-import dev.reseat.vault.MountReading;
-import dev.reseat.vault.Namespace;
-import dev.reseat.vault.NamespaceTree;
-import dev.reseat.vault.Node;
-import dev.reseat.vault.NodeAddress;
-import dev.reseat.vault.Part;
-import dev.reseat.vault.PlannedRequest;
-import dev.reseat.vault.PluginProgram;
-import dev.reseat.vault.PluginType;
-import dev.reseat.vault.Probe;
-import dev.reseat.vault.RaftPosition;
-import dev.reseat.vault.RawJson;
-import dev.reseat.vault.ReloadStatus;
-import dev.reseat.vault.RunningReload;
-import dev.reseat.vault.ServerTraits;
+import dev.reseat.vault.RawJsonTopic;
 import dev.reseat.vault.TestRead;
-import dev.reseat.vault.TestResult;
-import dev.reseat.vault.Token;
-import dev.reseat.vault.TokenFacts;
-import dev.reseat.vault.TokenHelper;
-import dev.reseat.vault.Topic;
-import dev.reseat.vault.TraitsTable;
-import dev.reseat.vault.Tunnel;
-import dev.reseat.vault.VaultFailure;
+import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.address.Token;
+import dev.reseat.vault.address.TokenHelper;
+import dev.reseat.vault.address.Tunnel;
+import dev.reseat.vault.answer.Answer;
+import dev.reseat.vault.answer.FailedRequest;
+import dev.reseat.vault.answer.LogStream;
+import dev.reseat.vault.answer.MountReading;
+import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.answer.PlannedRequest;
+import dev.reseat.vault.answer.Probe;
+import dev.reseat.vault.answer.RaftPosition;
+import dev.reseat.vault.answer.RawJson;
+import dev.reseat.vault.answer.ReloadStatus;
+import dev.reseat.vault.answer.RunningReload;
+import dev.reseat.vault.answer.TestResult;
+import dev.reseat.vault.answer.VaultFailure;
+import dev.reseat.vault.plugins.Catalog;
+import dev.reseat.vault.plugins.MountLocation;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.PluginProgram;
+import dev.reseat.vault.plugins.PluginType;
+import dev.reseat.vault.snapshot.AllNamespaces;
+import dev.reseat.vault.snapshot.AllNamespaces.NamespaceMounts;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.DatabaseConnection;
+import dev.reseat.vault.snapshot.ExternalMounts;
+import dev.reseat.vault.snapshot.NamespaceTree;
+import dev.reseat.vault.snapshot.Node;
+import dev.reseat.vault.snapshot.TokenFacts;
+import dev.reseat.vault.traits.ServerTraits;
+import dev.reseat.vault.traits.TraitsTable;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -51,16 +80,16 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// A signed-in connection over HTTP.
-final class HttpCluster implements Cluster {
+public final class HttpCluster implements Cluster {
     /// OpenBao's developers have tested 20,000 namespaces, but a window can't show that many usefully.
     private static final int MOST_NAMESPACES = 5_000;
 
     private final HttpConnection connection;
     private final InstantSource clock;
     private final AtomicReference<ServerTraits> traits;
-    private final Nodes nodes;
+    private final NodesReader nodes;
     private final RevivedMounts revived;
-    private final Holders holders;
+    private final ConnectionLeases holders;
     private final LogStreams logs;
     private volatile Caches caches;
 
@@ -70,7 +99,7 @@ final class HttpCluster implements Cluster {
         this.clock = clock;
         this.traits = new AtomicReference<>(traits);
         this.nodes =
-                new Nodes(
+                new NodesReader(
                         connection.client(),
                         connection.addresses(),
                         connection.namespace(),
@@ -78,7 +107,7 @@ final class HttpCluster implements Cluster {
                         this::standbysPassOn);
         this.revived = new RevivedMounts(connection.client(), this.traits::get);
         this.logs = new LogStreams(connection.client(), connection.http(), LogStream.LONGEST);
-        this.holders = new Holders(connection::close);
+        this.holders = new ConnectionLeases(connection::close);
         this.caches = new Caches(clock);
     }
 
@@ -139,7 +168,8 @@ final class HttpCluster implements Cluster {
                         namespace(),
                         namespaces(),
                         n -> {
-                            MountLists lists = new MountLists(connection.client(), at::node, n);
+                            MountTableReader lists =
+                                    new MountTableReader(connection.client(), at::node, n);
                             return new NamespaceMounts(n, lists.secrets(clock), lists.auths(clock));
                         });
     }
@@ -237,21 +267,20 @@ final class HttpCluster implements Cluster {
     }
 
     @Override
-    public List<RawJson> verbatim(Topic topic) {
+    public List<RawJson> verbatim(RawJsonTopic topic) {
         MountTableNode at = connection.mountTables(traits(), nodes);
-        return new VerbatimReader(
-                        connection.client(), connection.at(), at::node, namespace(), clock)
+        return new RawJsonReader(connection.client(), connection.at(), at::node, namespace(), clock)
                 .read(topic);
     }
 
     @Override
     public ExternalMounts readExternalMounts() {
-        return new ExternalReader(connection, traits(), clock).read(readNodes());
+        return new ExternalMountsReader(connection, traits(), clock).read(readNodes());
     }
 
     @Override
     public MountReading readMount(NodeAddress node, MountPath mount) {
-        MountAtNode at = new MountAtNode(connection.client(), namespace());
+        NodeMountReader at = new NodeMountReader(connection.client(), namespace());
         MountReading seen =
                 nodes.health().at(node, () -> at.read(node, mount), MountReading.NotReadable::new);
         switch (seen) {
@@ -300,7 +329,7 @@ final class HttpCluster implements Cluster {
 
     @Override
     public TestResult test(NodeAddress node, TestRead read) {
-        return new TestReader(connection.client(), connection.namespace()).read(node, read);
+        return new TestReadSender(connection.client(), connection.namespace()).read(node, read);
     }
 
     @Override
@@ -349,7 +378,9 @@ final class HttpCluster implements Cluster {
         }
         return connection.readOnly()
                 ? new Answer.Refused(0, "this connection is read-only", "nothing was sent")
-                : connection.reloads().send(node, request, () -> nodes.health().doubt(node));
+                : connection
+                        .reloads()
+                        .send(node, request, () -> nodes.health().checkInBackground(node));
     }
 
     @Override
@@ -406,7 +437,8 @@ final class HttpCluster implements Cluster {
     @Override
     public Part<ReloadStatus> readStatus(String reloadId) {
         return part(() ->
-                new StatusReader(connection.client(), connection.at(), namespace()).read(reloadId));
+                new ReloadStatusReader(connection.client(), connection.at(), namespace())
+                        .read(reloadId));
     }
 
     @Override
@@ -434,7 +466,7 @@ final class HttpCluster implements Cluster {
 
     @Override
     public Optional<VaultFailure> revokeToken() {
-        Carrier carrier = connection.http().network().carrier();
+        Transport carrier = connection.http().network().carrier();
         try {
             carrier.hold();
         } catch (TunnelFailure e) {
@@ -448,7 +480,7 @@ final class HttpCluster implements Cluster {
             nodes.checkOwnCluster();
             ReadRequest q = ReadRequest.get(connection.at(), "auth/token/revoke-self").body("{}");
             ReadResponse reply = connection.client().ask(q);
-            return reply.ok() ? Optional.empty() : Optional.of(Failures.of(reply));
+            return reply.ok() ? Optional.empty() : Optional.of(FailureParser.of(reply));
         } catch (RequestFailedException e) {
             return Optional.of(e.why());
         }

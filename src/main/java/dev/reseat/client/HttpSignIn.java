@@ -1,25 +1,41 @@
 package dev.reseat.client;
 
+import dev.reseat.client.http.ConnectionErrors;
+import dev.reseat.client.http.EnvironmentProxies;
+import dev.reseat.client.http.HttpClients;
+import dev.reseat.client.http.NetworkSetup;
+import dev.reseat.client.http.PartReader;
+import dev.reseat.client.http.ProxyHeaders;
+import dev.reseat.client.http.ReadClient;
+import dev.reseat.client.http.ReadLimits;
+import dev.reseat.client.http.RequestFailedException;
+import dev.reseat.client.http.TlsFacts;
+import dev.reseat.client.http.Transport;
+import dev.reseat.client.http.TrustedAddresses;
+import dev.reseat.client.login.AddressFallback;
+import dev.reseat.client.login.AuthMounts;
+import dev.reseat.client.login.LoginClient;
+import dev.reseat.client.login.TokenRenewal;
+import dev.reseat.client.read.HttpConnection;
 import dev.reseat.client.tls.Authorities;
 import dev.reseat.client.tls.ClientIdentity;
 import dev.reseat.client.tls.ClientKeys;
 import dev.reseat.client.tls.Handshakes;
 import dev.reseat.client.tls.SystemAuthorities;
 import dev.reseat.client.tls.Trust;
+import dev.reseat.text.HiddenCharacters;
 import dev.reseat.tunnel.Prompts;
 import dev.reseat.tunnel.TunnelFailure;
 import dev.reseat.tunnel.Tunnels;
-import dev.reseat.vault.ClientCertificate;
-import dev.reseat.vault.FailedRequest;
-import dev.reseat.vault.HiddenCharacters;
-import dev.reseat.vault.NodeAddress;
-import dev.reseat.vault.Part;
-import dev.reseat.vault.ServerAddress;
-import dev.reseat.vault.TlsCause;
-import dev.reseat.vault.TlsSettings;
-import dev.reseat.vault.Token;
-import dev.reseat.vault.TokenFacts;
-import dev.reseat.vault.VaultFailure;
+import dev.reseat.vault.address.ClientCertificate;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.address.ServerAddress;
+import dev.reseat.vault.address.TlsCause;
+import dev.reseat.vault.address.TlsSettings;
+import dev.reseat.vault.address.Token;
+import dev.reseat.vault.answer.FailedRequest;
+import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.signin.AuthMethod;
 import dev.reseat.vault.signin.AuthMount;
 import dev.reseat.vault.signin.ConnectionStep;
@@ -28,6 +44,7 @@ import dev.reseat.vault.signin.SignIn;
 import dev.reseat.vault.signin.SignIn.Greeting;
 import dev.reseat.vault.signin.SignIn.Outcome;
 import dev.reseat.vault.signin.SignInQuestion;
+import dev.reseat.vault.snapshot.TokenFacts;
 import java.io.IOException;
 import java.net.Proxy;
 import java.net.ProxySelector;
@@ -74,7 +91,7 @@ public final class HttpSignIn implements SignIn {
     }
 
     /// @param system reads the authorities that this computer trusts
-    HttpSignIn(
+    public HttpSignIn(
             InstantSource clock,
             Supplier<Optional<Token>> environment,
             Supplier<Authorities> system,
@@ -107,7 +124,7 @@ public final class HttpSignIn implements SignIn {
     @Override
     public Greeting greet(ServerAddress server, Consumer<ConnectionStep.Stage> begun) {
         try (HttpClients clients = clients(server)) {
-            return new EntrySearch(clients, begun).in(server).greeting();
+            return new AddressFallback(clients, begun).in(server).greeting();
         } catch (RequestFailedException u) {
             return new Greeting.NotMet(u.why(), List.of());
         }
@@ -128,7 +145,8 @@ public final class HttpSignIn implements SignIn {
     /// Empty if this address doesn't tell.
     private static Optional<List<AuthMount>> authMounts(HttpClients clients, ServerAddress server) {
         try {
-            ReadClient client = new ReadClient(clients, new Addresses(server.address()), null);
+            ReadClient client =
+                    new ReadClient(clients, new TrustedAddresses(server.address()), null);
             return Optional.of(AuthMounts.read(client, server));
         } catch (RequestFailedException e) {
             return Optional.empty();
@@ -140,7 +158,7 @@ public final class HttpSignIn implements SignIn {
         try {
             HttpClients clients = clients(server);
             try {
-                EntrySearch.Found found = new EntrySearch(clients, _ -> {}).in(server);
+                AddressFallback.Found found = new AddressFallback(clients, _ -> {}).in(server);
                 return switch (found.greeting()) {
                     case Greeting.NotMet no -> throw new RequestFailedException(no.why());
                     case Greeting.Met met ->
@@ -169,7 +187,7 @@ public final class HttpSignIn implements SignIn {
             SignInQuestion.Asker asker,
             Greeting.Met met,
             HttpClients clients,
-            Addresses addresses)
+            TrustedAddresses addresses)
             throws RequestFailedException {
         FailedRequest tried =
                 new FailedRequest("GET", server.address(), "/v1/auth/token/lookup-self");
@@ -273,7 +291,7 @@ public final class HttpSignIn implements SignIn {
                     base().newBuilder()
                             .proxy(remote ? entered : null)
                             .proxySelector(selector)
-                            .addInterceptor(HeadersForProxy.of(server))
+                            .addInterceptor(ProxyHeaders.of(server))
                             .build();
             OkHttpClient trusting = Trust.in(trusted, tls, own, handshakes, base);
             return HttpClients.of(
@@ -291,11 +309,11 @@ public final class HttpSignIn implements SignIn {
         }
     }
 
-    private Carrier carrier(ServerAddress server) throws RequestFailedException {
+    private Transport carrier(ServerAddress server) throws RequestFailedException {
         try {
             return server.route().tunnel() == null
-                    ? Carrier.DIRECT
-                    : Carrier.open(server, tunnels.get(), prompts);
+                    ? Transport.DIRECT
+                    : Transport.open(server, tunnels.get(), prompts);
         } catch (TunnelFailure e) {
             if (Thread.currentThread().isInterrupted()) {
                 throw new CancellationException("the user has canceled");

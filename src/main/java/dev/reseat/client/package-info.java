@@ -1,5 +1,2 @@
-/// Implements the ports {@link dev.reseat.vault.signin.SignIn} and {@link dev.reseat.vault.Cluster} over HTTP. {@link
-/// dev.reseat.client.HttpSignIn} is the entry point. Reads can be repeated, redirected and canceled. A reload uses its own
-/// connection and is sent only once. Converts all server answers to types of {@code vault}. Imports {@code vault}, OkHttp,
-/// Jackson and the JDK.
+/// Implements the ports `SignIn` and `Cluster` over HTTP, in [HttpSignIn] and [HttpCluster].
 package dev.reseat.client;

@@ -1,13 +1,13 @@
 package dev.reseat.history;
 
-import dev.reseat.reload.Cell;
-import dev.reseat.reload.CellState;
 import dev.reseat.reload.ConnectionResult;
-import dev.reseat.reload.ConnectionResults;
-import dev.reseat.reload.ReloadRun;
-import dev.reseat.vault.CsvField;
-import dev.reseat.vault.PluginBuild;
-import dev.reseat.vault.Tunnel;
+import dev.reseat.reload.state.Cell;
+import dev.reseat.reload.state.CellState;
+import dev.reseat.reload.state.ConnectionResults;
+import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.text.CsvField;
+import dev.reseat.vault.address.Tunnel;
+import dev.reseat.vault.plugins.PluginBuild;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -55,7 +55,7 @@ final class CsvReport {
                     CellState state =
                             r.down()
                                     ? new CellState.Down(r.words())
-                                    : new CellState.NotSeen(r.words());
+                                    : new CellState.Unknown(r.words());
                     return List.of(
                             r.connection().toString(),
                             at.node(),

@@ -1,6 +1,6 @@
 package dev.reseat.history;
 
-import dev.reseat.reload.JournalException;
+import dev.reseat.reload.journal.JournalException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.ExecutionException;

@@ -1,17 +1,17 @@
 package dev.reseat.history;
 
-import dev.reseat.reload.Journal;
-import dev.reseat.reload.Journal.Summary;
 import dev.reseat.reload.ReloadPlan.Origin;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.RunId;
-import dev.reseat.reload.ScopeWords;
-import dev.reseat.reload.Touched;
+import dev.reseat.reload.ScopeText;
 import dev.reseat.reload.Verdict;
-import dev.reseat.vault.Namespace;
-import dev.reseat.vault.NodeAddress;
-import dev.reseat.vault.PluginBuild;
-import dev.reseat.vault.Tunnel;
+import dev.reseat.reload.journal.Journal;
+import dev.reseat.reload.journal.Journal.Summary;
+import dev.reseat.reload.journal.TouchedItem;
+import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.address.Tunnel;
+import dev.reseat.vault.plugins.PluginBuild;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -167,7 +167,7 @@ final class JournalFile implements AutoCloseable {
     }
 
     /// Indexes the items that a run touches, to find its history.
-    void putTouched(long run, Collection<Touched> keys) throws SQLException {
+    void putTouched(long run, Collection<TouchedItem> keys) throws SQLException {
         update(
                 "INSERT OR IGNORE INTO touched(kind, address, namespace, name, run)"
                         + " VALUES (?, ?, ?, ?, ?)",
@@ -219,7 +219,7 @@ final class JournalFile implements AutoCloseable {
         return query(RECENT, JournalFile::summary, Math.max(0, limit));
     }
 
-    List<Summary> touching(Touched key, int limit) throws SQLException {
+    List<Summary> touching(TouchedItem key, int limit) throws SQLException {
         return query(
                 TOUCHING,
                 JournalFile::summary,
@@ -232,11 +232,11 @@ final class JournalFile implements AutoCloseable {
     }
 
     String revision() throws SQLException {
-        return query(Outlines.REVISION, row -> row.getString(1)).getFirst();
+        return query(FailureQueries.REVISION, row -> row.getString(1)).getFirst();
     }
 
     List<Journal.Outline> sinceFirstFailure(Instant from) throws SQLException {
-        return query(Outlines.SINCE_FIRST_FAILURE, Outlines::of, from.toString());
+        return query(FailureQueries.SINCE_FIRST_FAILURE, FailureQueries::of, from.toString());
     }
 
     @FunctionalInterface
@@ -297,12 +297,12 @@ final class JournalFile implements AutoCloseable {
         if (scope == null) {
             return "";
         } else if (scope.equalsIgnoreCase(ReloadScope.GLOBAL.name())) {
-            return ScopeWords.GLOBAL;
+            return ScopeText.GLOBAL;
         }
         String node = row.getString(18);
         return row.getInt(17) > 1
-                ? ScopeWords.NODE_BY_NODE
-                : ScopeWords.THIS_NODE + (node == null ? "" : " (" + node + ")");
+                ? ScopeText.NODE_BY_NODE
+                : ScopeText.THIS_NODE + (node == null ? "" : " (" + node + ")");
     }
 
     private static Tunnel.@Nullable Kubernetes kubernetes(ResultSet row) throws SQLException {
@@ -333,7 +333,7 @@ final class JournalFile implements AutoCloseable {
 
     private static Verdict.Detail detail(ResultSet row) throws SQLException {
         String stored = row.getString(9);
-        Verdict.Detail old = OldWords.detail(row.getString(7), row.getString(8));
+        Verdict.Detail old = OldSentences.detail(row.getString(7), row.getString(8));
         return Arrays.stream(Verdict.Detail.values())
                 .filter(d -> d.name().equals(stored))
                 .findFirst()

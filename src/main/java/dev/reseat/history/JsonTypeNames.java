@@ -1,12 +1,12 @@
 package dev.reseat.history;
 
-import dev.reseat.reload.Expectation;
+import dev.reseat.reload.ExpectedBuild;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.Step;
-import dev.reseat.vault.Answer;
-import dev.reseat.vault.Probe;
-import dev.reseat.vault.TestResult;
+import dev.reseat.vault.answer.Answer;
+import dev.reseat.vault.answer.Probe;
+import dev.reseat.vault.answer.TestResult;
 import java.util.List;
 import tools.jackson.databind.jsontype.NamedType;
 
@@ -60,10 +60,10 @@ final class JsonTypeNames {
                     new NamedType(TestResult.Works.class, "works"),
                     new NamedType(TestResult.Fails.class, "fails"),
                     new NamedType(TestResult.Unclear.class, UNCLEAR),
-                    new NamedType(Expectation.Changes.class, "changes"),
-                    new NamedType(Expectation.SameBinary.class, "same-binary"),
-                    new NamedType(Expectation.Builtin.class, "builtin"),
-                    new NamedType(Expectation.Unknown.class, "unknown"),
+                    new NamedType(ExpectedBuild.Changes.class, "changes"),
+                    new NamedType(ExpectedBuild.SameBinary.class, "same-binary"),
+                    new NamedType(ExpectedBuild.Builtin.class, "builtin"),
+                    new NamedType(ExpectedBuild.Unknown.class, "unknown"),
                     new NamedType(ReloadTarget.OfPlugin.class, "plugin"),
                     new NamedType(ReloadTarget.OfMounts.class, "mounts"),
                     new NamedType(ReloadTarget.ActiveNode.class, "active-node"),

@@ -4,33 +4,33 @@ import static dev.reseat.history.MarkdownText.address;
 import static dev.reseat.history.MarkdownText.words;
 import static dev.reseat.history.RunReports.why;
 
-import dev.reseat.reload.Cell;
-import dev.reseat.reload.CellState;
 import dev.reseat.reload.Check;
 import dev.reseat.reload.ConnectionResult;
-import dev.reseat.reload.ConnectionResults;
-import dev.reseat.reload.Damage;
-import dev.reseat.reload.EventWords;
-import dev.reseat.reload.Journal;
-import dev.reseat.reload.Leftovers;
 import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.PlannedNode;
-import dev.reseat.reload.Plurals;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
-import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.RunName;
-import dev.reseat.reload.ScopeWords;
+import dev.reseat.reload.ScopeText;
 import dev.reseat.reload.Step;
-import dev.reseat.reload.StepState;
 import dev.reseat.reload.Verdict;
-import dev.reseat.reload.Verdicts;
-import dev.reseat.vault.Answer;
-import dev.reseat.vault.NodeAddress;
-import dev.reseat.vault.PluginBuild;
+import dev.reseat.reload.journal.Journal;
+import dev.reseat.reload.state.Cell;
+import dev.reseat.reload.state.CellState;
+import dev.reseat.reload.state.ConnectionResults;
+import dev.reseat.reload.state.Damage;
+import dev.reseat.reload.state.EventText;
+import dev.reseat.reload.state.PendingVersions;
+import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.reload.state.StepState;
+import dev.reseat.reload.verdict.Verdicts;
+import dev.reseat.text.Plurals;
 import dev.reseat.vault.PluginErrorGuide;
-import dev.reseat.vault.Tunnel;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.address.Tunnel;
+import dev.reseat.vault.answer.Answer;
+import dev.reseat.vault.plugins.PluginBuild;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -111,7 +111,7 @@ final class MarkdownReport {
                                 "Checked again at "
                                         + time.format(c.at())
                                         + ": "
-                                        + words(EventWords.checkedAgain(c, plan))
+                                        + words(EventText.checkedAgain(c, plan))
                                         + "."));
         if (reloads) {
             plugins().forEach(out::item);
@@ -133,7 +133,7 @@ final class MarkdownReport {
         out.item("Server: " + words(origin.traits().label()));
         out.item("Namespace: " + words(origin.namespace().label()));
         if (reloads) {
-            out.item("Scope: " + words(ScopeWords.of(plan)));
+            out.item("Scope: " + words(ScopeText.of(plan)));
         }
         out.item("Run: " + words(plan.id().value()));
     }
@@ -190,7 +190,7 @@ final class MarkdownReport {
         out.heading(2, "Nodes");
         for (ReloadEvent e : events) {
             if (e instanceof ReloadEvent.Tried) {
-                out.item(words(EventWords.of(e, run)));
+                out.item(words(EventText.of(e, run)));
             }
         }
         out.heading(2, "Requests");
@@ -230,7 +230,7 @@ final class MarkdownReport {
     private void unseen() {
         Map<String, Integer> reasons = new LinkedHashMap<>();
         run.placedCells()
-                .filter(p -> !(p.cell().state() instanceof CellState.Proved))
+                .filter(p -> !(p.cell().state() instanceof CellState.Verified))
                 .forEach(p -> reasons.merge(p.node().name() + ", " + open(p), 1, Integer::sum));
         out.heading(2, "Not verified");
         String unlisted = plan.origin().unlisted();
@@ -338,12 +338,12 @@ final class MarkdownReport {
                                     + ", "
                                     + time.format(e.at())
                                     + ": "
-                                    + words(EventWords.of(e, run))));
+                                    + words(EventText.of(e, run))));
         }
     }
 
     private void leftovers() {
-        Leftovers left = Leftovers.of(run);
+        PendingVersions left = PendingVersions.of(run);
         if (!left.none()) {
             out.heading(2, "Left set");
             out.paragraph(words(left.sentences()));

@@ -1,14 +1,14 @@
 package dev.reseat.history;
 
-import dev.reseat.reload.Cell;
-import dev.reseat.reload.CellState;
-import dev.reseat.reload.Journal;
 import dev.reseat.reload.ReloadEvent;
-import dev.reseat.reload.ReloadRun;
-import dev.reseat.reload.ReportFormat;
 import dev.reseat.reload.Verdict;
-import dev.reseat.reload.Verdicts;
-import dev.reseat.vault.PluginBuild;
+import dev.reseat.reload.journal.Journal;
+import dev.reseat.reload.journal.ReportFormat;
+import dev.reseat.reload.state.Cell;
+import dev.reseat.reload.state.CellState;
+import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.reload.verdict.Verdicts;
+import dev.reseat.vault.plugins.PluginBuild;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
@@ -44,11 +44,11 @@ public final class RunReports {
             String format,
             ObjectNode plan,
             List<ReloadEvent> events,
-            List<Line> cells,
+            List<CellEntry> cells,
             boolean closed,
             Verdict verdict) {}
 
-    private record Line(
+    private record CellEntry(
             String mount,
             String node,
             String state,
@@ -62,9 +62,9 @@ public final class RunReports {
         ReloadRun run = stored.run();
         ObjectNode plan = StoredJson.tree(stored.plan());
         List<ReloadEvent> events = stored.events();
-        if (OldWords.endedWithoutCodes(events)) {
-            plan.path("nodes").forEach(OldWords::asStored);
-            events = events.stream().map(OldWords::asStored).toList();
+        if (OldSentences.endedWithoutCodes(events)) {
+            plan.path("nodes").forEach(OldSentences::asStored);
+            events = events.stream().map(OldSentences::asStored).toList();
         }
         // A run without an end gets the verdict that its events support now.
         Verdict verdict =
@@ -86,9 +86,9 @@ public final class RunReports {
                 + "\n";
     }
 
-    private static Line line(ReloadRun.Placed placed) {
+    private static CellEntry line(ReloadRun.Placed placed) {
         Cell cell = placed.cell();
-        return new Line(
+        return new CellEntry(
                 placed.mount().path().value(),
                 placed.node().name(),
                 cell.state().word(),
@@ -101,6 +101,6 @@ public final class RunReports {
 
     /// Returns the evidence for a state or the obstacle. Empty if its word says it all.
     static String why(CellState state) {
-        return (state instanceof CellState.Proved ? "now runs " : "") + state.detail();
+        return (state instanceof CellState.Verified ? "now runs " : "") + state.detail();
     }
 }

@@ -3,13 +3,13 @@ package dev.reseat.history;
 import dev.reseat.history.JournalFile.EventRow;
 import dev.reseat.history.JournalFile.PlanRow;
 import dev.reseat.history.RunLocks.Lease;
-import dev.reseat.reload.Journal;
-import dev.reseat.reload.JournalException;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.RunId;
 import dev.reseat.reload.RunName;
-import dev.reseat.reload.Touched;
+import dev.reseat.reload.journal.Journal;
+import dev.reseat.reload.journal.JournalException;
+import dev.reseat.reload.journal.TouchedItem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -106,7 +106,7 @@ public final class SqliteJournal implements Journal {
                             file.write(f -> {
                                 long run = f.insertRun(plan.id(), at, json);
                                 f.putSummary(run, plan.origin(), RunName.of(plan), "", "");
-                                f.putTouched(run, Touched.by(plan));
+                                f.putTouched(run, TouchedItem.by(plan));
                                 return run;
                             }));
             return new SqliteRunLog(
@@ -164,7 +164,7 @@ public final class SqliteJournal implements Journal {
     }
 
     @Override
-    public List<Summary> touching(Touched what, int limit) throws JournalException {
+    public List<Summary> touching(TouchedItem what, int limit) throws JournalException {
         return call(file -> file.touching(what, limit));
     }
 
@@ -199,7 +199,7 @@ public final class SqliteJournal implements Journal {
                     events.add(StoredJson.event(event.body()));
                 }
             } while (piece.size() == PIECE);
-            return new Stored(plan, OldWords.withRemarks(plan, events));
+            return new Stored(plan, OldSentences.withRemarks(plan, events));
         } catch (JacksonException e) {
             String end = row.closed() ? "" : ", which has no verdict";
             throw trouble.unreadable(which + " of " + row.name() + end, e);

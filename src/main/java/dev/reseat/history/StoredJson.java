@@ -7,7 +7,7 @@ import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.annotation.PropertyAccessor;
 import dev.reseat.reload.Check;
-import dev.reseat.reload.Expectation;
+import dev.reseat.reload.ExpectedBuild;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadTarget;
@@ -16,14 +16,14 @@ import dev.reseat.reload.RunId;
 import dev.reseat.reload.Step;
 import dev.reseat.reload.Stop;
 import dev.reseat.reload.Verdict;
-import dev.reseat.vault.Answer;
-import dev.reseat.vault.MountPath;
-import dev.reseat.vault.Namespace;
-import dev.reseat.vault.NodeAddress;
-import dev.reseat.vault.Probe;
-import dev.reseat.vault.ServerTraits;
 import dev.reseat.vault.TestRead;
-import dev.reseat.vault.TestResult;
+import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.answer.Answer;
+import dev.reseat.vault.answer.Probe;
+import dev.reseat.vault.answer.TestResult;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.traits.ServerTraits;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -51,7 +51,7 @@ final class StoredJson {
                     Answer.class,
                     Probe.class,
                     TestResult.class,
-                    Expectation.class,
+                    ExpectedBuild.class,
                     ReloadTarget.class,
                     Step.class);
 
@@ -264,7 +264,7 @@ final class StoredJson {
                 && !entry.has("runtime")) {
             entry.put("runtime", "");
         }
-        plan.path("nodes").forEach(OldWords::completeNode);
+        plan.path("nodes").forEach(OldSentences::completeNode);
         plan.path("checks").forEach(check -> otherIfUnknown(check, "code", Check.Code.values()));
         eachUsual(
                 plan,
@@ -348,7 +348,7 @@ final class StoredJson {
             }
             case JsonTypeNames.CHECKED_AGAIN -> event.putIfAbsent("impaired", event.arrayNode());
             case JsonTypeNames.NOT_READ -> {
-                String found = OldWords.trouble(event.path("why").asString("")).name();
+                String found = OldSentences.trouble(event.path("why").asString("")).name();
                 event.putIfAbsent("code", event.stringNode(found));
                 otherIfUnknown(event, "code", ReloadEvent.Trouble.values());
             }
@@ -372,7 +372,7 @@ final class StoredJson {
 
     private static void completeVerdict(ObjectNode verdict) {
         Verdict.Detail found =
-                OldWords.detail(
+                OldSentences.detail(
                         verdict.path("word").asString(""), verdict.path("sentence").asString(""));
         verdict.putIfAbsent("detail", verdict.stringNode(found.name()));
         verdict.putIfAbsent("remarks", verdict.arrayNode());

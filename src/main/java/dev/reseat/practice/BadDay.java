@@ -1,5 +1,12 @@
 package dev.reseat.practice;
 
+import dev.reseat.practice.state.ClusterState;
+import dev.reseat.practice.state.Fault;
+import dev.reseat.practice.state.Leadership;
+import dev.reseat.practice.state.Node;
+import dev.reseat.practice.state.Option;
+import dev.reseat.practice.state.PluginFile;
+import dev.reseat.practice.state.Trait;
 import java.util.Map;
 
 public enum BadDay implements Option {
@@ -81,24 +88,24 @@ public enum BadDay implements Option {
     }
 
     /// Causes the problem. Call it before the cluster serves requests.
-    void befall(ClusterState cluster) {
+    void applyTo(ClusterState cluster) {
         switch (this) {
             case ALL_WELL -> {}
-            case ONE_NODE_SLOW -> Fault.SLOW.befall(cluster.nodes().get(2));
-            case ONE_NODE_FAILING -> Fault.LACKS_NEW_FILES.befall(cluster.nodes().get(3));
+            case ONE_NODE_SLOW -> Fault.SLOW.applyTo(cluster.nodes().get(2));
+            case ONE_NODE_FAILING -> Fault.LACKS_NEW_FILES.applyTo(cluster.nodes().get(3));
             case ONE_NODE_UNABLE ->
                     spoilNewest(
                             cluster.nodes().get(3),
                             new PluginFile.Trouble.ReadingFails("unknown storage format"));
             case NEW_VERSION_HANGS ->
                     cluster.nodes().forEach(n -> spoilNewest(n, new PluginFile.Trouble.Hangs()));
-            case STANDBY_SEALED -> Fault.SEALED.befall(cluster.nodes().getLast());
-            case ANSWER_LOST -> Fault.LOSES_ANSWERS.befall(cluster.active());
+            case STANDBY_SEALED -> Fault.SEALED.applyTo(cluster.nodes().getLast());
+            case ANSWER_LOST -> Fault.LOSES_ANSWERS.applyTo(cluster.active());
             case TOKEN_DENIED -> cluster.admit(cluster.token().limited());
             case ACTIVE_STEPS_DOWN -> cluster.leadership().arm(Leadership.Moment.BEFORE_RELOAD);
             case TAKEOVER_WITHOUT_BINARY -> {
-                cluster.nodes().stream().skip(1).forEach(Fault.LACKS_NEW_FILES::befall);
-                Fault.STEPS_DOWN.befall(cluster.active());
+                cluster.nodes().stream().skip(1).forEach(Fault.LACKS_NEW_FILES::applyTo);
+                Fault.STEPS_DOWN.applyTo(cluster.active());
             }
             case VERSION_PINNED -> {
                 if (cluster.behaviour().has(Trait.PINS)) {

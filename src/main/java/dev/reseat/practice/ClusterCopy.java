@@ -1,5 +1,6 @@
 package dev.reseat.practice;
 
+import dev.reseat.practice.state.Mount;
 import java.util.List;
 
 /// Names, versions and mounts of a real cluster, to practise on. Holds no secrets.

@@ -1,5 +1,13 @@
 package dev.reseat.practice;
 
+import dev.reseat.practice.state.Backend;
+import dev.reseat.practice.state.CatalogRow;
+import dev.reseat.practice.state.Fault;
+import dev.reseat.practice.state.Inventory;
+import dev.reseat.practice.state.Mount;
+import dev.reseat.practice.state.PluginFile;
+import dev.reseat.practice.state.PluginId;
+import dev.reseat.practice.state.ServerBehaviour;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

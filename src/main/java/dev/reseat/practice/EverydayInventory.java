@@ -1,5 +1,14 @@
 package dev.reseat.practice;
 
+import dev.reseat.practice.state.Backend;
+import dev.reseat.practice.state.CatalogRow;
+import dev.reseat.practice.state.DatabaseEngine;
+import dev.reseat.practice.state.Inventory;
+import dev.reseat.practice.state.Mount;
+import dev.reseat.practice.state.PluginFile;
+import dev.reseat.practice.state.PluginId;
+import dev.reseat.practice.state.ServerBehaviour;
+import dev.reseat.practice.state.Trait;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;

@@ -1,6 +1,13 @@
 package dev.reseat.practice;
 
 import dev.reseat.practice.http.Loopback;
+import dev.reseat.practice.routes.RequestFilter;
+import dev.reseat.practice.state.ClusterState;
+import dev.reseat.practice.state.Fault;
+import dev.reseat.practice.state.Inventory;
+import dev.reseat.practice.state.Node;
+import dev.reseat.practice.state.PluginFile;
+import dev.reseat.practice.state.Token;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +26,7 @@ public final class PracticeCluster implements AutoCloseable {
     private final List<Loopback> servers = new ArrayList<>();
     private final ExecutorService background = Executors.newVirtualThreadPerTaskExecutor();
 
-    private PracticeCluster(Flavour flavour, Inventory inventory) {
+    private PracticeCluster(SimulatedServer flavour, Inventory inventory) {
         var root = Token.root("practice-root-" + UUID.randomUUID());
         state = new ClusterState(flavour.behaviour(), inventory, root, background);
         for (var name : inventory.nodes()) {
@@ -32,7 +39,7 @@ public final class PracticeCluster implements AutoCloseable {
     /// Starts a cluster.
     ///
     /// @throws java.io.UncheckedIOException if the system has no free ports
-    public static PracticeCluster start(Flavour flavour, BadDay badDay) {
+    public static PracticeCluster start(SimulatedServer flavour, BadDay badDay) {
         return start(flavour, badDay, EverydayInventory.of(flavour.behaviour()));
     }
 
@@ -42,7 +49,10 @@ public final class PracticeCluster implements AutoCloseable {
     /// @param planned sha256 of programs that count as new although a mount runs them
     /// @throws java.io.UncheckedIOException if the system has no free ports
     public static PracticeCluster start(
-            Flavour flavour, ClusterCopy copy, Map<String, Fault> faults, Set<String> planned) {
+            SimulatedServer flavour,
+            ClusterCopy copy,
+            Map<String, Fault> faults,
+            Set<String> planned) {
         var cluster =
                 new PracticeCluster(flavour, CopiedInventory.of(copy, flavour.behaviour(), faults));
         CopiedInventory.pins(copy).forEach(cluster.state.pins()::set);
@@ -51,7 +61,7 @@ public final class PracticeCluster implements AutoCloseable {
                 .forEach(node -> {
                     var fault = faults.get(node.name());
                     if (fault != null) {
-                        fault.befall(node);
+                        fault.applyTo(node);
                     }
                     if (fault == Fault.LACKS_NEW_FILES) {
                         node.loseFiles(planned::contains);
@@ -85,9 +95,9 @@ public final class PracticeCluster implements AutoCloseable {
                                                         PluginFile.working(row.sha256()))));
     }
 
-    static PracticeCluster start(Flavour flavour, BadDay badDay, Inventory inventory) {
+    static PracticeCluster start(SimulatedServer flavour, BadDay badDay, Inventory inventory) {
         var cluster = new PracticeCluster(flavour, inventory);
-        badDay.befall(cluster.state);
+        badDay.applyTo(cluster.state);
         cluster.serve();
         return cluster;
     }

@@ -1,10 +1,10 @@
 package dev.reseat.profile;
 
+import dev.reseat.text.TextFile;
 import dev.reseat.tunnel.ChildProcesses;
-import dev.reseat.vault.NodeAddress;
-import dev.reseat.vault.TextFile;
-import dev.reseat.vault.Token;
-import dev.reseat.vault.TokenHelper;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.address.Token;
+import dev.reseat.vault.address.TokenHelper;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;

@@ -1,9 +1,9 @@
 package dev.reseat.profile;
 
-import dev.reseat.vault.MountPath;
-import dev.reseat.vault.Namespace;
-import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.TestRead;
+import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.plugins.MountPath;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
@@ -18,15 +18,14 @@ import java.util.stream.Stream;
 /// met at that address.
 ///
 /// @param address the first that the user entered
-public record ClusterMemory(Remembered store, ClusterIdentity cluster, NodeAddress address) {
+public record ClusterMemory(TextStore store, ClusterIdentity cluster, NodeAddress address) {
     private static final String ACCEPTED = "accepted nodes";
     private static final String LOCAL = "local";
     private static final String ELSEWHERE = "elsewhere";
     private static final String TEST_READ = "test read";
 
     /// Returns the memory of a cluster that has just answered at an address.
-    public static ClusterMemory met(
-            Remembered store, ClusterIdentity cluster, NodeAddress address) {
+    public static ClusterMemory met(TextStore store, ClusterIdentity cluster, NodeAddress address) {
         if (cluster.known() && store.read(first(address)).isEmpty()) {
             store.keep(first(address), cluster.key());
         }

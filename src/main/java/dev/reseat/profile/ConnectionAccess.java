@@ -1,13 +1,13 @@
 package dev.reseat.profile;
 
-import dev.reseat.vault.ClientCertificate;
-import dev.reseat.vault.ExtraHeaders;
-import dev.reseat.vault.Namespace;
-import dev.reseat.vault.NodeAddress;
-import dev.reseat.vault.Route;
-import dev.reseat.vault.ServerAddress;
-import dev.reseat.vault.TlsSettings;
-import dev.reseat.vault.Token;
+import dev.reseat.vault.address.ClientCertificate;
+import dev.reseat.vault.address.ExtraHeaders;
+import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.address.Route;
+import dev.reseat.vault.address.ServerAddress;
+import dev.reseat.vault.address.TlsSettings;
+import dev.reseat.vault.address.Token;
 import dev.reseat.vault.signin.AuthMethod;
 import dev.reseat.vault.signin.EnvironmentDefaults;
 import dev.reseat.vault.signin.EnvironmentDefaults.Sourced;

@@ -1,7 +1,7 @@
 package dev.reseat.profile;
 
-import dev.reseat.vault.NodeAddress;
-import dev.reseat.vault.ServerAddress;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.address.ServerAddress;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

@@ -1,8 +1,8 @@
 package dev.reseat.profile;
 
-import dev.reseat.vault.ExtraHeaders;
-import dev.reseat.vault.NodeAddress;
-import dev.reseat.vault.ServerAddress;
+import dev.reseat.vault.address.ExtraHeaders;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.address.ServerAddress;
 import dev.reseat.vault.signin.ProxyAddress;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;

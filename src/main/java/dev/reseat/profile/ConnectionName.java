@@ -1,8 +1,8 @@
 package dev.reseat.profile;
 
-import dev.reseat.vault.ContextName;
-import dev.reseat.vault.NodeAddress;
-import dev.reseat.vault.Tunnel;
+import dev.reseat.vault.address.ContextName;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.address.Tunnel;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,7 +1,7 @@
 package dev.reseat.profile;
 
-import dev.reseat.vault.ServerAddress;
-import dev.reseat.vault.TextFile;
+import dev.reseat.text.TextFile;
+import dev.reseat.vault.address.ServerAddress;
 import dev.reseat.vault.signin.ProxyAddress;
 import java.io.File;
 import java.io.IOException;

@@ -1,11 +1,11 @@
 package dev.reseat.profile;
 
 import dev.reseat.client.tls.Trust;
-import dev.reseat.vault.ExtraHeaders;
-import dev.reseat.vault.ServerAddress;
-import dev.reseat.vault.TextFile;
-import dev.reseat.vault.Token;
-import dev.reseat.vault.TokenHelper;
+import dev.reseat.text.TextFile;
+import dev.reseat.vault.address.ExtraHeaders;
+import dev.reseat.vault.address.ServerAddress;
+import dev.reseat.vault.address.Token;
+import dev.reseat.vault.address.TokenHelper;
 import dev.reseat.vault.signin.EnvironmentDefaults;
 import dev.reseat.vault.signin.EnvironmentDefaults.Sourced;
 import java.io.IOException;

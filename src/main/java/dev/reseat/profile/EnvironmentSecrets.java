@@ -1,8 +1,8 @@
 package dev.reseat.profile;
 
-import dev.reseat.vault.ExtraHeaders;
-import dev.reseat.vault.NodeAddress;
-import dev.reseat.vault.Token;
+import dev.reseat.vault.address.ExtraHeaders;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.address.Token;
 import dev.reseat.vault.signin.EnvironmentDefaults;
 import dev.reseat.vault.signin.EnvironmentDefaults.Sourced;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dev.reseat.profile;
 
 import dev.reseat.profile.json.JsonReader;
-import dev.reseat.vault.ExtraHeaders;
+import dev.reseat.vault.address.ExtraHeaders;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;

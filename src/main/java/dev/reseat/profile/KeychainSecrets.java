@@ -1,8 +1,8 @@
 package dev.reseat.profile;
 
-import dev.reseat.vault.ExtraHeaders;
-import dev.reseat.vault.Namespace;
-import dev.reseat.vault.ServerAddress;
+import dev.reseat.vault.address.ExtraHeaders;
+import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.address.ServerAddress;
 import dev.reseat.vault.signin.Login;
 import java.io.IOException;
 import java.util.HashMap;

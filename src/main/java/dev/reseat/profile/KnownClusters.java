@@ -1,18 +1,18 @@
 package dev.reseat.profile;
 
-import dev.reseat.vault.NodeAddress;
+import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.signin.Environment;
 import java.util.List;
 import java.util.stream.Stream;
 
 /// The clusters that the saved connections know, and how the user has protected them.
-public record KnownClusters(List<SavedConnection> saved, Remembered remembered) {
+public record KnownClusters(List<SavedConnection> saved, TextStore remembered) {
     public KnownClusters {
         saved = List.copyOf(saved);
     }
 
     /// Returns the environment in which a connection opens. A local one is production if its cluster was last found elsewhere.
-    public static Environment opensAs(SavedConnection connection, Remembered remembered) {
+    public static Environment opensAs(SavedConnection connection, TextStore remembered) {
         NodeAddress address = new NodeAddress(connection.address());
         return connection.environment() == Environment.LOCAL
                         && new ClusterMemory(remembered, connection.cluster(), address).elsewhere()

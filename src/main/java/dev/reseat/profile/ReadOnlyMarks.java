@@ -1,6 +1,6 @@
 package dev.reseat.profile;
 
-import dev.reseat.vault.ServerAddress;
+import dev.reseat.vault.address.ServerAddress;
 import dev.reseat.vault.signin.ConnectionStep;
 import dev.reseat.vault.signin.Login;
 import dev.reseat.vault.signin.SignIn;

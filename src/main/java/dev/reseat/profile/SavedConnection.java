@@ -1,8 +1,8 @@
 package dev.reseat.profile;
 
-import dev.reseat.vault.NodeAddress;
-import dev.reseat.vault.ServerAddress;
-import dev.reseat.vault.TextFile;
+import dev.reseat.text.TextFile;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.address.ServerAddress;
 import dev.reseat.vault.signin.AuthMethod;
 import dev.reseat.vault.signin.Environment;
 import java.util.HashMap;

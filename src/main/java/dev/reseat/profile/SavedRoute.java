@@ -1,6 +1,6 @@
 package dev.reseat.profile;
 
-import dev.reseat.vault.Tunnel;
+import dev.reseat.vault.address.Tunnel;
 import java.util.Locale;
 import java.util.Optional;
 

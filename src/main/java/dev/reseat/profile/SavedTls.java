@@ -1,6 +1,6 @@
 package dev.reseat.profile;
 
-import dev.reseat.vault.TextFile;
+import dev.reseat.text.TextFile;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 

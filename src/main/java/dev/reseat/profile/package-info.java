@@ -1,2 +1,2 @@
-/// The folders, defaults, environment, saved connections and secrets of the person who uses Reseat. Knows no window.
+/// Holds the user's folders, defaults, environment, saved connections and secrets.
 package dev.reseat.profile;

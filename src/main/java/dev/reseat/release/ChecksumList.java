@@ -1,6 +1,6 @@
 package dev.reseat.release;
 
-import dev.reseat.vault.TextFile;
+import dev.reseat.text.TextFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.DirectoryIteratorException;
@@ -64,20 +64,20 @@ final class ChecksumList {
                     "(?im)[0-9a-f]{56}|^[0-9a-f]{32,40}(?: [ *]|\\s*$)|^\\W*(?:md5|sha-?\\d+)\\b.{0,300}[0-9a-f]{32}");
 
     private final String name;
-    private final List<Line> lines;
+    private final List<Entry> lines;
     private final Set<String> sums = new HashSet<>();
     private final Map<String, Set<String>> sumsByFile = new HashMap<>();
 
-    record Line(String file, String sum) {
+    record Entry(String file, String sum) {
         boolean sha256() {
             return sum.length() == SHA256_LENGTH;
         }
     }
 
-    private ChecksumList(String name, List<Line> lines) {
+    private ChecksumList(String name, List<Entry> lines) {
         this.name = name;
         this.lines = lines;
-        for (Line line : lines) {
+        for (Entry line : lines) {
             sums.add(line.sum());
             sumsByFile
                     .computeIfAbsent(FileNames.published(line.file()), _ -> new HashSet<>())
@@ -90,12 +90,12 @@ final class ChecksumList {
         return name;
     }
 
-    List<Line> lines() {
+    List<Entry> lines() {
         return lines;
     }
 
     boolean hasSha512() {
-        return !lines.stream().allMatch(Line::sha256);
+        return !lines.stream().allMatch(Entry::sha256);
     }
 
     /// Reads a file. Empty if it has no SHA-256 or SHA-512 sum, or can't be read.
@@ -105,7 +105,7 @@ final class ChecksumList {
             return Optional.empty();
         }
         try {
-            List<Line> lines =
+            List<Entry> lines =
                     TextFile.decode(TextFile.bytes(file, LARGEST))
                             .lines()
                             .flatMap(line -> line(line.strip(), name).stream())
@@ -117,7 +117,7 @@ final class ChecksumList {
     }
 
     /// A sum without a name is that of the file after which the list is named: `a.zip.sha256`.
-    private static Optional<Line> line(String text, String list) {
+    private static Optional<Entry> line(String text, String list) {
         for (Pattern form : FORMS) {
             Matcher found = form.matcher(text);
             if (found.matches()) {
@@ -126,7 +126,7 @@ final class ChecksumList {
                     file = list.replaceFirst("(?i)[._-](?:" + SHA + "|checksum).*", "");
                 }
                 String sum = found.group("sum").toLowerCase(Locale.ROOT);
-                return Optional.of(new Line(FileNames.shown(file), sum));
+                return Optional.of(new Entry(FileNames.shown(file), sum));
             }
         }
         return Optional.empty();

@@ -1,9 +1,9 @@
 package dev.reseat.release;
 
-import dev.reseat.vault.Catalog;
-import dev.reseat.vault.EntrySource;
-import dev.reseat.vault.Plugin;
-import dev.reseat.vault.PluginBlock;
+import dev.reseat.vault.plugins.Catalog;
+import dev.reseat.vault.plugins.EntrySource;
+import dev.reseat.vault.plugins.Plugin;
+import dev.reseat.vault.plugins.PluginBlock;
 import java.util.Optional;
 
 /// A new version of a plugin that the server's configuration declares. The user adds its block there, and Reseat waits. Pure.

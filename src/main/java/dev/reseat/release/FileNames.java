@@ -1,6 +1,6 @@
 package dev.reseat.release;
 
-import dev.reseat.vault.HiddenCharacters;
+import dev.reseat.text.HiddenCharacters;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;

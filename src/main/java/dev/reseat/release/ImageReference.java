@@ -1,7 +1,7 @@
 package dev.reseat.release;
 
-import dev.reseat.vault.PluginBuild;
-import dev.reseat.vault.ServerTraits;
+import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.traits.ServerTraits;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;

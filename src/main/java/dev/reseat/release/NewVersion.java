@@ -1,14 +1,14 @@
 package dev.reseat.release;
 
-import dev.reseat.reload.plan.Inheritance;
+import dev.reseat.reload.plan.InheritedSettings;
 import dev.reseat.reload.plan.LatestMounts;
-import dev.reseat.vault.Assessment;
-import dev.reseat.vault.Catalog;
 import dev.reseat.vault.Cluster;
-import dev.reseat.vault.EntrySource;
-import dev.reseat.vault.Plugin;
-import dev.reseat.vault.PluginType;
-import dev.reseat.vault.ServerTraits;
+import dev.reseat.vault.plugins.Catalog;
+import dev.reseat.vault.plugins.EntrySource;
+import dev.reseat.vault.plugins.Plugin;
+import dev.reseat.vault.plugins.PluginType;
+import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.traits.ServerTraits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -37,14 +37,15 @@ public record NewVersion(PluginType type, String name, Assessment cluster) {
     }
 
     /// Reads the settings that the new version takes over. Empty if the plugin has no external version. Blocks.
-    public Optional<Inheritance> inherit(Cluster server) {
-        return Inheritance.read(server, cluster, type, name);
+    public Optional<InheritedSettings> inherit(Cluster server) {
+        return InheritedSettings.read(server, cluster, type, name);
     }
 
     /// Fills in a form for a program, with the arguments of the version in use.
     ///
     /// @param version empty for the one that the program tells
-    public VersionForm form(Program program, String version, Optional<Inheritance> inherited) {
+    public VersionForm form(
+            Program program, String version, Optional<InheritedSettings> inherited) {
         String number = version.isBlank() ? program.version() : version;
         String arguments = inherited.map(VersionForm::argumentsOf).orElse("");
         return new VersionForm(
@@ -207,8 +208,8 @@ public record NewVersion(PluginType type, String name, Assessment cluster) {
     }
 
     /// Returns what speaks for and against a program, also in comparison with the old version.
-    public List<Finding> findings(Program program) {
-        List<Finding> all = new ArrayList<>(program.findings());
+    public List<ProgramCheck> findings(Program program) {
+        List<ProgramCheck> all = new ArrayList<>(program.findings());
         String processor = program.platform().processor();
         List<String> names = new ArrayList<>(List.of(program.name(), program.shippedAs()));
         old().ifPresent(old -> names.add(old.file()));
@@ -217,8 +218,8 @@ public record NewVersion(PluginType type, String name, Assessment cluster) {
                     FileNames.processor(file).filter(told -> !told.equals(processor));
             if (other.isPresent() && !processor.isEmpty()) {
                 all.add(
-                        new Finding(
-                                Finding.Code.OTHER_PROCESSOR,
+                        new ProgramCheck(
+                                ProgramCheck.Code.OTHER_PROCESSOR,
                                 "It’s built for %s, but the name %s says %s. Check your servers with uname -m."
                                         .formatted(processor, file, other.get())));
                 break;
@@ -229,7 +230,7 @@ public record NewVersion(PluginType type, String name, Assessment cluster) {
     }
 
     /// A program that tells a version gets a new entry, which doesn't help the mounts of the file that it has overwritten.
-    private Optional<Finding> overwritten(Program program) {
+    private Optional<ProgramCheck> overwritten(Program program) {
         return entry("")
                 .filter(row ->
                         !program.version().isEmpty() && !way().declared() && !program.packed())
@@ -237,8 +238,8 @@ public record NewVersion(PluginType type, String name, Assessment cluster) {
                 .flatMap(this::file)
                 .filter(program.name()::equals)
                 .map(file ->
-                        new Finding(
-                                Finding.Code.FILE_OF_UNVERSIONED,
+                        new ProgramCheck(
+                                ProgramCheck.Code.FILE_OF_UNVERSIONED,
                                 "The entry of %s without a version uses a file of this name. If you’ve overwritten that on the nodes, its mounts can’t start again until they move to a version."
                                         .formatted(name)));
     }
@@ -248,7 +249,7 @@ public record NewVersion(PluginType type, String name, Assessment cluster) {
         return catalog()
                 .flatMap(c ->
                         Stream.concat(
-                                        Inheritance.inUse(cluster, type, name).stream(),
+                                        InheritedSettings.inUse(cluster, type, name).stream(),
                                         c.versions(type, name).stream())
                                 .flatMap(row -> old(c, row).stream())
                                 .findFirst());

@@ -1,6 +1,6 @@
 package dev.reseat.release;
 
-import dev.reseat.release.Finding.Code;
+import dev.reseat.release.ProgramCheck.Code;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +18,7 @@ public final class Program {
 
     /// @param number its place in the file
     /// @param kind of the program; `TEXT` for a line of a list
-    record Source(ShippedFile file, int number, FileKind kind) {}
+    record Source(ShippedFile file, int number, FileFormat kind) {}
 
     /// @param dynamic true if it needs shared libraries
     /// @param builtVersion from Go's build information; may be empty
@@ -79,7 +79,7 @@ public final class Program {
 
     /// Says what it is: `Linux, arm64` or `script`. Empty if only its line in a list is known.
     public String description() {
-        return source.kind() == FileKind.SCRIPT ? "script" : platform.label();
+        return source.kind() == FileFormat.SCRIPT ? "script" : platform.label();
     }
 
     /// Returns the version by the names, or else by Go's build information, with `v`. Empty if nothing tells it.
@@ -96,35 +96,35 @@ public final class Program {
     }
 
     /// Returns what speaks for and against it.
-    List<Finding> findings() {
-        List<Finding> all = new ArrayList<>(List.of(sum()));
+    List<ProgramCheck> findings() {
+        List<ProgramCheck> all = new ArrayList<>(List.of(sum()));
         if (!platform.system().isEmpty() && !platform.system().equals(Platform.LINUX)) {
             all.add(
-                    new Finding(
+                    new ProgramCheck(
                             Code.OTHER_SYSTEM,
                             "It’s built for %s, so servers on Linux can’t start it."
                                     .formatted(platform.system())));
         }
         if (dynamic) {
             all.add(
-                    new Finding(
+                    new ProgramCheck(
                             Code.LINKED_DYNAMICALLY,
                             "It’s linked dynamically, so it starts only where its libraries are. Check it with ldd on a node."));
         }
         if (version().isEmpty()) {
             all.add(
-                    new Finding(
+                    new ProgramCheck(
                             Code.NO_VERSION,
                             "Neither its name nor its content tells the version."));
         } else if (namedVersion().isEmpty()) {
             all.add(
-                    new Finding(
+                    new ProgramCheck(
                             Code.VERSION_FROM_BUILD,
                             version() + " is from Go’s build information."));
         } else if (!builtVersion.isEmpty()
                 && !withoutMetadata(builtVersion).equals(withoutMetadata(version()))) {
             all.add(
-                    new Finding(
+                    new ProgramCheck(
                             Code.VERSIONS_DIFFER,
                             "Its name says %s, but Go’s build information says %s."
                                     .formatted(version(), builtVersion)));
@@ -136,17 +136,17 @@ public final class Program {
         return version.replaceFirst("\\+.*", "");
     }
 
-    private Finding sum() {
+    private ProgramCheck sum() {
         if (!present()) {
-            return new Finding(
+            return new ProgramCheck(
                     Code.PROGRAM_UNREAD,
                     "The sum is from %s. Reseat hasn’t seen the program.".formatted(shippedAs()));
         }
         return confirmedBy.isEmpty()
-                ? new Finding(
+                ? new ProgramCheck(
                         Code.SUM_UNCHECKED,
                         "Reseat found no checksum list for it, so the download isn’t checked.")
-                : new Finding(Code.SUM_CONFIRMED, confirmedBy);
+                : new ProgramCheck(Code.SUM_CONFIRMED, confirmedBy);
     }
 
     /// Writes the program as an executable file, whole or not at all. Blocks.

@@ -72,7 +72,7 @@ record ProgramCopy(Program program, Path target) {
 
     private boolean holdsProgram(Path file) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
-            return Copied.from(in, OutputStream.nullOutputStream())
+            return StreamDigest.from(in, OutputStream.nullOutputStream())
                     .sha256()
                     .equals(program.sha256());
         }

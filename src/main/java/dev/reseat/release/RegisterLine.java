@@ -1,8 +1,8 @@
 package dev.reseat.release;
 
 import dev.reseat.reload.ReloadTarget.CatalogEntry;
-import dev.reseat.vault.Product;
-import dev.reseat.vault.Rights;
+import dev.reseat.vault.snapshot.Capabilities;
+import dev.reseat.vault.traits.Product;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -27,7 +27,7 @@ final class RegisterLine {
         return line(
                 product.program(),
                 "write",
-                Rights.entry(entry.type(), entry.name()),
+                Capabilities.entry(entry.type(), entry.name()),
                 "oci=true",
                 "sha256=" + entry.build().sha256(),
                 "command=" + entry.command(),

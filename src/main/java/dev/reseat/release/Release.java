@@ -1,7 +1,7 @@
 package dev.reseat.release;
 
 import dev.reseat.release.ReleaseException.Code;
-import dev.reseat.reload.Plurals;
+import dev.reseat.text.Plurals;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,12 +15,12 @@ import java.util.regex.Pattern;
 /// The programs in the files that a user downloaded: programs, zip and tar.gz archives, and checksum lists.
 public final class Release {
     private final List<Program> programs;
-    private final List<Finding> unused;
+    private final List<ProgramCheck> unused;
 
-    private Release(List<Program> programs, List<Finding> unused) {
+    private Release(List<Program> programs, List<ProgramCheck> unused) {
         this.programs =
                 programs.stream()
-                        .sorted(Comparator.comparing(p -> p.source().kind() != FileKind.ELF))
+                        .sorted(Comparator.comparing(p -> p.source().kind() != FileFormat.ELF))
                         .toList();
         this.unused = List.copyOf(unused);
     }
@@ -47,12 +47,12 @@ public final class Release {
         List<Program> programs = new ArrayList<>();
         List<ChecksumList> skipped = new ArrayList<>(lists);
         for (ShippedFile file : shipped) {
-            Comparison comparison = new Comparison(file, lists);
+            ChecksumComparison comparison = new ChecksumComparison(file, lists);
             programs.addAll(comparison.programs());
             skipped.removeAll(comparison.used());
         }
         if (!shipped.isEmpty() && !skipped.isEmpty()) {
-            throw Comparison.notListed(skipped.getFirst(), shipped.getFirst());
+            throw ChecksumComparison.notListed(skipped.getFirst(), shipped.getFirst());
         }
         if (shipped.isEmpty() && listed.isEmpty()) {
             throw new ReleaseException(Code.NO_PROGRAM, noProgram(others, lists));
@@ -79,7 +79,7 @@ public final class Release {
     }
 
     private static List<Program> linuxLines(ShippedFile file, ChecksumList list) {
-        Program.Source source = new Program.Source(file, 0, FileKind.TEXT);
+        Program.Source source = new Program.Source(file, 0, FileFormat.TEXT);
         return list.lines().stream()
                 .filter(line -> line.sha256() && FileNames.mayBeLinuxProgram(line.file()))
                 .map(line ->
@@ -92,12 +92,13 @@ public final class Release {
     private static boolean meantAsList(ShippedFile file) {
         return !signs(file)
                 && (ChecksumList.named(file.path())
-                        || (file.kind() == FileKind.TEXT && ChecksumList.mayHoldSums(file.path())));
+                        || (file.kind() == FileFormat.TEXT
+                                && ChecksumList.mayHoldSums(file.path())));
     }
 
     /// Some signatures are plain Base64, so only their names tell.
     private static boolean signs(ShippedFile file) {
-        return file.kind() == FileKind.SIGNATURE
+        return file.kind() == FileFormat.SIGNATURE
                 || file.name()
                         .matches(
                                 "(?i).*\\.(?:sig|asc|pem|crt|cert|bundle|sigstore|p7s|att|intoto\\.jsonl)(?:\\.json)?");
@@ -113,8 +114,8 @@ public final class Release {
         if (meantAsList(file)) {
             return noSums(file);
         }
-        FileKind kind =
-                file.kind() == FileKind.TEXT && signs(file) ? FileKind.SIGNATURE : file.kind();
+        FileFormat kind =
+                file.kind() == FileFormat.TEXT && signs(file) ? FileFormat.SIGNATURE : file.kind();
         return "%s is %s, not a program. %s".formatted(file.name(), kind.noun(), kind.advice());
     }
 
@@ -123,9 +124,9 @@ public final class Release {
                 .formatted(list.name(), list.kind().noun());
     }
 
-    private static Finding unused(ShippedFile file) {
-        return new Finding(
-                Finding.Code.FILE_UNUSED,
+    private static ProgramCheck unused(ShippedFile file) {
+        return new ProgramCheck(
+                ProgramCheck.Code.FILE_UNUSED,
                 (signs(file)
                                 ? "%s isn’t used, because Reseat checks no signatures."
                                 : "%s isn’t used, because it’s %s.")
@@ -142,11 +143,11 @@ public final class Release {
     ///
     /// @throws ReleaseException if the user has to choose one of [#programs]
     public Program programOf(String plugin) throws ReleaseException {
-        List<Program> compiled = where(p -> p.source().kind() == FileKind.ELF);
+        List<Program> compiled = where(p -> p.source().kind() == FileFormat.ELF);
         List<Program> foreign =
                 where(p ->
-                        p.source().kind() == FileKind.MACOS
-                                || p.source().kind() == FileKind.WINDOWS);
+                        p.source().kind() == FileFormat.MACOS
+                                || p.source().kind() == FileFormat.WINDOWS);
         List<Program> likely =
                 compiled.isEmpty() && foreign.isEmpty() ? where(Program::present) : compiled;
         List<Program> named = likely.stream().filter(p -> namedAfter(p, plugin)).toList();
@@ -204,7 +205,7 @@ public final class Release {
     }
 
     /// Returns a finding for each given file that is neither a program, an archive nor a checksum list.
-    public List<Finding> unused() {
+    public List<ProgramCheck> unused() {
         return unused;
     }
 

@@ -1,7 +1,7 @@
 package dev.reseat.release;
 
 import dev.reseat.release.ReleaseException.Code;
-import dev.reseat.vault.TextFile;
+import dev.reseat.text.TextFile;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -25,7 +25,7 @@ import java.util.zip.ZipFile;
 
 /// A file of a release on this computer. Passes on the files inside it as streams, so nothing is unpacked to disk and no
 /// name in an archive becomes a path.
-record ShippedFile(Path path, FileKind kind) {
+record ShippedFile(Path path, FileFormat kind) {
     /// In bytes, both packed and unpacked. Vault itself has half of this.
     static final long LARGEST = 1_000_000_000;
 
@@ -65,7 +65,7 @@ record ShippedFile(Path path, FileKind kind) {
             throw unreadable(path, "it isn’t a regular file");
         }
         try (InputStream in = TextFile.open(path)) {
-            ShippedFile file = new ShippedFile(path, FileKind.of(in.readNBytes(FileKind.HEAD)));
+            ShippedFile file = new ShippedFile(path, FileFormat.of(in.readNBytes(FileFormat.HEAD)));
             if ((file.kind.opens() || file.kind.executable()) && Files.size(path) > LARGEST) {
                 throw file.tooLarge("is larger than 1 GB");
             }
@@ -93,8 +93,8 @@ record ShippedFile(Path path, FileKind kind) {
     List<String> sums(boolean withSha512) throws ReleaseException {
         try (InputStream in = TextFile.open(path);
                 InputStream again = TextFile.open(path)) {
-            String sha256 = Copied.from(in, OutputStream.nullOutputStream()).sha256();
-            return withSha512 ? List.of(sha256, Copied.sha512(again)) : List.of(sha256);
+            String sha256 = StreamDigest.from(in, OutputStream.nullOutputStream()).sha256();
+            return withSha512 ? List.of(sha256, StreamDigest.sha512(again)) : List.of(sha256);
         } catch (IOException e) {
             throw unreadable(path, String.valueOf(e.getMessage()));
         }
@@ -102,7 +102,7 @@ record ShippedFile(Path path, FileKind kind) {
 
     void visit(Visitor visitor) throws ReleaseException {
         try {
-            if (kind == FileKind.ZIP) {
+            if (kind == FileFormat.ZIP) {
                 zip(visitor);
             } else {
                 stream(visitor);
@@ -126,7 +126,7 @@ record ShippedFile(Path path, FileKind kind) {
                             .formatted(
                                     name(),
                                     kind.noun(),
-                                    kind == FileKind.ZIP
+                                    kind == FileFormat.ZIP
                                             ? ", damaged or encrypted"
                                             : " or damaged"));
         }
@@ -209,13 +209,13 @@ record ShippedFile(Path path, FileKind kind) {
     private void stream(Visitor visitor) throws IOException, ReleaseException {
         try (InputStream packed = TextFile.open(path);
                 InputStream unpacked =
-                        kind == FileKind.GZIP ? new GZIPInputStream(packed, 1 << 16) : packed) {
+                        kind == FileFormat.GZIP ? new GZIPInputStream(packed, 1 << 16) : packed) {
             Limit limit = new Limit();
             InputStream in = new BufferedInputStream(limit.on(unpacked), 1 << 16);
-            in.mark(FileKind.HEAD);
-            FileKind inside = FileKind.of(in.readNBytes(FileKind.HEAD));
+            in.mark(FileFormat.HEAD);
+            FileFormat inside = FileFormat.of(in.readNBytes(FileFormat.HEAD));
             in.reset();
-            if (inside == FileKind.TAR) {
+            if (inside == FileFormat.TAR) {
                 tar(new TarReader(in), limit, visitor);
             } else {
                 visitor.file(

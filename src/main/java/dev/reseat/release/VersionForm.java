@@ -5,12 +5,12 @@ import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget.CatalogEntry;
 import dev.reseat.reload.SecretValues;
-import dev.reseat.reload.plan.Inheritance;
-import dev.reseat.vault.EntrySource;
-import dev.reseat.vault.HiddenCharacters;
-import dev.reseat.vault.PluginBlock;
-import dev.reseat.vault.PluginBuild;
-import dev.reseat.vault.PluginType;
+import dev.reseat.reload.plan.InheritedSettings;
+import dev.reseat.text.HiddenCharacters;
+import dev.reseat.vault.plugins.EntrySource;
+import dev.reseat.vault.plugins.PluginBlock;
+import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.plugins.PluginType;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,7 +35,7 @@ public record VersionForm(
         String arguments,
         String variables,
         String image,
-        Optional<Inheritance> inherited) {
+        Optional<InheritedSettings> inherited) {
     private static final Pattern VERSION =
             Pattern.compile("v?\\d+\\.\\d+\\.\\d+(-[0-9A-Za-z.-]+)?(\\+[0-9A-Za-z.-]+)?");
     private static final Pattern SUM = Pattern.compile("(sha256:)?[0-9a-fA-F]{64}");
@@ -43,7 +43,7 @@ public record VersionForm(
     private static final Pattern VARIABLE = Pattern.compile("[A-Za-z_]\\w*=.*");
 
     /// Returns the arguments of the version in use as a form has them, with signs for line breaks and other hidden characters.
-    public static String argumentsOf(Inheritance inherited) {
+    public static String argumentsOf(InheritedSettings inherited) {
         return String.join(
                 "\n", inherited.arguments().stream().map(HiddenCharacters::inName).toList());
     }
@@ -52,7 +52,7 @@ public record VersionForm(
     public String inheritance() {
         return inherited
                 .map(old ->
-                        new Inheritance(
+                        new InheritedSettings(
                                         old.from(),
                                         old.arguments(),
                                         old.image(),
@@ -155,7 +155,7 @@ public record VersionForm(
 
     /// Returns those that were taken over as the server has them. If the user changed none, empty ones stay too.
     private List<String> exactArguments() {
-        List<String> old = inherited.map(Inheritance::arguments).orElse(List.of());
+        List<String> old = inherited.map(InheritedSettings::arguments).orElse(List.of());
         if (inherited.filter(from -> argumentsOf(from).equals(arguments)).isPresent()) {
             return old;
         }

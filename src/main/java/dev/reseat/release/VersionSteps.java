@@ -1,9 +1,9 @@
 package dev.reseat.release;
 
-import dev.reseat.vault.Plugin;
-import dev.reseat.vault.PluginBlock;
-import dev.reseat.vault.PluginType;
-import dev.reseat.vault.Product;
+import dev.reseat.vault.plugins.Plugin;
+import dev.reseat.vault.plugins.PluginBlock;
+import dev.reseat.vault.plugins.PluginType;
+import dev.reseat.vault.traits.Product;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

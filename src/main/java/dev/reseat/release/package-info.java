@@ -1,2 +1,2 @@
-/// A plugin's release as it is shipped, and the catalog entry that is made from it. Reads and writes only files of this computer.
+/// Reads a plugin's downloaded files, and makes a catalog entry from them.
 package dev.reseat.release;

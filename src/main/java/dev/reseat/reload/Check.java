@@ -176,7 +176,7 @@ public record Check(
         SUCCESSOR_OPENS_CONNECTIONS,
 
         // Changes of the catalog
-        /// See [CatalogGuard].
+        /// See `CatalogGuard`.
         CATALOG_CHANGE_FORBIDDEN,
         /// The server's configuration must not declare this version later.
         NEVER_DECLARE,

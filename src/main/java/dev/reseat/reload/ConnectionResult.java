@@ -51,7 +51,7 @@ public record ConnectionResult(
         return (plugin + " " + version).strip();
     }
 
-    ConnectionResult as(State other, String otherWords) {
+    public ConnectionResult as(State other, String otherWords) {
         return new ConnectionResult(connection, plugin, version, other, otherWords);
     }
 }

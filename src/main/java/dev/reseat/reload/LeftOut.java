@@ -1,6 +1,6 @@
 package dev.reseat.reload;
 
-import dev.reseat.vault.MountPath;
+import dev.reseat.vault.plugins.MountPath;
 
 /// A selected mount that the plan doesn't reload.
 ///

@@ -1,10 +1,10 @@
 package dev.reseat.reload;
 
 import dev.reseat.reload.ReloadTarget.Connections.Config;
-import dev.reseat.vault.Catalog;
-import dev.reseat.vault.Plugin;
-import dev.reseat.vault.PluginBuild;
-import dev.reseat.vault.PluginType;
+import dev.reseat.vault.plugins.Catalog;
+import dev.reseat.vault.plugins.Plugin;
+import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.plugins.PluginType;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

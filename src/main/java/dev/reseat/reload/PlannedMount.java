@@ -1,11 +1,11 @@
 package dev.reseat.reload;
 
-import dev.reseat.vault.Catalog;
-import dev.reseat.vault.Databases;
-import dev.reseat.vault.MountPath;
-import dev.reseat.vault.MountReading;
-import dev.reseat.vault.PluginBuild;
 import dev.reseat.vault.TestRead;
+import dev.reseat.vault.answer.MountReading;
+import dev.reseat.vault.plugins.Catalog;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.snapshot.Databases;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +23,7 @@ public record PlannedMount(
         String plugin,
         @Nullable PluginBuild before,
         String configuredVersion,
-        Expectation expectation,
+        ExpectedBuild expectation,
         String accessor,
         String pinned,
         boolean overridesPin,
@@ -34,7 +34,7 @@ public record PlannedMount(
             String plugin,
             @Nullable PluginBuild before,
             String configuredVersion,
-            Expectation expectation,
+            ExpectedBuild expectation,
             String accessor,
             @Nullable TestRead testRead) {
         this(path, plugin, before, configuredVersion, expectation, accessor, "", false, testRead);
@@ -59,7 +59,7 @@ public record PlannedMount(
 
     /// Returns true unless it is a part of the server.
     public boolean external() {
-        return !(expectation instanceof Expectation.Builtin);
+        return !(expectation instanceof ExpectedBuild.Builtin);
     }
 
     /// Returns true for a database engine, whose reload closes its connections.
@@ -69,15 +69,15 @@ public record PlannedMount(
 
     /// Returns true if a reading can prove the reload.
     public boolean changes() {
-        return expectation instanceof Expectation.Changes;
+        return expectation instanceof ExpectedBuild.Changes;
     }
 
     /// Returns the external build that it is expected to start. Empty for a builtin, and if that is unknown.
     public Optional<PluginBuild> expected() {
         return switch (expectation) {
-            case Expectation.Changes(var to) -> Optional.of(to);
-            case Expectation.SameBinary(var same) -> Optional.of(same);
-            case Expectation.Builtin _, Expectation.Unknown _ -> Optional.empty();
+            case ExpectedBuild.Changes(var to) -> Optional.of(to);
+            case ExpectedBuild.SameBinary(var same) -> Optional.of(same);
+            case ExpectedBuild.Builtin _, ExpectedBuild.Unknown _ -> Optional.empty();
         };
     }
 

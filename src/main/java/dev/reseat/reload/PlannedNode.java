@@ -1,8 +1,8 @@
 package dev.reseat.reload;
 
-import dev.reseat.vault.Node;
-import dev.reseat.vault.NodeAddress;
-import dev.reseat.vault.NodeRole;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.snapshot.Node;
+import dev.reseat.vault.snapshot.NodeRole;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -50,12 +50,12 @@ public record PlannedNode(
     }
 
     /// Names who gets a request that is sent to this node.
-    String receiver() {
+    public String receiver() {
         return sharing > 0 ? "one of " + sharing + " nodes" : name;
     }
 
     /// Returns the node that has become active. Empty if there was none in time.
-    static Optional<PlannedNode> active(ReloadEvent.TakenOver event) {
+    public static Optional<PlannedNode> active(ReloadEvent.TakenOver event) {
         return Optional.ofNullable(event.asked())
                 .map(asked -> new PlannedNode(event.node(), asked, NodeRole.ACTIVE, null));
     }

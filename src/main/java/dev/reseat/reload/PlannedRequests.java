@@ -1,10 +1,10 @@
 package dev.reseat.reload;
 
-import dev.reseat.vault.HiddenCharacters;
-import dev.reseat.vault.MountPath;
-import dev.reseat.vault.Namespace;
-import dev.reseat.vault.PlannedRequest;
-import dev.reseat.vault.PluginType;
+import dev.reseat.text.HiddenCharacters;
+import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.answer.PlannedRequest;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.PluginType;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

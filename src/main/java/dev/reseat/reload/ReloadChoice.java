@@ -1,6 +1,6 @@
 package dev.reseat.reload;
 
-import dev.reseat.vault.NodeAddress;
+import dev.reseat.vault.address.NodeAddress;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,13 +1,13 @@
 package dev.reseat.reload;
 
-import dev.reseat.vault.Answer;
-import dev.reseat.vault.MountLocation;
-import dev.reseat.vault.MountPath;
-import dev.reseat.vault.NodeAddress;
-import dev.reseat.vault.PluginBuild;
-import dev.reseat.vault.Probe;
-import dev.reseat.vault.ReloadStatus;
-import dev.reseat.vault.TestResult;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.answer.Answer;
+import dev.reseat.vault.answer.Probe;
+import dev.reseat.vault.answer.ReloadStatus;
+import dev.reseat.vault.answer.TestResult;
+import dev.reseat.vault.plugins.MountLocation;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.PluginBuild;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -119,14 +119,14 @@ public sealed interface ReloadEvent {
     /// @param node its name
     /// @param words the server's error text
     record DownMount(MountLocation mount, String node, String words) {
-        static final Comparator<DownMount> BY_NODE =
+        public static final Comparator<DownMount> BY_NODE =
                 Comparator.comparing(DownMount::node).thenComparing(DownMount::mount);
 
-        Key key() {
+        public Key key() {
             return new Key(mount, node);
         }
 
-        record Key(MountLocation mount, String node) {}
+        public record Key(MountLocation mount, String node) {}
     }
 
     /// The status of a cluster-wide reload, if the server has it.

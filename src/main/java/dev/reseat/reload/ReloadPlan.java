@@ -1,14 +1,14 @@
 package dev.reseat.reload;
 
 import dev.reseat.vault.Cluster;
-import dev.reseat.vault.Databases;
-import dev.reseat.vault.MountLocation;
-import dev.reseat.vault.Namespace;
-import dev.reseat.vault.NodeAddress;
-import dev.reseat.vault.PluginBuild;
-import dev.reseat.vault.PluginType;
-import dev.reseat.vault.ServerTraits;
-import dev.reseat.vault.Tunnel;
+import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.address.Tunnel;
+import dev.reseat.vault.plugins.MountLocation;
+import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.plugins.PluginType;
+import dev.reseat.vault.snapshot.Databases;
+import dev.reseat.vault.traits.ServerTraits;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -260,7 +260,7 @@ public record ReloadPlan(
         return checks.stream().filter(c -> c.code() == Check.Code.UNSEEN_NODES).toList();
     }
 
-    boolean says(Check.Code code) {
+    public boolean says(Check.Code code) {
         return checks.stream().anyMatch(c -> c.code() == code);
     }
 
@@ -277,7 +277,7 @@ public record ReloadPlan(
     }
 
     /// The indexes of all mounts.
-    List<Integer> allMounts() {
+    public List<Integer> allMounts() {
         return IntStream.range(0, mounts.size()).boxed().toList();
     }
 
@@ -287,7 +287,7 @@ public record ReloadPlan(
     }
 
     /// The version that a mount must be set to when a step begins.
-    String versionAt(Step step, PlannedMount mount) {
+    public String versionAt(Step step, PlannedMount mount) {
         String set = choice.version();
         return set != null && step instanceof Step.Reload && !choice.changesPin(mount.pinned())
                 ? set
@@ -295,19 +295,19 @@ public record ReloadPlan(
     }
 
     /// The version that a mount's plugin must be pinned to when a step begins; empty for none.
-    String pinAt(Step step, PlannedMount mount) {
+    public String pinAt(Step step, PlannedMount mount) {
         return step instanceof Step.Reload ? choice.pinAfter(mount.pinned()) : mount.pinned();
     }
 
     /// The version that a mount starts next, before the plan changes anything.
-    static String startsBefore(PlannedMount mount) {
+    public static String startsBefore(PlannedMount mount) {
         return mount.pinned().isEmpty() || mount.overridesPin()
                 ? mount.configuredVersion()
                 : mount.pinned();
     }
 
     /// The version that a mount starts next, once the plan has set it.
-    String startsAfter(PlannedMount mount) {
+    public String startsAfter(PlannedMount mount) {
         return startsAfter(choice, mount);
     }
 
@@ -322,10 +322,10 @@ public record ReloadPlan(
     /// The build that a choice starts on a mount. It has no sha256 if the catalog doesn't tell.
     public static PluginBuild starts(ReloadChoice choice, PlannedMount mount) {
         return switch (mount.expectation()) {
-            case Expectation.Changes(var to) -> to;
-            case Expectation.SameBinary(var same) -> same;
-            case Expectation.Builtin(var builtin) -> builtin;
-            case Expectation.Unknown _ -> new PluginBuild(startsAfter(choice, mount), "");
+            case ExpectedBuild.Changes(var to) -> to;
+            case ExpectedBuild.SameBinary(var same) -> same;
+            case ExpectedBuild.Builtin(var builtin) -> builtin;
+            case ExpectedBuild.Unknown _ -> new PluginBuild(startsAfter(choice, mount), "");
         };
     }
 

@@ -1,9 +1,9 @@
 package dev.reseat.reload;
 
-import dev.reseat.vault.DatabaseConnection;
-import dev.reseat.vault.MountPath;
-import dev.reseat.vault.PluginBuild;
-import dev.reseat.vault.PluginType;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.plugins.PluginType;
+import dev.reseat.vault.snapshot.DatabaseConnection;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

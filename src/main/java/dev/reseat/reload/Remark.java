@@ -10,15 +10,15 @@ public record Remark(Topic topic, String text) {
     /// Identifies the facts that a screen can show in a place of their own. Journals contain these names: never change them.
     public enum Topic {
         OTHER,
-        /// See [NotReloaded].
+        /// See `NotReloadedSentences`.
         NOT_RELOADED,
-        /// See [Leftovers].
+        /// See `PendingVersions`.
         LEFTOVERS,
         /// Lists the mounts that are down.
         DOWN,
-        /// See [ConnectionResults].
+        /// See `ConnectionResults`.
         CONNECTIONS,
-        /// See [NodeLogs].
+        /// See `NodeLogs`.
         LOGS,
         /// Repeats a check of the plan. See [Check#lasts()].
         LASTING

@@ -1,5 +1,6 @@
 package dev.reseat.reload;
 
+import dev.reseat.text.Plurals;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -7,7 +8,7 @@ import java.util.stream.Collectors;
 public final class RunName {
     private static final int NAMED = 2;
 
-    /// The first words beside a verdict ([NotReloaded]).
+    /// The first words beside a verdict (`NotReloadedSentences`).
 
     private RunName() {}
 
@@ -46,11 +47,11 @@ public final class RunName {
                 + (more > 0 ? " and " + Plurals.of(more, "other plugin") : "");
     }
 
-    private static String version(Expectation expected) {
+    private static String version(ExpectedBuild expected) {
         return switch (expected) {
-            case Expectation.Changes(var to) -> to.label();
-            case Expectation.SameBinary(var same) -> same.label();
-            case Expectation.Builtin _, Expectation.Unknown _ -> "";
+            case ExpectedBuild.Changes(var to) -> to.label();
+            case ExpectedBuild.SameBinary(var same) -> same.label();
+            case ExpectedBuild.Builtin _, ExpectedBuild.Unknown _ -> "";
         };
     }
 }

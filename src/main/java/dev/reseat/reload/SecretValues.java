@@ -1,8 +1,8 @@
 package dev.reseat.reload;
 
-import dev.reseat.vault.Answer;
-import dev.reseat.vault.HiddenCharacters;
-import dev.reseat.vault.PlannedRequest;
+import dev.reseat.text.HiddenCharacters;
+import dev.reseat.vault.answer.Answer;
+import dev.reseat.vault.answer.PlannedRequest;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 public final class SecretValues {
     public static final SecretValues NONE = new SecretValues(Map.of());
 
-    static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{(\\w+)}");
+    public static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{(\\w+)}");
 
     /// Shorter values are common words, and replacing them would garble an error text.
     private static final int SHORTEST = 4;
@@ -43,7 +43,7 @@ public final class SecretValues {
     }
 
     /// Fills in the values, for sending only.
-    PlannedRequest fill(PlannedRequest wire) {
+    public PlannedRequest fill(PlannedRequest wire) {
         String body =
                 PLACEHOLDER
                         .matcher(wire.body())
@@ -61,7 +61,7 @@ public final class SecretValues {
     }
 
     /// Removes the values from an answer, because servers quote what they can't use.
-    Answer redact(Answer answer) {
+    public Answer redact(Answer answer) {
         return switch (answer) {
             case Answer.Done d ->
                     new Answer.Done(

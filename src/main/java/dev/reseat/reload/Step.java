@@ -1,7 +1,7 @@
 package dev.reseat.reload;
 
-import dev.reseat.vault.NodeAddress;
-import dev.reseat.vault.PlannedRequest;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.answer.PlannedRequest;
 import java.util.List;
 
 /// One request of a plan.

@@ -35,7 +35,7 @@ public record Stop(Code code, String why) {
         MOUNTS_CHANGED,
         /// Something that is compared with the plan couldn't be read.
         CHECK_FAILED,
-        /// See [CatalogGuard].
+        /// See `CatalogGuard`.
         CATALOG_CHANGE_FORBIDDEN,
         RELOAD_RUNNING,
 
@@ -46,11 +46,11 @@ public record Stop(Code code, String why) {
         PROGRAM_FAILED
     }
 
-    static Optional<Stop> checkFailed(String why) {
+    public static Optional<Stop> checkFailed(String why) {
         return Optional.of(new Stop(Code.CHECK_FAILED, why));
     }
 
-    ReloadEvent.Stopped event(long number, Instant at) {
+    public ReloadEvent.Stopped event(long number, Instant at) {
         return new ReloadEvent.Stopped(number, at, cause(), why, code);
     }
 

@@ -106,7 +106,7 @@ public record Verdict(
         this(word, sentence, beside, carriedBy, detail, List.of());
     }
 
-    Verdict(
+    public Verdict(
             Word word,
             Detail detail,
             String sentence,

@@ -20,7 +20,7 @@ public record Approval(
         ReloadPlan plan,
         boolean reviewed,
         Set<Check.Code> accepted,
-        Set<Doubt.Code> doubts,
+        Set<HistoryCheck.Code> doubts,
         String name,
         String ticket) {
     /// The codes that [#risks(ReloadPlan)] can have.
@@ -57,7 +57,7 @@ public record Approval(
                 ticket);
     }
 
-    public Approval despite(Set<Doubt.Code> codes) {
+    public Approval despite(Set<HistoryCheck.Code> codes) {
         return new Approval(plan, reviewed, accepted, codes, name, ticket);
     }
 

@@ -2,17 +2,17 @@ package dev.reseat.session;
 
 import dev.reseat.profile.ClusterIdentity;
 import dev.reseat.profile.ClusterMemory;
-import dev.reseat.profile.Remembered;
 import dev.reseat.profile.SavedConnection;
-import dev.reseat.reload.Journal;
+import dev.reseat.profile.TextStore;
 import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.journal.Journal;
 import dev.reseat.vault.Cluster;
-import dev.reseat.vault.ClusterSnapshot;
-import dev.reseat.vault.Namespace;
-import dev.reseat.vault.NodeAddress;
-import dev.reseat.vault.ServerAddress;
-import dev.reseat.vault.Tunnel;
+import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.address.ServerAddress;
+import dev.reseat.vault.address.Tunnel;
 import dev.reseat.vault.signin.Environment;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -102,13 +102,13 @@ public record Connection(
     }
 
     /// Returns what the user has said about this cluster.
-    public ClusterMemory memory(Remembered store) {
+    public ClusterMemory memory(TextStore store) {
         return ClusterMemory.met(store, identity, address);
     }
 
     /// Applies what the user has said about this cluster's nodes earlier: their addresses, which of them get the token, and
     /// whether their logs are read. A practice cluster's logs always are at first.
-    public Connection recalling(Remembered store) {
+    public Connection recalling(TextStore store) {
         ClusterMemory memory = memory(store);
         cluster.accept(memory.accepted());
         memory.given().forEach(cluster::route);
@@ -117,7 +117,7 @@ public record Connection(
     }
 
     /// Lets reloads read the nodes' logs or not, now and whenever the user connects to this cluster in the same way.
-    public void readLogs(boolean allowed, Remembered store) {
+    public void readLogs(boolean allowed, TextStore store) {
         cluster.allowLogs(allowed);
         if (environment != Environment.PRACTICE) {
             memory(store).logs(allowed);
@@ -128,7 +128,7 @@ public record Connection(
     ///
     /// @param typed empty to remove the address
     /// @return why it was refused, as a sentence; empty if it wasn't
-    public Optional<String> route(String node, String typed, Remembered store) {
+    public Optional<String> route(String node, String typed, TextStore store) {
         Optional<NodeAddress> at =
                 Optional.of(typed).filter(t -> !t.isBlank()).map(NodeAddress::typed);
         Optional<String> problem =
@@ -141,7 +141,7 @@ public record Connection(
         return problem;
     }
 
-    private Optional<String> objection(String node, NodeAddress at, Remembered store) {
+    private Optional<String> objection(String node, NodeAddress at, TextStore store) {
         if (at.unencrypted() && !address.unencrypted()) {
             return Optional.of("Use https, because your token goes to this address too.");
         }

@@ -1,15 +1,15 @@
 package dev.reseat.session;
 
 import dev.reseat.profile.ClusterIdentity;
-import dev.reseat.reload.Journal;
-import dev.reseat.reload.Journal.Outline;
-import dev.reseat.reload.JournalException;
 import dev.reseat.reload.ReloadPlan;
-import dev.reseat.reload.ReloadResults;
-import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.RunId;
-import dev.reseat.vault.FailedReload;
-import dev.reseat.vault.MountLocation;
+import dev.reseat.reload.journal.Journal;
+import dev.reseat.reload.journal.Journal.Outline;
+import dev.reseat.reload.journal.JournalException;
+import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.reload.verdict.ReloadResults;
+import dev.reseat.vault.plugins.MountLocation;
+import dev.reseat.vault.snapshot.FailedReload;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;

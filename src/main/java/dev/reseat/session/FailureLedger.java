@@ -1,9 +1,9 @@
 package dev.reseat.session;
 
-import dev.reseat.reload.ReloadResults;
-import dev.reseat.vault.FailedReload;
-import dev.reseat.vault.MountLocation;
-import dev.reseat.vault.PluginBuild;
+import dev.reseat.reload.verdict.ReloadResults;
+import dev.reseat.vault.plugins.MountLocation;
+import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.snapshot.FailedReload;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

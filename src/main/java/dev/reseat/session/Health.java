@@ -1,9 +1,9 @@
 package dev.reseat.session;
 
 import dev.reseat.reload.plan.ExpectedNodes;
-import dev.reseat.vault.Assessment;
-import dev.reseat.vault.ClusterSnapshot;
-import dev.reseat.vault.MountState;
+import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.MountState;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -73,7 +73,7 @@ public record Health(Assessment now) {
 
     /// Lists everything that Reseat has no answer about.
     public List<Gap> unknown() {
-        return new Gaps(now).all();
+        return new UnreadParts(now).all();
     }
 
     /// Returns a sentence for each of these.

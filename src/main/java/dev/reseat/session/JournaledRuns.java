@@ -1,29 +1,29 @@
 package dev.reseat.session;
 
 import dev.reseat.history.RunReports;
-import dev.reseat.reload.CheckAgain;
-import dev.reseat.reload.Journal;
-import dev.reseat.reload.JournalException;
-import dev.reseat.reload.Progress;
-import dev.reseat.reload.Recovery;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
-import dev.reseat.reload.ReloadResults;
-import dev.reseat.reload.ReloadRun;
-import dev.reseat.reload.ReportFormat;
-import dev.reseat.reload.RunClock;
-import dev.reseat.reload.RunExecution;
 import dev.reseat.reload.RunId;
-import dev.reseat.reload.Runner;
 import dev.reseat.reload.SecretValues;
-import dev.reseat.reload.Touched;
-import dev.reseat.reload.rehearsal.PluginChange;
+import dev.reseat.reload.execute.CheckAgain;
+import dev.reseat.reload.execute.CrashRecovery;
+import dev.reseat.reload.execute.RunClock;
+import dev.reseat.reload.execute.RunExecution;
+import dev.reseat.reload.execute.Runner;
+import dev.reseat.reload.journal.Journal;
+import dev.reseat.reload.journal.JournalException;
+import dev.reseat.reload.journal.ReportFormat;
+import dev.reseat.reload.journal.TouchedItem;
+import dev.reseat.reload.plan.PluginChange;
 import dev.reseat.reload.rehearsal.ProgramRow;
 import dev.reseat.reload.rehearsal.Rehearsal;
 import dev.reseat.reload.rehearsal.RehearsalResult;
-import dev.reseat.reload.rehearsal.ThrowAwayMounts;
+import dev.reseat.reload.rehearsal.TemporaryMounts;
+import dev.reseat.reload.state.Progress;
+import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.reload.verdict.ReloadResults;
 import dev.reseat.vault.Cluster;
-import dev.reseat.vault.FailedReload;
+import dev.reseat.vault.snapshot.FailedReload;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -48,7 +48,7 @@ public final class JournaledRuns implements Runs, RunHistory, AutoCloseable {
     private final Opening opening;
     private final RunClock clock;
     private final Executor threads;
-    private final ThrowAwayMounts throwAways;
+    private final TemporaryMounts throwAways;
     private final Semaphore rehearsing = new Semaphore(1);
     private final List<Begun> begun = new CopyOnWriteArrayList<>();
     private final Object starting = new Object();
@@ -59,14 +59,14 @@ public final class JournaledRuns implements Runs, RunHistory, AutoCloseable {
     /// The run that was left last, which may still be starting.
     private volatile @Nullable RunId leftLast;
 
-    private volatile Consumer<LeftRun> left = _ -> {};
+    private volatile Consumer<DetachedRun> left = _ -> {};
     private final List<Consumer<Progress>> followers = new CopyOnWriteArrayList<>();
-    private final List<Recovery> recoveries = new CopyOnWriteArrayList<>();
+    private final List<CrashRecovery> recoveries = new CopyOnWriteArrayList<>();
     private @Nullable Journal journal;
     private boolean closed;
 
     /// A run, and the connection that it keeps open.
-    private static final class Begun implements Started.Begun {
+    private static final class Begun implements StartResult.Begun {
         final RunExecution running;
         final CompletableFuture<Void> over = new CompletableFuture<>();
         volatile boolean finishes;
@@ -80,8 +80,9 @@ public final class JournaledRuns implements Runs, RunHistory, AutoCloseable {
             return running.progress().run().plan().id().equals(run);
         }
 
-        LeftRun told() {
-            return new LeftRun(running.progress().run(), over.isDone(), running::stopAfterThisStep);
+        DetachedRun told() {
+            return new DetachedRun(
+                    running.progress().run(), over.isDone(), running::stopAfterThisStep);
         }
 
         @Override
@@ -134,7 +135,7 @@ public final class JournaledRuns implements Runs, RunHistory, AutoCloseable {
 
     /// @param throwAways what rehearsals may have left behind
     public JournaledRuns(
-            Opening opening, RunClock clock, Executor threads, ThrowAwayMounts throwAways) {
+            Opening opening, RunClock clock, Executor threads, TemporaryMounts throwAways) {
         this.throwAways = throwAways;
         this.opening = opening;
         this.clock = clock;
@@ -265,7 +266,7 @@ public final class JournaledRuns implements Runs, RunHistory, AutoCloseable {
     }
 
     @Override
-    public Started start(
+    public StartResult start(
             Connection on, ReloadPlan plan, SecretValues secrets, Consumer<Progress> publish) {
         try {
             return begin(on.cluster(), plan, secrets, publish);
@@ -277,7 +278,7 @@ public final class JournaledRuns implements Runs, RunHistory, AutoCloseable {
         }
     }
 
-    private Started begin(
+    private StartResult begin(
             Cluster cluster, ReloadPlan plan, SecretValues secrets, Consumer<Progress> publish)
             throws JournalException {
         synchronized (starting) {
@@ -387,7 +388,7 @@ public final class JournaledRuns implements Runs, RunHistory, AutoCloseable {
     }
 
     @Override
-    public List<Journal.Summary> touching(Touched what, int limit) throws JournalException {
+    public List<Journal.Summary> touching(TouchedItem what, int limit) throws JournalException {
         return journal().touching(what, limit);
     }
 
@@ -406,7 +407,7 @@ public final class JournaledRuns implements Runs, RunHistory, AutoCloseable {
                     trouble.accept(String.valueOf(e.getMessage()));
                 };
         try {
-            List<Recovery> found = Recovery.ofAll(journal(), clock, unreadable);
+            List<CrashRecovery> found = CrashRecovery.ofAll(journal(), clock, unreadable);
             recoveries.addAll(found);
             return found.stream()
                     .map(r -> r.progress().run())
@@ -436,7 +437,7 @@ public final class JournaledRuns implements Runs, RunHistory, AutoCloseable {
     }
 
     /// Follows runs that no window shows any more. [#ended(ReloadRun)] adds the verdict.
-    public void followLeft(Consumer<LeftRun> follower) {
+    public void followLeft(Consumer<DetachedRun> follower) {
         left = follower;
     }
 
@@ -488,7 +489,7 @@ public final class JournaledRuns implements Runs, RunHistory, AutoCloseable {
     @Override
     public synchronized void close() {
         closed = true;
-        recoveries.forEach(Recovery::close);
+        recoveries.forEach(CrashRecovery::close);
         if (journal != null) {
             journal.close();
             journal = null;

@@ -3,19 +3,20 @@ package dev.reseat.session;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.rehearsal.RehearsalResult;
 import dev.reseat.reload.rehearsal.RehearsalResult.Trial;
-import dev.reseat.reload.rehearsal.TrialWords;
-import dev.reseat.vault.Assessment;
+import dev.reseat.reload.rehearsal.TrialText;
+import dev.reseat.vault.snapshot.Assessment;
 import java.util.List;
 import java.util.Optional;
 
 /// Remembers on which nodes plugin versions start: from the nodes' catalog rows, and from the newest rehearsal. Both count as long
 /// as plans want the same versions in the same place, also after signing in again. Thread-safe.
 final class KnownStarts {
-    private Optional<Rehearsed> rehearsed = Optional.empty();
+    private Optional<RehearsedVersions> rehearsed = Optional.empty();
     private Optional<Asked> asked = Optional.empty();
 
     /// @param shown the snapshot at that time
-    private record Asked(Rehearsed.Subject subject, Assessment shown, RehearsalResult result) {}
+    private record Asked(
+            RehearsedVersions.Subject subject, Assessment shown, RehearsalResult result) {}
 
     /// Returns true if the nodes haven't been asked about a plan since this snapshot, and the token may ask. A file can have been copied
     /// since the last one.
@@ -33,7 +34,7 @@ final class KnownStarts {
     synchronized KnownStarts answered(ReloadPlan plan, Assessment shown, RehearsalResult result) {
         RehearsalResult kept =
                 about(plan).map(before -> result.after(before.result())).orElse(result);
-        asked = Optional.of(new Asked(Rehearsed.Subject.of(plan), shown, kept));
+        asked = Optional.of(new Asked(RehearsedVersions.Subject.of(plan), shown, kept));
         KnownStarts copy = new KnownStarts();
         copy.asked = asked;
         copy.rehearsed = rehearsed;
@@ -41,27 +42,29 @@ final class KnownStarts {
     }
 
     private Optional<Asked> about(ReloadPlan plan) {
-        Rehearsed.Subject subject = Rehearsed.Subject.of(plan);
+        RehearsedVersions.Subject subject = RehearsedVersions.Subject.of(plan);
         return asked.filter(a -> a.subject().equals(subject));
     }
 
     synchronized List<Trial> trials(ReloadPlan plan) {
-        return TrialWords.known(
+        return TrialText.known(
                 plan,
                 rehearsed
                         .filter(r -> r.countsFor(plan))
-                        .map(Rehearsed::result)
+                        .map(RehearsedVersions::result)
                         .orElse(RehearsalResult.NONE),
                 about(plan).map(Asked::result).orElse(RehearsalResult.NONE));
     }
 
     /// Returns a doubt if the newest rehearsal of a plan's new versions has left a node without a result.
-    synchronized Optional<Doubt> doubt(ReloadPlan plan) {
-        return rehearsed.filter(r -> !r.running() && r.tried(plan)).flatMap(Rehearsed::doubt);
+    synchronized Optional<HistoryCheck> doubt(ReloadPlan plan) {
+        return rehearsed
+                .filter(r -> !r.running() && r.tried(plan))
+                .flatMap(RehearsedVersions::doubt);
     }
 
     synchronized boolean rehearsing() {
-        return rehearsed.filter(Rehearsed::running).isPresent();
+        return rehearsed.filter(RehearsedVersions::running).isPresent();
     }
 
     /// Notes that a rehearsal begins. It reads the rows itself, so older answers no longer count.
@@ -77,11 +80,11 @@ final class KnownStarts {
                         .map(r -> r.result().trials())
                         .orElse(List.of());
         asked = Optional.empty();
-        rehearsed = Optional.of(Rehearsed.begun(plan));
+        rehearsed = Optional.of(RehearsedVersions.begun(plan));
         return Optional.of(before);
     }
 
-    synchronized Rehearsed show(RehearsalResult result, boolean running) {
+    synchronized RehearsedVersions show(RehearsalResult result, boolean running) {
         rehearsed = Optional.of(rehearsed.orElseThrow().with(result, running));
         return rehearsed.orElseThrow();
     }

@@ -1,11 +1,11 @@
 package dev.reseat.session;
 
-import dev.reseat.reload.FollowUp;
-import dev.reseat.reload.NextStep.Kind;
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadPlan;
-import dev.reseat.reload.RunSeries;
-import dev.reseat.vault.Assessment;
+import dev.reseat.reload.advice.FollowUp;
+import dev.reseat.reload.advice.NextStep.Kind;
+import dev.reseat.reload.advice.RunSeries;
+import dev.reseat.vault.snapshot.Assessment;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 /// @param beforeCheck what the user does outside Reseat if a check is recommended, because no step helps
 /// @param notes sentences that say why a step is recommended or missing
 public record NextSteps(
-        Recommendation best, List<Offer> offers, List<OutsideAct> beforeCheck, List<String> notes) {
+        Recommendation best, List<Offer> offers, List<ManualStep> beforeCheck, List<String> notes) {
     public static final NextSteps NONE = only(new Recommendation.Nothing());
 
     /// Offers nothing but a check, because that can change what is left to do.
@@ -26,7 +26,7 @@ public record NextSteps(
     /// A step that can be sent.
     ///
     /// @param before what the user does outside Reseat first, in this order
-    public record Offer(FollowUp step, List<OutsideAct> before) {
+    public record Offer(FollowUp step, List<ManualStep> before) {
         public Offer {
             before = List.copyOf(before);
         }
@@ -59,7 +59,7 @@ public record NextSteps(
                 ? NONE
                 : Recommendation.checksFirst(series.last(), known)
                         ? CHECK_FIRST
-                        : new StepTrials(series, now, planner).list();
+                        : new NextStepPlanner(series, now, planner).list();
     }
 
     /// Returns the recommended step. Empty if that is a check, or if nothing is left to do.
@@ -73,7 +73,7 @@ public record NextSteps(
         return of(Kind.GO_BACK).stream()
                 .filter(o ->
                         o.before().stream()
-                                .noneMatch(a -> a.kind() == OutsideAct.Kind.REMOVE_CAUSE))
+                                .noneMatch(a -> a.kind() == ManualStep.Kind.REMOVE_CAUSE))
                 .findFirst()
                 .map(back ->
                         new NextSteps(

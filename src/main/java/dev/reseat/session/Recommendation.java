@@ -1,19 +1,19 @@
 package dev.reseat.session;
 
-import dev.reseat.reload.AttentionNeeded;
-import dev.reseat.reload.CheckAgain;
 import dev.reseat.reload.ConnectionResult;
-import dev.reseat.reload.ConnectionResults;
-import dev.reseat.reload.Damage;
-import dev.reseat.reload.FollowUp;
-import dev.reseat.reload.Leftovers;
-import dev.reseat.reload.NextMove;
-import dev.reseat.reload.NextStep;
-import dev.reseat.reload.NextStep.Kind;
-import dev.reseat.reload.ReloadRun;
-import dev.reseat.reload.RunSeries;
 import dev.reseat.reload.Verdict;
-import dev.reseat.vault.Probe;
+import dev.reseat.reload.advice.FollowUp;
+import dev.reseat.reload.advice.NextConnectionMove;
+import dev.reseat.reload.advice.NextStep;
+import dev.reseat.reload.advice.NextStep.Kind;
+import dev.reseat.reload.advice.RunSeries;
+import dev.reseat.reload.execute.CheckAgain;
+import dev.reseat.reload.state.ConnectionResults;
+import dev.reseat.reload.state.Damage;
+import dev.reseat.reload.state.PendingVersions;
+import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.reload.verdict.AttentionNeeded;
+import dev.reseat.vault.answer.Probe;
 import java.util.List;
 import java.util.Optional;
 
@@ -47,7 +47,8 @@ public sealed interface Recommendation {
         ConnectionResults connections = ConnectionResults.of(run);
         boolean down =
                 Damage.of(run).places().stream().anyMatch(p -> !Probe.Down.tainted(p.words()));
-        boolean leftSet = Leftovers.of(run).entries().stream().anyMatch(Leftovers.Entry::pending);
+        boolean leftSet =
+                PendingVersions.of(run).entries().stream().anyMatch(PendingVersions.Entry::pending);
         // whatever refused it has to change first
         if (refused(run) && !down && !leftSet && series.earlier().isEmpty()) {
             return new Nothing();
@@ -61,7 +62,7 @@ public sealed interface Recommendation {
                 steps.stream()
                         .filter(s -> s instanceof NextStep && !reopening.equals(Optional.of(s)))
                         .toList();
-        List<FollowUp> moves = steps.stream().filter(NextMove.class::isInstance).toList();
+        List<FollowUp> moves = steps.stream().filter(NextConnectionMove.class::isInstance).toList();
         Optional<FollowUp> back = first(reloads, Kind.GO_BACK);
         boolean givesUp =
                 !onlyTainted(run)

@@ -1,6 +1,6 @@
 package dev.reseat.session;
 
-import dev.reseat.vault.FailedReload;
+import dev.reseat.vault.snapshot.FailedReload;
 import java.util.List;
 
 /// The failed reloads of one cluster by the history alone, whatever the cluster shows now. Each list has the newest first.

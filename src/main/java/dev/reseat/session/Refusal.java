@@ -3,7 +3,7 @@ package dev.reseat.session;
 /// The reason why nothing was sent.
 ///
 /// @param why sentences for the user
-public record Refusal(Code code, String why) implements Started {
+public record Refusal(Code code, String why) implements StartResult {
     static final Refusal ENDED =
             new Refusal(
                     Code.CLOSED,

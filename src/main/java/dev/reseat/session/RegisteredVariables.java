@@ -1,10 +1,10 @@
 package dev.reseat.session;
 
-import dev.reseat.reload.Journal;
-import dev.reseat.reload.JournalException;
 import dev.reseat.reload.ReloadTarget.CatalogEntry;
 import dev.reseat.reload.Verdict;
-import dev.reseat.reload.rehearsal.PluginChange;
+import dev.reseat.reload.journal.Journal;
+import dev.reseat.reload.journal.JournalException;
+import dev.reseat.reload.plan.PluginChange;
 import java.util.List;
 
 /// Finds out from the history whether a version has environment variables. No server tells.

@@ -1,11 +1,11 @@
 package dev.reseat.session;
 
-import dev.reseat.reload.Journal;
-import dev.reseat.reload.JournalException;
-import dev.reseat.reload.ReloadRun;
-import dev.reseat.reload.ReportFormat;
 import dev.reseat.reload.RunId;
-import dev.reseat.reload.Touched;
+import dev.reseat.reload.journal.Journal;
+import dev.reseat.reload.journal.JournalException;
+import dev.reseat.reload.journal.ReportFormat;
+import dev.reseat.reload.journal.TouchedItem;
+import dev.reseat.reload.state.ReloadRun;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -17,7 +17,7 @@ public interface RunHistory {
     List<Journal.Summary> recent(int limit) throws JournalException;
 
     /// Lists the newest runs that touched an item, newest first.
-    List<Journal.Summary> touching(Touched what, int limit) throws JournalException;
+    List<Journal.Summary> touching(TouchedItem what, int limit) throws JournalException;
 
     /// Reads a complete run; empty if the journal no longer has it.
     Optional<Journal.Stored> read(RunId run) throws JournalException;

@@ -1,14 +1,14 @@
 package dev.reseat.session;
 
-import dev.reseat.reload.JournalException;
-import dev.reseat.reload.Progress;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
-import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.RunId;
 import dev.reseat.reload.SecretValues;
-import dev.reseat.reload.rehearsal.PluginChange;
+import dev.reseat.reload.journal.JournalException;
+import dev.reseat.reload.plan.PluginChange;
 import dev.reseat.reload.rehearsal.RehearsalResult;
+import dev.reseat.reload.state.Progress;
+import dev.reseat.reload.state.ReloadRun;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -26,7 +26,8 @@ public interface Runs {
     ///
     /// @param secrets the values that the plan's requests need and no plan contains
     /// @param publish receives each change: one call per event, in order, possibly before this returns
-    Started start(Connection on, ReloadPlan plan, SecretValues secrets, Consumer<Progress> publish);
+    StartResult start(
+            Connection on, ReloadPlan plan, SecretValues secrets, Consumer<Progress> publish);
 
     /// Leaves a run whose user has disconnected. It sends no further request, unless the user wants it to finish.
     void leave(RunId run);

@@ -2,12 +2,12 @@ package dev.reseat.session;
 
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadScope;
-import dev.reseat.reload.ScopeWords;
-import dev.reseat.vault.ClusterSnapshot;
-import dev.reseat.vault.Node;
-import dev.reseat.vault.NodeRole;
-import dev.reseat.vault.Product;
-import dev.reseat.vault.ServerTraits;
+import dev.reseat.reload.ScopeText;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.Node;
+import dev.reseat.vault.snapshot.NodeRole;
+import dev.reseat.vault.traits.Product;
+import dev.reseat.vault.traits.ServerTraits;
 import java.util.List;
 import java.util.Optional;
 
@@ -103,9 +103,9 @@ public enum Scope {
 
     public String label() {
         return switch (this) {
-            case THIS_NODE -> ScopeWords.THIS_NODE;
-            case GLOBAL -> ScopeWords.GLOBAL;
-            case NODE_BY_NODE -> ScopeWords.NODE_BY_NODE;
+            case THIS_NODE -> ScopeText.THIS_NODE;
+            case GLOBAL -> ScopeText.GLOBAL;
+            case NODE_BY_NODE -> ScopeText.NODE_BY_NODE;
         };
     }
 }

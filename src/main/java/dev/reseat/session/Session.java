@@ -1,31 +1,31 @@
 package dev.reseat.session;
 
-import dev.reseat.reload.AttentionNeeded;
 import dev.reseat.reload.Check;
-import dev.reseat.reload.Journal;
-import dev.reseat.reload.JournalException;
-import dev.reseat.reload.Progress;
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
-import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.RunId;
-import dev.reseat.reload.RunSeries;
 import dev.reseat.reload.SecretValues;
-import dev.reseat.reload.SharedFiles;
+import dev.reseat.reload.advice.RunSeries;
+import dev.reseat.reload.advice.SharedFiles;
+import dev.reseat.reload.journal.Journal;
+import dev.reseat.reload.journal.JournalException;
 import dev.reseat.reload.plan.Planner;
-import dev.reseat.reload.rehearsal.PluginChange;
+import dev.reseat.reload.plan.PluginChange;
 import dev.reseat.reload.rehearsal.Rehearsal;
 import dev.reseat.reload.rehearsal.RehearsalResult;
 import dev.reseat.reload.rehearsal.RehearsalResult.Trial;
-import dev.reseat.reload.rehearsal.TrialWords;
-import dev.reseat.vault.Assessment;
+import dev.reseat.reload.rehearsal.TrialText;
+import dev.reseat.reload.state.Progress;
+import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.reload.verdict.AttentionNeeded;
 import dev.reseat.vault.Cluster;
-import dev.reseat.vault.ClusterSnapshot;
-import dev.reseat.vault.FailedReloads;
-import dev.reseat.vault.MountPath;
 import dev.reseat.vault.TestRead;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.FailedReloads;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -45,14 +45,14 @@ import org.jspecify.annotations.Nullable;
 public final class Session {
     private final Connection connection;
     private final Shared shared;
-    private final Errand errand;
+    private final NameConfirmation errand;
     private final StandingFailures failures;
     private volatile @Nullable Assessment newest;
     private volatile boolean left;
     private volatile DueMounts due = new DueMounts(Set.of(), List.of());
 
     /// The mounts that this session has chosen because they are due.
-    private record DueMounts(Set<MountPath> paths, List<Doubt> doubts) {}
+    private record DueMounts(Set<MountPath> paths, List<HistoryCheck> doubts) {}
 
     /// The parts that outlast a connection.
     ///
@@ -75,7 +75,7 @@ public final class Session {
     private Session(Connection connection, Shared shared) {
         this.connection = connection;
         this.shared = shared;
-        this.errand = new Errand(shared.clock());
+        this.errand = new NameConfirmation(shared.clock());
         this.failures =
                 new StandingFailures(connection, shared.runs(), shared.clock(), shared.opened());
         shared.runs().connected(connection);
@@ -163,17 +163,19 @@ public final class Session {
     /// Blocks.
     public List<MountPath> chooseDue() throws JournalException {
         Assessment now = newest().withoutHistory();
-        List<MountPath> paths = Due.mounts(now);
+        List<MountPath> paths = DueReloads.mounts(now);
         Optional<RunHistory> history = shared.runs().history().filter(_ -> !paths.isEmpty());
         due =
                 new DueMounts(
                         Set.copyOf(paths),
-                        history.isEmpty() ? List.of() : Due.doubts(now, connection, history.get()));
+                        history.isEmpty()
+                                ? List.of()
+                                : DueReloads.doubts(now, connection, history.get()));
         return paths;
     }
 
     /// Returns the risks that a plan doesn't contain. Asks nobody.
-    public List<Doubt> doubts(ReloadPlan plan) {
+    public List<HistoryCheck> doubts(ReloadPlan plan) {
         DueMounts chosen = due;
         boolean ofDue = plan.mounts().stream().anyMatch(m -> chosen.paths().contains(m.path()));
         return Stream.concat(
@@ -201,7 +203,7 @@ public final class Session {
                 new Planner(
                         shared.clock(),
                         mount -> shared.testReads().of(connection, mount),
-                        plan -> TrialWords.findings(plan, known.trials(plan)));
+                        plan -> TrialText.findings(plan, known.trials(plan)));
         ReloadPlan plan =
                 planner.plan(
                         now.with(failures.known()),
@@ -310,7 +312,7 @@ public final class Session {
                                         .map(Check::text),
                                 doubts(approval.plan()).stream()
                                         .filter(d -> !approval.doubts().contains(d.code()))
-                                        .map(Doubt::text))
+                                        .map(HistoryCheck::text))
                         .toList();
         return objectionToRehearsal(approval)
                 .or(() ->
@@ -337,14 +339,14 @@ public final class Session {
     ///
     /// @param secrets the values that the plan's requests need and no plan contains
     /// @param publish receives each change: one call per event, in order, possibly before this returns
-    public Started apply(Approval approval, SecretValues secrets, Consumer<Progress> publish) {
+    public StartResult apply(Approval approval, SecretValues secrets, Consumer<Progress> publish) {
         return apply(approval, secrets, publish, () -> true);
     }
 
     /// Carries out a plan that the user can still withdraw, because a silent node delays the check by seconds.
     ///
     /// @param stillWanted asked once, after the checks and right before the run begins
-    public Started apply(
+    public StartResult apply(
             Approval approval,
             SecretValues secrets,
             Consumer<Progress> publish,
@@ -383,7 +385,7 @@ public final class Session {
     ///
     /// @param publish receives the rehearsal after each change, and last when it has ended
     /// @return empty unless nothing was sent
-    public Optional<Refusal> rehearse(Approval approval, Consumer<Rehearsed> publish) {
+    public Optional<Refusal> rehearse(Approval approval, Consumer<RehearsedVersions> publish) {
         ReloadPlan plan = approval.plan();
         Optional<Refusal> refusal =
                 objectionToRehearsal(approval)

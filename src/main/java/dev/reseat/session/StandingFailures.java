@@ -1,13 +1,13 @@
 package dev.reseat.session;
 
-import dev.reseat.reload.JournalException;
-import dev.reseat.reload.Restarts;
+import dev.reseat.reload.execute.NodeRestarts;
+import dev.reseat.reload.journal.JournalException;
 import dev.reseat.vault.Cluster;
-import dev.reseat.vault.ClusterSnapshot;
-import dev.reseat.vault.FailedReload;
-import dev.reseat.vault.FailedReloads;
-import dev.reseat.vault.Node;
-import dev.reseat.vault.Part;
+import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.FailedReload;
+import dev.reseat.vault.snapshot.FailedReloads;
+import dev.reseat.vault.snapshot.Node;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -101,8 +101,8 @@ final class StandingFailures {
         boolean whole = snapshot.complete() && !(snapshot.everywhere() instanceof Part.Awaited<?>);
         boolean newReading = whole && !snapshot.begunAt().equals(askedFor);
         askedFor = whole ? snapshot.begunAt() : askedFor;
-        Restarts restarts =
-                new Restarts(
+        NodeRestarts restarts =
+                new NodeRestarts(
                         connection.cluster(), snapshot.nodes().known().orElse(List.of()), clock);
         Instant limit = clock.instant().plus(LONGEST);
         for (FailedReload f : open) {

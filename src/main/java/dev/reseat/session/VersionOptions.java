@@ -2,10 +2,10 @@ package dev.reseat.session;
 
 import dev.reseat.reload.ReloadChoice.Pinning;
 import dev.reseat.reload.ReloadTarget;
-import dev.reseat.vault.Assessment;
-import dev.reseat.vault.Catalog;
-import dev.reseat.vault.Mount;
-import dev.reseat.vault.MountPath;
+import dev.reseat.vault.plugins.Catalog;
+import dev.reseat.vault.plugins.Mount;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.snapshot.Assessment;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;

@@ -1,2 +1,2 @@
-/// The only door to a cluster. Whatever changes a server passes [dev.reseat.session.Session] with an approval. Knows no window.
+/// Holds the only door to a cluster, [Session], and every rule that makes a change safe.
 package dev.reseat.session;

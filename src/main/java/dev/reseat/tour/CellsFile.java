@@ -1,9 +1,9 @@
 package dev.reseat.tour;
 
 import dev.reseat.profile.json.JsonFile;
-import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.Verdict;
-import dev.reseat.vault.PluginBuild;
+import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.vault.plugins.PluginBuild;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,13 +14,13 @@ import org.jspecify.annotations.Nullable;
 
 /// A run's verdict and final cells as JSON, so that a script can check a tour.
 public record CellsFile(
-        String run, String verdict, String sentence, String beside, List<Line> cells) {
+        String run, String verdict, String sentence, String beside, List<CellEntry> cells) {
     /// One cell.
     ///
     /// @param before a [PluginBuild], or an empty object
     /// @param seen likewise
     /// @param event number of the event that is the evidence
-    public record Line(
+    public record CellEntry(
             String mount,
             String node,
             String state,
@@ -44,8 +44,8 @@ public record CellsFile(
         return new CellsFile("", word.label(), why, "", List.of());
     }
 
-    private static Line line(ReloadRun.Placed placed) {
-        return new Line(
+    private static CellEntry line(ReloadRun.Placed placed) {
+        return new CellEntry(
                 placed.mount().path().value(),
                 placed.node().name(),
                 placed.cell().state().word(),

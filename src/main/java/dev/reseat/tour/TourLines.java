@@ -1,12 +1,12 @@
 package dev.reseat.tour;
 
-import dev.reseat.reload.CellState;
-import dev.reseat.reload.Plurals;
-import dev.reseat.reload.Progress;
-import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.Step;
-import dev.reseat.reload.StepState;
-import dev.reseat.vault.Answer;
+import dev.reseat.reload.state.CellState;
+import dev.reseat.reload.state.Progress;
+import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.reload.state.StepState;
+import dev.reseat.text.Plurals;
+import dev.reseat.vault.answer.Answer;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;

@@ -1,8 +1,8 @@
 package dev.reseat.tour;
 
 import dev.reseat.tour.ModelThread.Stuck;
-import dev.reseat.ui.kit.Png;
 import dev.reseat.ui.kit.Theme;
+import dev.reseat.ui.kit.desktop.Png;
 import dev.reseat.ui.window.WindowModel;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,3 +1,2 @@
-/// The unattended reload of `--tour`: it drives the window's models without a user, prints the run, and saves pictures and
-/// `cells.json`. It has no rule of safety of its own: `session` decides what is sent.
+/// Drives the window through a reload without a user (`--tour`), and saves pictures and `cells.json`.
 package dev.reseat.tour;

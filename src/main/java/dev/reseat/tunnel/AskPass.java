@@ -39,7 +39,7 @@ final class AskPass implements AutoCloseable {
     }
 
     static AskPass open(Programs programs) throws IOException {
-        ServerSocket socket = new ServerSocket(0, 8, InetAddress.ofLiteral(ChildLine.HOST));
+        ServerSocket socket = new ServerSocket(0, 8, InetAddress.ofLiteral(ProcessForward.HOST));
         try {
             return new AskPass(socket, Programs.WINDOWS ? null : script(programs));
         } catch (IOException e) {
@@ -127,7 +127,7 @@ final class AskPass implements AutoCloseable {
                 return;
             }
             String hint = in.readUTF();
-            String question = Child.plain(in.readUTF());
+            String question = TunnelProcess.plain(in.readUTF());
             if (hint.equals("none")) {
                 prompts.tell("ssh", question);
                 return;

@@ -22,7 +22,7 @@ public final class AskPassProgram {
     public static void main(String[] question) {
         String[] portAndKey = System.getenv().getOrDefault(VARIABLE, "").split(" ", 2);
         try (Socket reseat = new Socket(Proxy.NO_PROXY)) {
-            reseat.connect(ChildLine.loopback(Integer.parseInt(portAndKey[0])));
+            reseat.connect(ProcessForward.loopback(Integer.parseInt(portAndKey[0])));
             DataOutputStream out = new DataOutputStream(reseat.getOutputStream());
             out.writeUTF(portAndKey[portAndKey.length - 1]);
             out.writeUTF(System.getenv().getOrDefault("SSH_ASKPASS_PROMPT", ""));

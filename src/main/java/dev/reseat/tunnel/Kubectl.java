@@ -1,7 +1,7 @@
 package dev.reseat.tunnel;
 
 import dev.reseat.tunnel.TunnelFailure.Kind;
-import dev.reseat.vault.Tunnel;
+import dev.reseat.vault.address.Tunnel;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -131,7 +131,7 @@ final class Kubectl {
     }
 
     /// @param shared true to end a forward that has lost its pod or its API server, which kubectl doesn't always do
-    Line forward(Tunnel.Kubernetes to, int port, boolean shared) throws TunnelFailure {
+    LocalForward forward(Tunnel.Kubernetes to, int port, boolean shared) throws TunnelFailure {
         TunnelFailure.refuse(to.problem());
         var errors = new KubectlErrors(to.context(), to.namespace(), "get pods");
         List<String> arguments =
@@ -139,11 +139,11 @@ final class Kubectl {
                         to.context(),
                         to.namespace(),
                         "port-forward",
-                        "--address=" + ChildLine.HOST,
+                        "--address=" + ProcessForward.HOST,
                         "pod/" + to.pod(),
                         ":" + port);
         Process process = programs.start("kubectl", arguments, Map.of(), true);
-        Child child = new Child(process);
+        TunnelProcess child = new TunnelProcess(process);
         CompletableFuture<Integer> listening = new CompletableFuture<>();
         child.drain(
                 process.getInputStream(),
@@ -167,7 +167,7 @@ final class Kubectl {
                     child.await(listening, LIMIT, errors.late())
                             .orElseThrow(() -> errors.explain(child.messages()));
             Programs.endWithJvm(process);
-            return new ChildLine(child, local);
+            return new ProcessForward(child, local);
         } catch (TunnelFailure e) {
             child.close();
             throw e;
@@ -186,11 +186,11 @@ final class Kubectl {
 
     private JsonNode json(List<String> arguments, KubectlErrors errors) throws TunnelFailure {
         Process process = programs.start("kubectl", arguments, Map.of(), false);
-        try (Child child = new Child(process)) {
+        try (TunnelProcess child = new TunnelProcess(process)) {
             child.drain(process.getErrorStream(), line -> tell(child, line));
             CompletableFuture<String> output = output(process);
             Optional<Object> _ = child.await(new CompletableFuture<>(), LIMIT, errors.late());
-            if (process.exitValue() != 0 || !Child.within(output, LIMIT)) {
+            if (process.exitValue() != 0 || !TunnelProcess.within(output, LIMIT)) {
                 throw errors.explain(child.messages());
             }
             return JsonMapper.shared().readTree(output.resultNow());
@@ -215,7 +215,7 @@ final class Kubectl {
         return output;
     }
 
-    private void tell(Child child, String line) {
+    private void tell(TunnelProcess child, String line) {
         if (!OWN_MESSAGE.matcher(line).lookingAt()) {
             child.involveUser();
             prompts.tell("kubectl", line);

@@ -1,6 +1,6 @@
 package dev.reseat.tunnel;
 
-import dev.reseat.vault.Tunnel;
+import dev.reseat.vault.address.Tunnel;
 import java.net.InetSocketAddress;
 import java.util.HashMap;
 import java.util.List;
@@ -16,7 +16,7 @@ final class KubectlForwards implements PodForwards {
     private final List<String> names;
     private final Set<String> tried = ConcurrentHashMap.newKeySet();
     private final LoginGate gate = new LoginGate(System::nanoTime);
-    private final Map<String, SharedLine> shared = new HashMap<>();
+    private final Map<String, SharedForward> shared = new HashMap<>();
     private volatile List<Pod> pods;
     private boolean closed;
 
@@ -53,7 +53,7 @@ final class KubectlForwards implements PodForwards {
     @Override
     public synchronized void retry() {
         gate.retry();
-        shared.values().forEach(SharedLine::retry);
+        shared.values().forEach(SharedForward::retry);
     }
 
     @Override
@@ -63,27 +63,27 @@ final class KubectlForwards implements PodForwards {
     }
 
     @Override
-    public Line own(String pod) throws TunnelFailure {
+    public LocalForward own(String pod) throws TunnelFailure {
         return gate.forChange(() -> forward(pod, false));
     }
 
-    private synchronized SharedLine line(String pod) throws TunnelFailure {
+    private synchronized SharedForward line(String pod) throws TunnelFailure {
         if (closed) {
             throw TunnelFailure.canceled();
         }
         return shared.computeIfAbsent(
                 pod,
                 _ ->
-                        new SharedLine(
+                        new SharedForward(
                                 "The forward to " + pod,
                                 () -> gate.forReads(() -> forReads(pod)),
                                 System::nanoTime));
     }
 
     /// Lists pods with host networking again when a forward restarts, because a replaced pod can be on another machine.
-    private Line forReads(String pod) throws TunnelFailure {
+    private LocalForward forReads(String pod) throws TunnelFailure {
         boolean again = !tried.add(pod);
-        Line line = forward(pod, true);
+        LocalForward line = forward(pod, true);
         if (again && pods.stream().anyMatch(each -> !each.hosts().isEmpty())) {
             try {
                 pods = kubectl.installation(tunnel).pods();
@@ -95,7 +95,7 @@ final class KubectlForwards implements PodForwards {
     }
 
     /// A pod that wasn't listed is taken to have the port of its siblings.
-    private Line forward(String pod, boolean forReads) throws TunnelFailure {
+    private LocalForward forward(String pod, boolean forReads) throws TunnelFailure {
         Pod like =
                 pods.stream()
                         .filter(each -> each.name().equals(pod))
@@ -109,11 +109,11 @@ final class KubectlForwards implements PodForwards {
 
     @Override
     public void close() {
-        List<SharedLine> lines;
+        List<SharedForward> lines;
         synchronized (this) {
             closed = true;
             lines = List.copyOf(shared.values());
         }
-        lines.forEach(SharedLine::close);
+        lines.forEach(SharedForward::close);
     }
 }

@@ -25,7 +25,7 @@ final class LoginGate {
         this.nanos = nanos;
     }
 
-    Line forReads(SharedLine.Start start) throws TunnelFailure {
+    LocalForward forReads(SharedForward.Start start) throws TunnelFailure {
         return pass(() -> {
             refuseWhilePaused();
             return noted(start);
@@ -33,7 +33,7 @@ final class LoginGate {
     }
 
     /// Never pauses, because the user has asked for the change.
-    Line forChange(SharedLine.Start start) throws TunnelFailure {
+    LocalForward forChange(SharedForward.Start start) throws TunnelFailure {
         return pass(() -> noted(start));
     }
 
@@ -49,7 +49,7 @@ final class LoginGate {
         since = nanos.getAsLong();
     }
 
-    private Line pass(SharedLine.Start start) throws TunnelFailure {
+    private LocalForward pass(SharedForward.Start start) throws TunnelFailure {
         try {
             alone.lockInterruptibly();
         } catch (InterruptedException _) {
@@ -65,9 +65,9 @@ final class LoginGate {
         return start.start();
     }
 
-    private Line noted(SharedLine.Start start) throws TunnelFailure {
+    private LocalForward noted(SharedForward.Start start) throws TunnelFailure {
         try {
-            Line line = start.start();
+            LocalForward line = start.start();
             loggedIn();
             return line;
         } catch (TunnelFailure e) {

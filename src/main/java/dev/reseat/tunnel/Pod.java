@@ -1,7 +1,7 @@
 package dev.reseat.tunnel;
 
-import dev.reseat.vault.NodeAddress;
-import dev.reseat.vault.Tunnel;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.address.Tunnel;
 import java.util.Set;
 
 /// A pod that runs Vault or OpenBao.

@@ -22,12 +22,12 @@ public interface PodForwards extends AutoCloseable {
     InetSocketAddress shared(String pod) throws TunnelFailure;
 
     /// Starts a forward for one changing request. The caller closes it.
-    Line own(String pod) throws TunnelFailure;
+    LocalForward own(String pod) throws TunnelFailure;
 
     /// Ends the pauses after failed starts, so that the next read tries again. Doesn't block.
     void retry();
 
-    /// Ends the shared forwards, but no open [Line].
+    /// Ends the shared forwards, but no open [LocalForward].
     @Override
     void close();
 }

@@ -1,6 +1,6 @@
 package dev.reseat.tunnel;
 
-import dev.reseat.vault.Tunnel;
+import dev.reseat.vault.address.Tunnel;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.reseat.tunnel;
 
 import dev.reseat.tunnel.TunnelFailure.Kind;
-import dev.reseat.vault.Tunnel;
+import dev.reseat.vault.address.Tunnel;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -55,7 +55,7 @@ final class Ssh {
         errors = new SshErrors(tunnel.bastion());
     }
 
-    Line start() throws TunnelFailure {
+    LocalForward start() throws TunnelFailure {
         List<String> options = new ArrayList<>(OPTIONS);
         if (wouldDetach()) {
             options.add("ForkAfterAuthentication=no");
@@ -72,15 +72,16 @@ final class Ssh {
         }
     }
 
-    private Line start(List<String> options, AskPass askPass, int port) throws TunnelFailure {
+    private LocalForward start(List<String> options, AskPass askPass, int port)
+            throws TunnelFailure {
         // ssh runs this command after it has logged in and opened its ports.
         String ready = UUID.randomUUID().toString();
         options.add("LocalCommand=echo " + ready);
         List<String> arguments =
-                new ArrayList<>(List.of("-N", "-T", "-D", ChildLine.HOST + ":" + port));
+                new ArrayList<>(List.of("-N", "-T", "-D", ProcessForward.HOST + ":" + port));
         options.forEach(option -> arguments.addAll(List.of("-o", option)));
         Process process = programs.start("ssh", to(arguments), askPass.variables(), true);
-        Child child = new Child(process);
+        TunnelProcess child = new TunnelProcess(process);
         CompletableFuture<Boolean> listening = new CompletableFuture<>();
         child.drain(
                 process.getInputStream(),
@@ -109,7 +110,7 @@ final class Ssh {
             }
             login.succeeded();
             Programs.endWithJvm(process);
-            return new ChildLine(child, port);
+            return new ProcessForward(child, port);
         } catch (TunnelFailure e) {
             child.close();
             throw e;
@@ -120,7 +121,7 @@ final class Ssh {
     private boolean wouldDetach() throws TunnelFailure {
         Process process = programs.start("ssh", to(List.of("-G")), Map.of(), true);
         AtomicBoolean detaches = new AtomicBoolean();
-        try (Child child = new Child(process)) {
+        try (TunnelProcess child = new TunnelProcess(process)) {
             child.drain(
                     process.getInputStream(),
                     line ->
@@ -140,7 +141,8 @@ final class Ssh {
 
     /// ssh can't choose a port for `-D` itself.
     private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.ofLiteral(ChildLine.HOST))) {
+        try (ServerSocket socket =
+                new ServerSocket(0, 1, InetAddress.ofLiteral(ProcessForward.HOST))) {
             return socket.getLocalPort();
         }
     }

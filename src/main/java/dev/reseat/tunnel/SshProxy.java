@@ -11,7 +11,7 @@ public interface SshProxy extends AutoCloseable {
     InetSocketAddress shared() throws TunnelFailure;
 
     /// Starts an ssh with its own connection for one changing request. The caller closes it.
-    Line own() throws TunnelFailure;
+    LocalForward own() throws TunnelFailure;
 
     /// Opens another proxy to this bastion, also after closing. Doesn't ask again for a passphrase that has worked.
     SshProxy again() throws TunnelFailure;
@@ -19,7 +19,7 @@ public interface SshProxy extends AutoCloseable {
     /// Ends the pauses after failed starts, so that the next read tries again. Doesn't block.
     void retry();
 
-    /// Ends the shared ssh, but no open [Line].
+    /// Ends the shared ssh, but no open [LocalForward].
     @Override
     void close();
 }

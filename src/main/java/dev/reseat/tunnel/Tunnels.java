@@ -1,7 +1,7 @@
 package dev.reseat.tunnel;
 
-import dev.reseat.vault.NodeAddress;
-import dev.reseat.vault.Tunnel;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.address.Tunnel;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -85,6 +85,6 @@ public class Tunnels {
     /// Logs in to the bastion.
     public SshProxy open(Tunnel.Ssh tunnel, Prompts prompts) throws TunnelFailure {
         TunnelFailure.refuse(tunnel.problem());
-        return SshLines.open(new Ssh(programs, tunnel, prompts)::start, tunnel.bastion());
+        return SshForwards.open(new Ssh(programs, tunnel, prompts)::start, tunnel.bastion());
     }
 }

@@ -1,3 +1,2 @@
-/// Runs the user's own `kubectl` and `ssh` to reach nodes that this computer can't dial. {@link dev.reseat.tunnel.Tunnels} is
-/// the entry point. Gives local ports, and knows nothing of what they carry. Imports {@code vault}, Jackson and the JDK.
+/// Runs the user's own `kubectl` and `ssh` as local ports, in [Tunnels].
 package dev.reseat.tunnel;

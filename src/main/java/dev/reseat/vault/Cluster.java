@@ -1,5 +1,33 @@
 package dev.reseat.vault;
 
+import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.address.TokenHelper;
+import dev.reseat.vault.address.Tunnel;
+import dev.reseat.vault.answer.Answer;
+import dev.reseat.vault.answer.LogStream;
+import dev.reseat.vault.answer.MountReading;
+import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.answer.PlannedRequest;
+import dev.reseat.vault.answer.Probe;
+import dev.reseat.vault.answer.RaftPosition;
+import dev.reseat.vault.answer.RawJson;
+import dev.reseat.vault.answer.ReloadStatus;
+import dev.reseat.vault.answer.RunningReload;
+import dev.reseat.vault.answer.TestResult;
+import dev.reseat.vault.answer.VaultFailure;
+import dev.reseat.vault.plugins.Catalog;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.PluginProgram;
+import dev.reseat.vault.plugins.PluginType;
+import dev.reseat.vault.snapshot.AllNamespaces;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.DatabaseConnection;
+import dev.reseat.vault.snapshot.ExternalMounts;
+import dev.reseat.vault.snapshot.NamespaceTree;
+import dev.reseat.vault.snapshot.Node;
+import dev.reseat.vault.snapshot.TokenFacts;
+import dev.reseat.vault.traits.ServerTraits;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -113,7 +141,7 @@ public interface Cluster extends AutoCloseable {
     /// If the first request is denied, a less detailed one follows.
     ///
     /// @return every answer in request order; unreadable ones name the missing right; never empty
-    List<RawJson> verbatim(Topic topic);
+    List<RawJson> verbatim(RawJsonTopic topic);
 
     /// Reads mounts with external plugins in all namespaces that the token can see, from each node that runs plugins.
     /// Requests whole lists, which wait for a running reload.

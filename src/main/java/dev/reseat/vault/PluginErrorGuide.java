@@ -1,5 +1,9 @@
 package dev.reseat.vault;
 
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.address.Tunnel;
+import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.traits.Product;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

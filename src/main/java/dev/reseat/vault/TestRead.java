@@ -1,5 +1,6 @@
 package dev.reseat.vault;
 
+import dev.reseat.vault.plugins.MountPath;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.Set;

@@ -4,17 +4,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.practice.BadDay;
-import dev.reseat.practice.Flavour;
-import dev.reseat.reload.ReloadRun;
+import dev.reseat.practice.SimulatedServer;
+import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.servers.Await;
 import dev.reseat.tour.ModelThread.Stuck;
 import dev.reseat.tour.TourStage;
 import dev.reseat.ui.reload.ListedSteps;
-import dev.reseat.ui.reload.ReloadState;
+import dev.reseat.ui.reload.model.ReloadState;
 import dev.reseat.ui.window.Toolkit;
-import dev.reseat.vault.Assessment;
-import dev.reseat.vault.MountPath;
-import dev.reseat.vault.MountState;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.MountState;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -63,21 +63,23 @@ class AdviceInPracticeTest {
         return Stream.concat(
                 Stream.of(BadDay.values()).map(day -> Arguments.of(flavour(day), day, true)),
                 Stream.of(
-                        Arguments.of(Flavour.OPENBAO_2_7_2, BadDay.ONE_NODE_FAILING, false),
-                        Arguments.of(Flavour.VAULT_2_0, BadDay.TAKEOVER_WITHOUT_BINARY, false)));
+                        Arguments.of(SimulatedServer.OPENBAO_2_7_2, BadDay.ONE_NODE_FAILING, false),
+                        Arguments.of(
+                                SimulatedServer.VAULT_2_0, BadDay.TAKEOVER_WITHOUT_BINARY, false)));
     }
 
-    private static Flavour flavour(BadDay day) {
+    private static SimulatedServer flavour(BadDay day) {
         return switch (day) {
-            case TAKEOVER_WITHOUT_BINARY, VERSION_PINNED, STORAGE_STUCK -> Flavour.VAULT_2_0;
-            default -> Flavour.OPENBAO_2_7_2;
+            case TAKEOVER_WITHOUT_BINARY, VERSION_PINNED, STORAGE_STUCK ->
+                    SimulatedServer.VAULT_2_0;
+            default -> SimulatedServer.OPENBAO_2_7_2;
         };
     }
 
     /// @param copies true if the user copies a missing program when asked to
     @ParameterizedTest
     @MethodSource("days")
-    void withinThreeStepsEveryMountWorks(Flavour flavour, BadDay day, boolean copies)
+    void withinThreeStepsEveryMountWorks(SimulatedServer flavour, BadDay day, boolean copies)
             throws Exception {
         try (App app = Toolkit.on(() -> OpenProgram.app(folder, Map.of(), Platform::runLater))) {
             Window window = OpenProgram.window(app);

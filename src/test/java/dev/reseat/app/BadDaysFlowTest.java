@@ -4,38 +4,39 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.app.system.SystemClock;
 import dev.reseat.fakes.MemoryJournal;
 import dev.reseat.fakes.MemoryThrowAwayMounts;
 import dev.reseat.fakes.Plans;
 import dev.reseat.practice.BadDay;
-import dev.reseat.practice.Flavour;
 import dev.reseat.practice.PracticeCluster;
+import dev.reseat.practice.SimulatedServer;
 import dev.reseat.real.Operator;
-import dev.reseat.reload.CellState;
-import dev.reseat.reload.CheckAgain;
-import dev.reseat.reload.NextStep;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadEvent.CheckedAgain;
 import dev.reseat.reload.ReloadEvent.DownMount;
 import dev.reseat.reload.ReloadPlan;
-import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.Verdict;
-import dev.reseat.reload.rehearsal.PluginChange;
+import dev.reseat.reload.advice.NextStep;
+import dev.reseat.reload.execute.CheckAgain;
+import dev.reseat.reload.plan.PluginChange;
 import dev.reseat.reload.rehearsal.ProgramRow;
 import dev.reseat.reload.rehearsal.RehearsalResult;
-import dev.reseat.reload.rehearsal.TrialWords;
+import dev.reseat.reload.rehearsal.TrialText;
+import dev.reseat.reload.state.CellState;
+import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.servers.Await;
-import dev.reseat.session.Started;
-import dev.reseat.vault.Answer;
-import dev.reseat.vault.Assessment;
-import dev.reseat.vault.ClusterSnapshot;
-import dev.reseat.vault.MountPath;
-import dev.reseat.vault.Node;
-import dev.reseat.vault.NodeAddress;
+import dev.reseat.session.StartResult;
 import dev.reseat.vault.TestRead;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.answer.Answer;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.Node;
 import java.net.URI;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
@@ -68,7 +69,7 @@ class BadDaysFlowTest {
         threads.shutdown();
     }
 
-    private PracticeCluster start(Flavour flavour, BadDay day) {
+    private PracticeCluster start(SimulatedServer flavour, BadDay day) {
         PracticeCluster practice = PracticeCluster.start(flavour, day);
         open.push(practice);
         return practice;
@@ -76,7 +77,7 @@ class BadDaysFlowTest {
 
     @Test
     void aDeniedTokenIsWarnedOfBeforehandAndRefused() {
-        Operator operator = operator(start(Flavour.OPENBAO_2_7_2, BadDay.TOKEN_DENIED));
+        Operator operator = operator(start(SimulatedServer.OPENBAO_2_7_2, BadDay.TOKEN_DENIED));
         ReloadPlan plan = plan(operator, ReloadScope.LOCAL);
         assertTrue(
                 plan.checks().stream().anyMatch(c -> c.text().contains("the server will refuse")));
@@ -89,7 +90,7 @@ class BadDaysFlowTest {
     /// The node would restart them with the plan's own, and lacks one of those.
     @Test
     void programsThatAnotherPluginLacksAreFoundBeforeAReload() {
-        Operator operator = operator(start(Flavour.OPENBAO_2_7_2, BadDay.ONE_NODE_FAILING));
+        Operator operator = operator(start(SimulatedServer.OPENBAO_2_7_2, BadDay.ONE_NODE_FAILING));
         ReloadTarget dns = new ReloadTarget.OfMounts(List.of(new MountPath("acme-edge/")));
         ReloadChoice choice =
                 new ReloadChoice(dns, ReloadScope.GLOBAL, Pace.CAREFUL, List.of(), "v1.6.0");
@@ -100,13 +101,13 @@ class BadDaysFlowTest {
 
         assertEquals(
                 List.of("corp-sso v0.9.2 on bao-3"),
-                TrialWords.findings(plan, TrialWords.known(plan, RehearsalResult.NONE, rows))
+                TrialText.findings(plan, TrialText.known(plan, RehearsalResult.NONE, rows))
                         .missing());
     }
 
     @Test
     void aRehearsalFindsTheNodeWithoutTheBinaryAndLeavesNothingBehind() {
-        PracticeCluster practice = start(Flavour.OPENBAO_2_7_2, BadDay.ONE_NODE_FAILING);
+        PracticeCluster practice = start(SimulatedServer.OPENBAO_2_7_2, BadDay.ONE_NODE_FAILING);
         Operator operator = operator(practice);
         ReloadPlan plan = plan(operator, ReloadScope.GLOBAL);
 
@@ -134,7 +135,7 @@ class BadDaysFlowTest {
 
     @Test
     void aTestReadFindsTheNodeWhereTheNewVersionRunsButDoesNotWork() {
-        Operator operator = operator(start(Flavour.OPENBAO_2_7_2, BadDay.ONE_NODE_UNABLE));
+        Operator operator = operator(start(SimulatedServer.OPENBAO_2_7_2, BadDay.ONE_NODE_UNABLE));
         ReloadPlan plan =
                 operator.plan(
                         choice(ReloadScope.GLOBAL, List.of()),
@@ -154,7 +155,7 @@ class BadDaysFlowTest {
 
     @Test
     void nodeByNodeStopsAtTheNodeWithoutTheBinary() {
-        Operator operator = operator(start(Flavour.OPENBAO_2_7_2, BadDay.ONE_NODE_FAILING));
+        Operator operator = operator(start(SimulatedServer.OPENBAO_2_7_2, BadDay.ONE_NODE_FAILING));
         List<NodeAddress> nodes =
                 operator.cluster().readNodes().known().orElseThrow().stream()
                         .map(Node::asked)
@@ -172,7 +173,7 @@ class BadDaysFlowTest {
 
     @Test
     void whereStandbysRunNoPluginsTheActiveNodeIsTheWholeTruth() {
-        Operator operator = operator(start(Flavour.VAULT_1_15, BadDay.ALL_WELL));
+        Operator operator = operator(start(SimulatedServer.VAULT_1_15, BadDay.ALL_WELL));
         ReloadPlan plan = plan(operator, ReloadScope.GLOBAL);
 
         assertEquals(1, plan.nodes().size());
@@ -181,7 +182,7 @@ class BadDaysFlowTest {
 
     @Test
     void aReloadByANodeThatLosesItsLeadIsUnknownAndTheNextPlanAsksTheNewOne() {
-        PracticeCluster practice = start(Flavour.OPENBAO_2_7_2, BadDay.ACTIVE_STEPS_DOWN);
+        PracticeCluster practice = start(SimulatedServer.OPENBAO_2_7_2, BadDay.ACTIVE_STEPS_DOWN);
         Operator operator = operator(practice);
         ReloadPlan first = plan(operator, ReloadScope.LOCAL);
         ReloadRun unclear = operator.run(first);
@@ -222,9 +223,9 @@ class BadDaysFlowTest {
 
     /// The other nodes are listed 3 s later, so this reads without waiting for the run, and a busy machine can still be too late.
     private ClusterSnapshot readAfterAChangeOfLeaders() {
-        PracticeCluster practice = start(Flavour.OPENBAO_2_7_2, BadDay.ACTIVE_STEPS_DOWN);
+        PracticeCluster practice = start(SimulatedServer.OPENBAO_2_7_2, BadDay.ACTIVE_STEPS_DOWN);
         Operator before = operator(practice);
-        Started.Begun run =
+        StartResult.Begun run =
                 before.start(plan(before, ReloadScope.LOCAL), new MemoryJournal(), _ -> {});
         URI next = practice.addresses().get(1);
         Await.until("another node leads", () -> practice.activeAddress().equals(next));
@@ -235,7 +236,7 @@ class BadDaysFlowTest {
 
     @Test
     void aVersionThatOneNodeCannotStartIsDownOnlyThereAndTakenBackEverywhere() {
-        Operator operator = operator(start(Flavour.OPENBAO_2_7_2, BadDay.ONE_NODE_FAILING));
+        Operator operator = operator(start(SimulatedServer.OPENBAO_2_7_2, BadDay.ONE_NODE_FAILING));
         ReloadRun failed = operator.run(plan(operator, ReloadScope.GLOBAL));
         assertEquals(Verdict.Word.PARTIAL, failed.verdict().orElseThrow().word());
         for (int node = 0; node < failed.plan().nodes().size(); node++) {
@@ -257,7 +258,7 @@ class BadDaysFlowTest {
 
     @Test
     void aProgramThatOneNodeLacksIsCopiedThereAndTheRepairWorks() {
-        PracticeCluster practice = start(Flavour.OPENBAO_2_7_2, BadDay.ONE_NODE_FAILING);
+        PracticeCluster practice = start(SimulatedServer.OPENBAO_2_7_2, BadDay.ONE_NODE_FAILING);
         Operator operator = operator(practice);
         ReloadRun failed = operator.run(plan(operator, ReloadScope.GLOBAL));
         NextStep heal = offered(operator, failed, NextStep.Kind.HEAL);
@@ -274,7 +275,7 @@ class BadDaysFlowTest {
 
     @Test
     void aMountThatCannotSaveIsCuredByAnotherActiveNode() {
-        PracticeCluster practice = start(Flavour.VAULT_1_15, BadDay.STORAGE_STUCK);
+        PracticeCluster practice = start(SimulatedServer.VAULT_1_15, BadDay.STORAGE_STUCK);
         Operator operator = operator(practice);
         ReloadRun stuck = operator.run(plan(operator, ReloadScope.LOCAL));
         assertEquals(Verdict.Word.PARTIAL, stuck.verdict().orElseThrow().word());

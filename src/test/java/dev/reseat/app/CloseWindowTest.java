@@ -6,19 +6,19 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.history.SqliteJournal;
 import dev.reseat.practice.BadDay;
-import dev.reseat.practice.Flavour;
 import dev.reseat.practice.PracticeCluster;
+import dev.reseat.practice.SimulatedServer;
 import dev.reseat.profile.Directories;
-import dev.reseat.reload.Journal;
-import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.Verdict;
+import dev.reseat.reload.journal.Journal;
+import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.screen.Eyes;
 import dev.reseat.screen.Hands;
 import dev.reseat.screen.OnScreen;
 import dev.reseat.screen.Shown;
 import dev.reseat.screen.XClient;
 import dev.reseat.ui.window.Toolkit;
-import dev.reseat.vault.MountPath;
+import dev.reseat.vault.plugins.MountPath;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Map;
@@ -53,7 +53,7 @@ class CloseWindowTest {
 
     @BeforeEach
     void open() throws Exception {
-        practice = PracticeCluster.start(Flavour.OPENBAO_2_7_2, BadDay.ALL_WELL);
+        practice = PracticeCluster.start(SimulatedServer.OPENBAO_2_7_2, BadDay.ALL_WELL);
         server = new HeldServer(practice.activeAddress());
         program = new OpenProgram(folder, Map.of());
     }

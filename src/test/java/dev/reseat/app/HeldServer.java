@@ -15,7 +15,7 @@ import java.util.concurrent.CountDownLatch;
 
 /// Forwards all traffic to a node on loopback, but holds each reload until the test releases it. Replaces the node's own
 /// address in its answers, so that it leads back here.
-final class HeldServer implements AutoCloseable {
+public final class HeldServer implements AutoCloseable {
     private final URI node;
     private final boolean hides;
     private final ServerSocket server;
@@ -23,12 +23,12 @@ final class HeldServer implements AutoCloseable {
     private final CountDownLatch cut = new CountDownLatch(1);
     private final List<String> reloads = new CopyOnWriteArrayList<>();
 
-    HeldServer(URI node) throws IOException {
+    public HeldServer(URI node) throws IOException {
         this(node, true);
     }
 
     /// @param hides false to leave the node's own address in its answers, like a load balancer
-    HeldServer(URI node, boolean hides) throws IOException {
+    public HeldServer(URI node, boolean hides) throws IOException {
         this.node = node;
         this.hides = hides;
         server = listen(Integer.toString(node.getPort()).length());
@@ -50,22 +50,22 @@ final class HeldServer implements AutoCloseable {
         }
     }
 
-    String address() {
+    public String address() {
         return "http://" + node.getHost() + ":" + server.getLocalPort();
     }
 
     /// Number of reloads so far, held or not.
-    int reloads() {
+    public int reloads() {
         return reloads.size();
     }
 
     /// Forwards the held reload to the node.
-    void letGo() {
+    public void letGo() {
         go.countDown();
     }
 
     /// Returns true if the client closed the connection of a held reload.
-    boolean wasCut() {
+    public boolean wasCut() {
         return cut.getCount() == 0;
     }
 

@@ -5,14 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.app.system.SystemClock;
 import dev.reseat.fakes.MemoryThrowAwayMounts;
 import dev.reseat.history.SqliteJournal;
 import dev.reseat.practice.BadDay;
-import dev.reseat.practice.Flavour;
 import dev.reseat.practice.PracticeCluster;
-import dev.reseat.reload.ReloadRun;
-import dev.reseat.reload.StepState;
+import dev.reseat.practice.SimulatedServer;
 import dev.reseat.reload.Verdict;
+import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.reload.state.StepState;
 import dev.reseat.servers.Await;
 import dev.reseat.session.JournaledRuns;
 import java.io.IOException;
@@ -36,7 +37,7 @@ class KilledInMidRunTest {
 
     @AutoClose
     private final PracticeCluster practice =
-            PracticeCluster.start(Flavour.OPENBAO_2_7_2, BadDay.ALL_WELL);
+            PracticeCluster.start(SimulatedServer.OPENBAO_2_7_2, BadDay.ALL_WELL);
 
     @AutoClose private final HeldServer server = new HeldServer(practice.activeAddress());
 

@@ -5,17 +5,19 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
+import dev.reseat.app.system.Logging;
+import dev.reseat.app.system.QuietLog;
 import dev.reseat.fakes.FakeKeychain;
 import dev.reseat.practice.BadDay;
-import dev.reseat.practice.Flavour;
 import dev.reseat.practice.PracticeCluster;
+import dev.reseat.practice.SimulatedServer;
 import dev.reseat.profile.Defaults;
 import dev.reseat.profile.Directories;
 import dev.reseat.profile.EnvironmentOffer;
 import dev.reseat.tunnel.Tunnels;
 import dev.reseat.ui.window.Toolkit;
-import dev.reseat.vault.Token;
-import dev.reseat.vault.TokenHelper;
+import dev.reseat.vault.address.Token;
+import dev.reseat.vault.address.TokenHelper;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -75,7 +77,8 @@ class LeakTest {
         logProcesses();
         String token;
         try (PracticeCluster practice =
-                        PracticeCluster.start(Flavour.OPENBAO_2_7_2, BadDay.ONE_NODE_FAILING);
+                        PracticeCluster.start(
+                                SimulatedServer.OPENBAO_2_7_2, BadDay.ONE_NODE_FAILING);
                 RepeatingServer server = new RepeatingServer(practice);
                 App app =
                         Toolkit.on(() ->

@@ -4,13 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.reseat.fakes.Shipped;
 import dev.reseat.practice.BadDay;
-import dev.reseat.practice.Flavour;
+import dev.reseat.practice.SimulatedServer;
 import dev.reseat.reload.Verdict;
 import dev.reseat.tour.TourStage;
-import dev.reseat.ui.kit.FileQuestion;
-import dev.reseat.ui.reload.ReloadState;
+import dev.reseat.ui.kit.desktop.FileQuestion;
+import dev.reseat.ui.reload.model.ReloadState;
 import dev.reseat.ui.window.Toolkit;
-import dev.reseat.vault.MountPath;
+import dev.reseat.vault.plugins.MountPath;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -36,8 +36,8 @@ class MoveInPracticeTest {
 
     @ParameterizedTest
     @CsvSource({"OPENBAO_2_7_2, ONE_NODE_FAILING, copy-program-bao-3", "VAULT_2_0, ALL_WELL, ''"})
-    void aProgramOfThisComputerIsRegisteredAndVerified(Flavour flavour, BadDay day, String copy)
-            throws Exception {
+    void aProgramOfThisComputerIsRegisteredAndVerified(
+            SimulatedServer flavour, BadDay day, String copy) throws Exception {
         Path program = Shipped.file("corp-sso_v1.1.0", Shipped.elf(Shipped.AMD64, "")).in(folder);
         try (App app = Toolkit.on(() -> OpenProgram.app(folder, Map.of(), Platform::runLater))) {
             Window window = OpenProgram.window(app);

@@ -3,6 +3,7 @@ package dev.reseat.app;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.app.system.Display;
 import dev.reseat.servers.Await;
 import java.nio.file.Files;
 import java.nio.file.Path;

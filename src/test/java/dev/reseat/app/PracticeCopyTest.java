@@ -9,17 +9,17 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.practice.BadDay;
-import dev.reseat.practice.Flavour;
 import dev.reseat.practice.PracticeCluster;
+import dev.reseat.practice.SimulatedServer;
 import dev.reseat.reload.ReloadPlan;
-import dev.reseat.ui.reload.ReloadState;
+import dev.reseat.ui.reload.model.ReloadState;
 import dev.reseat.ui.state.OpenConnection;
 import dev.reseat.ui.window.Headless;
 import dev.reseat.ui.window.Toolkit;
 import dev.reseat.ui.window.WindowModel;
-import dev.reseat.vault.Assessment;
-import dev.reseat.vault.MountPath;
+import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.signin.Environment;
+import dev.reseat.vault.snapshot.Assessment;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +39,8 @@ class PracticeCopyTest {
     @Test
     void theCopyHasTheSameMountsAndPlansTheSame() throws Exception {
         OpenProgram program = new OpenProgram(folder, Map.of());
-        try (PracticeCluster real = PracticeCluster.start(Flavour.OPENBAO_2_7_2, BadDay.ALL_WELL)) {
+        try (PracticeCluster real =
+                PracticeCluster.start(SimulatedServer.OPENBAO_2_7_2, BadDay.ALL_WELL)) {
             WindowModel model = program.model();
             program.signIn(real.activeAddress().toString(), real.token());
             Toolkit.run(() -> model.choice().set(List.of(new MountPath("auth/corp/"))));

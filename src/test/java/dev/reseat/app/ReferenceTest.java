@@ -3,9 +3,10 @@ package dev.reseat.app;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.app.system.Display;
 import dev.reseat.fakes.AskedVariables;
 import dev.reseat.practice.BadDay;
-import dev.reseat.practice.Flavour;
+import dev.reseat.practice.SimulatedServer;
 import dev.reseat.profile.Defaults;
 import dev.reseat.profile.Directories;
 import dev.reseat.profile.EnvironmentOffer;
@@ -94,7 +95,7 @@ class ReferenceTest {
     @Test
     void everyServerAndProblemCanBePractised() {
         String options = below("## Command line", page);
-        for (Flavour server : Flavour.values()) {
+        for (SimulatedServer server : SimulatedServer.values()) {
             assertTrue(options.contains("`" + server.id() + "`"), server::id);
         }
         assertEquals(

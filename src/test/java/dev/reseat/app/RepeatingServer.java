@@ -1,7 +1,7 @@
 package dev.reseat.app;
 
 import dev.reseat.practice.PracticeCluster;
-import dev.reseat.vault.NodeAddress;
+import dev.reseat.vault.address.NodeAddress;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.util.List;

@@ -3,7 +3,7 @@ package dev.reseat.app;
 import static dev.reseat.ui.window.QuickRobot.until;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import dev.reseat.ui.connect.Form;
+import dev.reseat.ui.connect.model.Form;
 import dev.reseat.ui.window.Headless;
 import dev.reseat.ui.window.Toolkit;
 import dev.reseat.vault.signin.AuthMethod;

@@ -2,6 +2,7 @@ package dev.reseat.app;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.reseat.app.files.PreferencesFile;
 import dev.reseat.fakes.FakeCluster;
 import dev.reseat.fakes.FakePractice;
 import dev.reseat.fakes.FakeServices;
@@ -9,10 +10,10 @@ import dev.reseat.fakes.FakeSignIn;
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.profile.SavedConnection;
 import dev.reseat.session.Connection;
-import dev.reseat.ui.connect.ConnectModel;
+import dev.reseat.ui.connect.model.ConnectModel;
 import dev.reseat.ui.state.SavedConnections;
 import dev.reseat.ui.state.Threads;
-import dev.reseat.vault.Token;
+import dev.reseat.vault.address.Token;
 import dev.reseat.vault.signin.Environment;
 import dev.reseat.vault.signin.EnvironmentDefaults;
 import dev.reseat.vault.signin.EnvironmentDefaults.Sourced;

@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.practice.BadDay;
-import dev.reseat.practice.Flavour;
 import dev.reseat.practice.PracticeCluster;
+import dev.reseat.practice.SimulatedServer;
 import dev.reseat.profile.SavedConnection;
 import dev.reseat.ui.state.OpenConnection;
 import dev.reseat.ui.window.Headless;
@@ -45,7 +45,7 @@ class SeveralWindowsTest {
 
     @BeforeEach
     void connected() throws Exception {
-        practice = PracticeCluster.start(Flavour.OPENBAO_2_7_2, BadDay.ALL_WELL);
+        practice = PracticeCluster.start(SimulatedServer.OPENBAO_2_7_2, BadDay.ALL_WELL);
         Files.writeString(folder.resolve(".vault-token"), "s.ended");
         start();
     }

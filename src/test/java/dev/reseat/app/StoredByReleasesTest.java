@@ -8,6 +8,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.app.copy.CopyFile;
+import dev.reseat.app.files.PreferencesFile;
+import dev.reseat.app.files.SeenClusters;
+import dev.reseat.app.files.TemporaryMountsFile;
+import dev.reseat.app.system.SystemClock;
 import dev.reseat.fakes.FakeServices;
 import dev.reseat.fakes.MemoryThrowAwayMounts;
 import dev.reseat.fakes.SampleCluster;
@@ -16,12 +21,12 @@ import dev.reseat.history.SqliteJournal;
 import dev.reseat.profile.ClusterIdentity;
 import dev.reseat.profile.Directories;
 import dev.reseat.profile.SavedConnection;
-import dev.reseat.reload.Journal;
-import dev.reseat.reload.ReloadRun;
-import dev.reseat.reload.ReportFormat;
-import dev.reseat.reload.StepState;
 import dev.reseat.reload.Verdict;
-import dev.reseat.reload.rehearsal.ThrowAwayMount;
+import dev.reseat.reload.journal.Journal;
+import dev.reseat.reload.journal.ReportFormat;
+import dev.reseat.reload.rehearsal.TemporaryMount;
+import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.reload.state.StepState;
 import dev.reseat.session.JournaledRuns;
 import dev.reseat.ui.mounts.MountsModel;
 import dev.reseat.ui.state.CurrentSnapshot;
@@ -31,12 +36,12 @@ import dev.reseat.ui.state.Threads;
 import dev.reseat.ui.state.UiServices;
 import dev.reseat.ui.table.View;
 import dev.reseat.ui.table.Views;
-import dev.reseat.vault.Assessment;
-import dev.reseat.vault.ClusterSnapshot;
-import dev.reseat.vault.MountPath;
-import dev.reseat.vault.Namespace;
+import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.signin.AuthMethod;
 import dev.reseat.vault.signin.Environment;
+import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -273,8 +278,8 @@ class StoredByReleasesTest {
     @ValueSource(strings = {"4d26a57f", "5b9cc176"})
     void whatARehearsalLeftBehindIsKnown(String commit) {
         Directories folders = written(commit);
-        ThrowAwayMount left =
-                new ThrowAwayFile(folders.throwAwayFile(), troubles::add).all().getFirst();
+        TemporaryMount left =
+                new TemporaryMountsFile(folders.throwAwayFile(), troubles::add).all().getFirst();
         assertEquals("v0.9.1", left.first());
         assertEquals("v0.9.2", left.tried());
         assertTrue(left.address().value().startsWith("http://127.0.0.1:"));

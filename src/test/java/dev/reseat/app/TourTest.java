@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.history.SqliteJournal;
 import dev.reseat.profile.json.JsonFile;
-import dev.reseat.reload.Journal;
-import dev.reseat.reload.JournalException;
-import dev.reseat.reload.ReloadRun;
+import dev.reseat.reload.journal.Journal;
+import dev.reseat.reload.journal.JournalException;
+import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.tour.CellsFile;
 import dev.reseat.tour.Tour;
 import dev.reseat.tour.TourStage;

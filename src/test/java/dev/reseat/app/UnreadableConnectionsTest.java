@@ -2,13 +2,14 @@ package dev.reseat.app;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.reseat.cli.CommandUser;
 import dev.reseat.practice.PracticeCluster;
 import dev.reseat.servers.Await;
 import dev.reseat.session.Approval;
 import dev.reseat.session.Refusal;
 import dev.reseat.tour.ModelThread;
-import dev.reseat.ui.reload.ReloadState;
-import dev.reseat.vault.MountPath;
+import dev.reseat.ui.reload.model.ReloadState;
+import dev.reseat.vault.plugins.MountPath;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

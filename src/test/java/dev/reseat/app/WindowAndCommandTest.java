@@ -3,26 +3,27 @@ package dev.reseat.app;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.cli.CommandUser;
 import dev.reseat.history.PlanExport;
 import dev.reseat.practice.BadDay;
-import dev.reseat.practice.Flavour;
 import dev.reseat.practice.PracticeCluster;
+import dev.reseat.practice.SimulatedServer;
 import dev.reseat.practice.Spoiled;
-import dev.reseat.reload.AttentionNeeded;
 import dev.reseat.reload.ReloadPlan;
-import dev.reseat.reload.ReloadRun;
-import dev.reseat.reload.ReportFormat;
 import dev.reseat.reload.RunId;
+import dev.reseat.reload.journal.ReportFormat;
+import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.reload.verdict.AttentionNeeded;
 import dev.reseat.servers.Await;
 import dev.reseat.session.Approval;
 import dev.reseat.tour.ModelThread;
 import dev.reseat.ui.mounts.MountRow;
-import dev.reseat.ui.reload.ReloadState;
+import dev.reseat.ui.reload.model.ReloadState;
 import dev.reseat.ui.table.Row;
 import dev.reseat.ui.table.TableData;
 import dev.reseat.ui.text.BadgeText;
 import dev.reseat.ui.text.MountBadge;
-import dev.reseat.vault.MountPath;
+import dev.reseat.vault.plugins.MountPath;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -101,7 +102,7 @@ class WindowAndCommandTest {
     @ParameterizedTest
     @EnumSource(BadDay.class)
     void bothFacesDoTheSame(BadDay day) throws Exception {
-        Flavour server = server(day);
+        SimulatedServer server = server(day);
         String line = RELOAD + " --yes --practice %s --bad-day %s".formatted(server.id(), day.id());
         CompletableFuture<CommandUser.Result> command =
                 CompletableFuture.supplyAsync(
@@ -128,7 +129,7 @@ class WindowAndCommandTest {
         }
     }
 
-    private static ReloadRun reload(App app, ModelThread models, Flavour server, BadDay day)
+    private static ReloadRun reload(App app, ModelThread models, SimulatedServer server, BadDay day)
             throws ModelThread.Stuck {
         models.run(() -> app.model().connect().startPractice(server.id(), day.id()));
         models.await(
@@ -167,7 +168,8 @@ class WindowAndCommandTest {
 
     @Test
     void bothFacesRememberAFailureThatNoProbeShows() throws Exception {
-        try (PracticeCluster cluster = PracticeCluster.start(Flavour.VAULT_2_0, BadDay.ALL_WELL)) {
+        try (PracticeCluster cluster =
+                PracticeCluster.start(SimulatedServer.VAULT_2_0, BadDay.ALL_WELL)) {
             Spoiled.cannotInitialize(cluster, "schema 2 needs a migration");
             JsonNode second = compareAroundAReload(cluster);
             assertEquals("FAILED_BEFORE", second.at("/checks/0/code").asString());
@@ -181,8 +183,8 @@ class WindowAndCommandTest {
         }
     }
 
-    private static Flavour server(BadDay day) {
-        return OF_VAULT.contains(day) ? Flavour.VAULT_2_0 : Flavour.OPENBAO_2_7_2;
+    private static SimulatedServer server(BadDay day) {
+        return OF_VAULT.contains(day) ? SimulatedServer.VAULT_2_0 : SimulatedServer.OPENBAO_2_7_2;
     }
 
     /// A command reloads beside the open window. Returns the plan that follows.

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.reseat.app.CommandUser;
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.FakeCluster;
 import dev.reseat.fakes.Plans;
@@ -12,15 +11,15 @@ import dev.reseat.profile.ClusterIdentity;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.plan.Planner;
-import dev.reseat.session.Choices;
+import dev.reseat.session.ChoiceBuilder;
 import dev.reseat.session.Connection;
-import dev.reseat.session.OutsideAct;
-import dev.reseat.vault.Assessment;
-import dev.reseat.vault.ClusterSnapshot;
-import dev.reseat.vault.Node;
-import dev.reseat.vault.NodeAddress;
-import dev.reseat.vault.NodeRole;
+import dev.reseat.session.ManualStep;
+import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.signin.Environment;
+import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.Node;
+import dev.reseat.vault.snapshot.NodeRole;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
@@ -83,7 +82,7 @@ class DetourTest {
     void aSavedConnectionNeedsTheOtherAddress() {
         where.connection = "prod";
 
-        OutsideAct first = detour(DEAD).orElseThrow().act().orElseThrow();
+        ManualStep first = detour(DEAD).orElseThrow().act().orElseThrow();
 
         assertTrue(first.text().contains("prod has no other address, add " + OTHER), first::text);
     }
@@ -96,7 +95,7 @@ class DetourTest {
                 Plans.planner(InstantSource.fixed(Example.START))
                         .plan(
                                 Assessment.of(snapshot),
-                                Choices.of(new ReloadTarget.ActiveNode()),
+                                ChoiceBuilder.of(new ReloadTarget.ActiveNode()),
                                 new Planner.Destination(
                                         "bao-0", DEAD.asked(), false, DEAD.asked(), null, then));
         Connection other =

@@ -2,7 +2,7 @@ package dev.reseat.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.reseat.cli.Output.Line;
+import dev.reseat.cli.Output.StyledText;
 import dev.reseat.cli.Output.Tone;
 import dev.reseat.reload.Check;
 import dev.reseat.reload.Check.Code;
@@ -23,11 +23,11 @@ class PlanTextTest {
 
         assertEquals(
                 List.of(
-                        new Line(Tone.BAD, "  stop     None. [NO_MOUNTS]"),
-                        new Line(Tone.WARNING, "  warning  No way back. [NO_WAY_BACK]"),
-                        new Line(Tone.WARNING, "  warning  Needs it. [NEEDS_FILE]"),
-                        new Line(Tone.PLAIN, "  note     Mixed. [MIXED_SERVER_VERSIONS]"),
-                        new Line(Tone.PLAIN, "  pass     May. [MAY_RELOAD]")),
+                        new StyledText(Tone.BAD, "  stop     None. [NO_MOUNTS]"),
+                        new StyledText(Tone.WARNING, "  warning  No way back. [NO_WAY_BACK]"),
+                        new StyledText(Tone.WARNING, "  warning  Needs it. [NEEDS_FILE]"),
+                        new StyledText(Tone.PLAIN, "  note     Mixed. [MIXED_SERVER_VERSIONS]"),
+                        new StyledText(Tone.PLAIN, "  pass     May. [MAY_RELOAD]")),
                 PlanText.lines(checks));
     }
 }

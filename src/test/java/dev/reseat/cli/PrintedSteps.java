@@ -1,10 +1,10 @@
 package dev.reseat.cli;
 
 import dev.reseat.reload.RunId;
-import dev.reseat.session.Aftermath;
+import dev.reseat.session.CheckedRun;
 import dev.reseat.session.ExitCode;
 import dev.reseat.session.Session;
-import dev.reseat.vault.Tunnel;
+import dev.reseat.vault.address.Tunnel;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +19,9 @@ public final class PrintedSteps {
     /// @param pods null to connect as the environment says
     /// @param ended asked once the cluster is read; waits for the run, and is empty if that needs no steps
     public static int after(
-            Host host, Tunnel.@Nullable Kubernetes pods, Supplier<Optional<RunId>> ended) {
+            CommandEnvironment host,
+            Tunnel.@Nullable Kubernetes pods,
+            Supplier<Optional<RunId>> ended) {
         Output output = new Output(host, true);
         ClusterOptions where = new ClusterOptions();
         if (pods != null) {
@@ -34,11 +36,11 @@ public final class PrintedSteps {
             approval.name = session.connection().production() ? session.connection().name() : null;
             Optional<RunId> run = ended.get();
             if (run.isPresent()) {
-                Aftermath after = Aftermath.of(session, call.find(run.get().value()).run(), true);
+                CheckedRun after = CheckedRun.of(session, call.find(run.get().value()).run(), true);
                 NextCommands.of(call, where, approval, session, after).print(false);
             }
-            return output.end(Report.FORMAT, ExitCode.ATTENTION);
-        } catch (Failure e) {
+            return output.end(ReportSaver.FORMAT, ExitCode.ATTENTION);
+        } catch (CommandFailure e) {
             return output.fail(e);
         }
     }

@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.vault.Cluster;
-import dev.reseat.vault.MountPath;
-import dev.reseat.vault.TlsSettings;
-import dev.reseat.vault.VaultFailure;
+import dev.reseat.vault.address.TlsSettings;
+import dev.reseat.vault.answer.VaultFailure;
+import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.signin.AuthMethod;
 import dev.reseat.vault.signin.Login;
 import dev.reseat.vault.signin.SignIn.Outcome;

@@ -2,8 +2,8 @@ package dev.reseat.client;
 
 import static dev.reseat.client.NamespaceServer.answer;
 
-import dev.reseat.vault.Assessment;
-import dev.reseat.vault.Product;
+import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.traits.Product;
 import java.util.List;
 import mockwebserver3.MockResponse;
 

@@ -1,8 +1,8 @@
 package dev.reseat.client;
 
-import dev.reseat.vault.Namespace;
-import dev.reseat.vault.NodeAddress;
-import dev.reseat.vault.ServerAddress;
+import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.address.ServerAddress;
 import dev.reseat.vault.signin.AuthMethod;
 import dev.reseat.vault.signin.Login;
 import dev.reseat.vault.signin.SignIn;
@@ -20,16 +20,16 @@ import mockwebserver3.MockWebServer;
 import mockwebserver3.RecordedRequest;
 
 /// A healthy server whose auth methods answer as a test says.
-final class AuthServer implements AutoCloseable {
+public final class AuthServer implements AutoCloseable {
     /// The answer to a login that is complete.
-    static final String TOKEN = "{\"auth\":{\"client_token\":\"s.issued\"}}";
+    public static final String TOKEN = "{\"auth\":{\"client_token\":\"s.issued\"}}";
 
     private final MockWebServer server = new MockWebServer();
     private final Map<String, Function<RecordedRequest, MockResponse>> paths =
             new ConcurrentHashMap<>();
     private final BlockingQueue<String> bodies = new LinkedBlockingQueue<>();
 
-    AuthServer() {
+    public AuthServer() {
         on("sys/seal-status", "{\"initialized\":true,\"sealed\":false,\"version\":\"2.7.2\"}");
         on("sys/health", "{\"initialized\":true,\"sealed\":false,\"standby\":false}");
         on("sys/leader", "{\"ha_enabled\":false}");
@@ -46,16 +46,16 @@ final class AuthServer implements AutoCloseable {
         PromptSockets.start(server);
     }
 
-    static MockResponse answer(int status, String body) {
+    public static MockResponse answer(int status, String body) {
         return new MockResponse.Builder().code(status).body(body).build();
     }
 
-    void on(String path, String body) {
+    public void on(String path, String body) {
         on(path, _ -> answer(200, body));
     }
 
     /// Answers a path, and keeps what is sent there.
-    void on(String path, Function<RecordedRequest, MockResponse> answer) {
+    public void on(String path, Function<RecordedRequest, MockResponse> answer) {
         paths.put(
                 path,
                 request -> {
@@ -68,25 +68,25 @@ final class AuthServer implements AutoCloseable {
     }
 
     /// How a path is answered so far.
-    Function<RecordedRequest, MockResponse> at(String path) {
+    public Function<RecordedRequest, MockResponse> at(String path) {
         return Objects.requireNonNull(paths.get(path));
     }
 
     /// What was sent, in order.
-    BlockingQueue<String> bodies() {
+    public BlockingQueue<String> bodies() {
         return bodies;
     }
 
-    ServerAddress address() {
+    public ServerAddress address() {
         NodeAddress at = new NodeAddress("http://127.0.0.1:" + server.getPort());
         return new ServerAddress(at, Namespace.ROOT, null);
     }
 
-    SignIn.Outcome login(Login login, SignInQuestion.Asker asker) {
+    public SignIn.Outcome login(Login login, SignInQuestion.Asker asker) {
         return new HttpSignIn(InstantSource.system()).signIn(address(), login, asker);
     }
 
-    SignIn.Outcome login(SignInQuestion.Asker asker) {
+    public SignIn.Outcome login(SignInQuestion.Asker asker) {
         return login(new Login(AuthMethod.USERPASS, "userpass", "alex", "pw"), asker);
     }
 

@@ -2,10 +2,10 @@ package dev.reseat.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.reseat.vault.ClusterSnapshot;
-import dev.reseat.vault.ExternalMounts;
-import dev.reseat.vault.Namespace;
-import dev.reseat.vault.Product;
+import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.ExternalMounts;
+import dev.reseat.vault.traits.Product;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;

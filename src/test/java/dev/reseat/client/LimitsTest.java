@@ -5,12 +5,22 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.reseat.vault.Answer;
-import dev.reseat.vault.MountPath;
-import dev.reseat.vault.NodeAddress;
-import dev.reseat.vault.Probe;
-import dev.reseat.vault.Token;
-import dev.reseat.vault.VaultFailure;
+import dev.reseat.client.http.HttpClients;
+import dev.reseat.client.http.KeepAlive;
+import dev.reseat.client.http.ReadClient;
+import dev.reseat.client.http.ReadRequest;
+import dev.reseat.client.http.RequestFailedException;
+import dev.reseat.client.http.ServerJson;
+import dev.reseat.client.http.TrustedAddresses;
+import dev.reseat.client.read.MountTableParser;
+import dev.reseat.client.read.NodeMountReader;
+import dev.reseat.client.send.ReloadSender;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.address.Token;
+import dev.reseat.vault.answer.Answer;
+import dev.reseat.vault.answer.Probe;
+import dev.reseat.vault.answer.VaultFailure;
+import dev.reseat.vault.plugins.MountPath;
 import java.io.IOException;
 import java.net.Socket;
 import java.time.Duration;
@@ -27,7 +37,7 @@ class LimitsTest {
     private static final String LONG = "x".repeat(200_000);
 
     private static ReadClient client(NodeAddress at, HttpClients clients) {
-        return new ReadClient(clients, new Addresses(at), new Token("s.test"));
+        return new ReadClient(clients, new TrustedAddresses(at), new Token("s.test"));
     }
 
     private static HttpClients clients(Duration whole) {
@@ -48,7 +58,9 @@ class LimitsTest {
             RequestFailedException late =
                     assertThrows(
                             RequestFailedException.class,
-                            () -> client.list(list, p -> MountTable.of(p, MountPath::secret)));
+                            () ->
+                                    client.list(
+                                            list, p -> MountTableParser.of(p, MountPath::secret)));
 
             assertEquals(whole, assertInstanceOf(VaultFailure.TimedOut.class, late.why()).limit());
             assertTrue(gone.await(30, TimeUnit.SECONDS));
@@ -92,7 +104,7 @@ class LimitsTest {
             Probe.Down down =
                     assertInstanceOf(
                             Probe.Down.class,
-                            new MountAtNode(client, dev.reseat.vault.Namespace.ROOT)
+                            new NodeMountReader(client, dev.reseat.vault.address.Namespace.ROOT)
                                     .probe(server.address(), MountPath.secret("kv")));
             assertCut(down.words());
         }
@@ -140,7 +152,9 @@ class LimitsTest {
             RequestFailedException large =
                     assertThrows(
                             RequestFailedException.class,
-                            () -> client.list(list, p -> MountTable.of(p, MountPath::secret)));
+                            () ->
+                                    client.list(
+                                            list, p -> MountTableParser.of(p, MountPath::secret)));
 
             assertEquals(
                     "250,000 entries",

@@ -1,19 +1,34 @@
 package dev.reseat.client;
 
+import dev.reseat.client.http.ConnectionAttempt;
+import dev.reseat.client.http.HttpClients;
+import dev.reseat.client.http.ReadClient;
+import dev.reseat.client.http.ReadRequest;
+import dev.reseat.client.http.RequestFailedException;
+import dev.reseat.client.http.TrustedAddresses;
+import dev.reseat.client.login.ServerProbe;
+import dev.reseat.client.login.TokenReader;
+import dev.reseat.client.login.TokenRenewal;
+import dev.reseat.client.nodes.NodesReader;
+import dev.reseat.client.nodes.ServerFacts;
+import dev.reseat.client.read.CatalogReader;
+import dev.reseat.client.read.MountTableReader;
+import dev.reseat.client.read.NodeMountReader;
+import dev.reseat.client.read.ReloadStatusReader;
 import dev.reseat.exchanges.Exchange;
 import dev.reseat.exchanges.Recording;
-import dev.reseat.vault.Mount;
-import dev.reseat.vault.MountPath;
-import dev.reseat.vault.Namespace;
-import dev.reseat.vault.Node;
-import dev.reseat.vault.NodeAddress;
-import dev.reseat.vault.Part;
-import dev.reseat.vault.PlannedRequest;
-import dev.reseat.vault.Product;
-import dev.reseat.vault.ServerTraits;
-import dev.reseat.vault.Token;
-import dev.reseat.vault.VaultFailure;
+import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.address.Token;
+import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.answer.PlannedRequest;
+import dev.reseat.vault.answer.VaultFailure;
+import dev.reseat.vault.plugins.Mount;
+import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.signin.SignIn;
+import dev.reseat.vault.snapshot.Node;
+import dev.reseat.vault.traits.Product;
+import dev.reseat.vault.traits.ServerTraits;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
@@ -58,7 +73,8 @@ final class Meaning {
         }
         replay.play(List.of(exchange));
         ReadClient client =
-                new ReadClient(clients, new Addresses(replay.address()), new Token("s.test"));
+                new ReadClient(
+                        clients, new TrustedAddresses(replay.address()), new Token("s.test"));
         Namespace namespace =
                 new Namespace(exchange.request().headers().getOrDefault("X-Vault-Namespace", ""));
         String path = exchange.request().path().substring("/v1/".length());
@@ -119,12 +135,13 @@ final class Meaning {
         if (exchange.request().query().equals("help=1")) {
             return path.endsWith("/")
                     ? Optional.of(
-                            Sayings.of(new MountAtNode(client, namespace).probe(at, mount(path))))
+                            Sayings.of(
+                                    new NodeMountReader(client, namespace).probe(at, mount(path))))
                     : Optional.empty();
         }
         if (path.startsWith("sys/mounts/") && !path.endsWith("/tune") && !path.endsWith("/")) {
             MountPath mount = mount(path.substring("sys/mounts/".length()) + "/");
-            return Optional.of(Sayings.of(new MountAtNode(client, namespace).read(at, mount)));
+            return Optional.of(Sayings.of(new NodeMountReader(client, namespace).read(at, mount)));
         }
         return switch (path) {
             case "sys/mounts" ->
@@ -133,7 +150,8 @@ final class Meaning {
                                     exchange,
                                     () ->
                                             size(
-                                                    new MountLists(client, () -> at, namespace)
+                                                    new MountTableReader(
+                                                                    client, () -> at, namespace)
                                                             .secrets(InstantSource.system()))));
             case "sys/auth" ->
                     Optional.of(
@@ -141,7 +159,8 @@ final class Meaning {
                                     exchange,
                                     () ->
                                             size(
-                                                    new MountLists(client, () -> at, namespace)
+                                                    new MountTableReader(
+                                                                    client, () -> at, namespace)
                                                             .auths(InstantSource.system()))));
             case "sys/plugins/catalog" ->
                     exchange.request().query().isEmpty()
@@ -170,7 +189,7 @@ final class Meaning {
                     Optional.of(
                             read(() ->
                                     nodes(
-                                            new Nodes(
+                                            new NodesReader(
                                                             client,
                                                             addresses(),
                                                             namespace,
@@ -180,7 +199,7 @@ final class Meaning {
             case "sys/plugins/reload/backend/status" ->
                     Optional.of(
                             read(() ->
-                                    new StatusReader(client, at, namespace)
+                                    new ReloadStatusReader(client, at, namespace)
                                                     .read("id")
                                                     .reports()
                                                     .size()
@@ -198,8 +217,8 @@ final class Meaning {
         };
     }
 
-    private Addresses addresses() {
-        return new Addresses(replay.address());
+    private TrustedAddresses addresses() {
+        return new TrustedAddresses(replay.address());
     }
 
     private static String nodes(List<Node> nodes) {

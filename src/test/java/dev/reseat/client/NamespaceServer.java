@@ -1,11 +1,15 @@
 package dev.reseat.client;
 
-import dev.reseat.vault.Namespace;
-import dev.reseat.vault.NodeAddress;
-import dev.reseat.vault.Product;
-import dev.reseat.vault.ServerVersion;
-import dev.reseat.vault.Token;
-import dev.reseat.vault.TraitsTable;
+import dev.reseat.client.http.TrustedAddresses;
+import dev.reseat.client.login.TokenRenewal;
+import dev.reseat.client.read.HttpConnection;
+import dev.reseat.client.read.NamespaceReader;
+import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.address.Token;
+import dev.reseat.vault.traits.Product;
+import dev.reseat.vault.traits.ServerVersion;
+import dev.reseat.vault.traits.TraitsTable;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +29,7 @@ import mockwebserver3.MockWebServer;
 import mockwebserver3.RecordedRequest;
 
 /// A small server with namespaces and their mounts only: `team1` with `blue` in it, and `team2`.
-final class NamespaceServer extends Dispatcher implements AutoCloseable {
+public final class NamespaceServer extends Dispatcher implements AutoCloseable {
     private final MockWebServer server = new MockWebServer();
     private final Map<String, MockResponse> answers = new ConcurrentHashMap<>();
     private final Queue<String> asked = new ConcurrentLinkedQueue<>();
@@ -34,7 +38,7 @@ final class NamespaceServer extends Dispatcher implements AutoCloseable {
     private volatile CountDownLatch crowd = new CountDownLatch(0);
     private volatile long patience;
 
-    NamespaceServer() {
+    public NamespaceServer() {
         server.setDispatcher(this);
         PromptSockets.start(server);
         children("", "team2/", "team1/");
@@ -61,13 +65,13 @@ final class NamespaceServer extends Dispatcher implements AutoCloseable {
     }
 
     /// Makes requests wait until this many have arrived, or the time is over.
-    void holdUntil(int requests, long milliseconds) {
+    public void holdUntil(int requests, long milliseconds) {
         crowd = new CountDownLatch(requests);
         patience = milliseconds;
     }
 
     /// Maximum number of simultaneous requests.
-    int most() {
+    public int most() {
         return most.get();
     }
 
@@ -96,7 +100,7 @@ final class NamespaceServer extends Dispatcher implements AutoCloseable {
     }
 
     /// Refuses a question as for a token without the right.
-    void deny(String question) {
+    public void deny(String question) {
         put(question, answer(403, PlayedCluster.DENIED));
     }
 
@@ -104,7 +108,7 @@ final class NamespaceServer extends Dispatcher implements AutoCloseable {
         return new MockResponse.Builder().code(status).body(body).build();
     }
 
-    void children(String in, String... keys) {
+    public void children(String in, String... keys) {
         String list =
                 IntStream.range(0, keys.length)
                         .mapToObj(i -> '"' + keys[i] + '"')
@@ -133,7 +137,7 @@ final class NamespaceServer extends Dispatcher implements AutoCloseable {
     private HttpConnection connection() {
         return new HttpConnection(
                 PlainLines.make(),
-                new Addresses(address()),
+                new TrustedAddresses(address()),
                 new Token("s.test"),
                 Namespace.ROOT,
                 "c",
@@ -141,7 +145,7 @@ final class NamespaceServer extends Dispatcher implements AutoCloseable {
                 new TokenRenewal(InstantSource.system(), false, Optional::empty));
     }
 
-    HttpCluster cluster() {
+    public HttpCluster cluster() {
         return cluster(Product.OPENBAO, "2.7.2");
     }
 

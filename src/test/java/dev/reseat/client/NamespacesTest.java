@@ -7,12 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.client.http.RequestFailedException;
 import dev.reseat.vault.Cluster;
-import dev.reseat.vault.Namespace;
-import dev.reseat.vault.NamespaceTree;
-import dev.reseat.vault.Part;
-import dev.reseat.vault.Product;
-import dev.reseat.vault.VaultFailure;
+import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.answer.VaultFailure;
+import dev.reseat.vault.snapshot.NamespaceTree;
+import dev.reseat.vault.traits.Product;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
@@ -133,10 +134,10 @@ class NamespacesTest {
         assertEquals(
                 "the connection was ended",
                 assertInstanceOf(
-                                dev.reseat.vault.Answer.Refused.class,
+                                dev.reseat.vault.answer.Answer.Refused.class,
                                 root.send(
                                         server.address(),
-                                        new dev.reseat.vault.PlannedRequest(
+                                        new dev.reseat.vault.answer.PlannedRequest(
                                                 "POST", "/v1/x", List.of(), "{}")))
                         .words());
     }

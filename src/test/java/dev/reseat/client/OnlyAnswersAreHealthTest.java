@@ -10,17 +10,17 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.reseat.reload.NextStep;
-import dev.reseat.session.Due;
+import dev.reseat.reload.advice.NextStep;
+import dev.reseat.session.DueReloads;
 import dev.reseat.session.Health;
 import dev.reseat.session.Health.Concern;
-import dev.reseat.vault.Assessment;
-import dev.reseat.vault.Assessment.Assessed;
-import dev.reseat.vault.MountPath;
-import dev.reseat.vault.MountState;
-import dev.reseat.vault.NodeReports;
-import dev.reseat.vault.PluginBuild;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.reasons.Reasoning;
+import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.Assessment.Assessed;
+import dev.reseat.vault.snapshot.MountState;
+import dev.reseat.vault.snapshot.NodeReports;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -226,7 +226,7 @@ class OnlyAnswersAreHealthTest {
 
         assertEquals(List.of(Concern.DOWN), concerns(now));
         assertFalse(docs(now).needsReload());
-        assertEquals(List.of(), Due.mounts(now));
+        assertEquals(List.of(), DueReloads.mounts(now));
         assertEquals(Optional.empty(), NextStep.heal(now, docs(now)));
         assertEquals(
                 Optional.empty(),

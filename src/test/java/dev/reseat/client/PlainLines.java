@@ -1,11 +1,14 @@
 package dev.reseat.client;
 
 import dev.reseat.client.TestCertificate.Days;
+import dev.reseat.client.http.EnvironmentProxies;
+import dev.reseat.client.http.HttpClients;
+import dev.reseat.client.http.NetworkSetup;
 import dev.reseat.client.tls.Authorities;
 import dev.reseat.client.tls.ClientIdentity;
 import dev.reseat.client.tls.Handshakes;
 import dev.reseat.client.tls.Trust;
-import dev.reseat.vault.TlsSettings;
+import dev.reseat.vault.address.TlsSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ProxySelector;
@@ -14,20 +17,20 @@ import java.util.Map;
 import okhttp3.OkHttpClient;
 
 /// HTTP clients without TLS and proxies.
-final class PlainLines {
-    static final EnvironmentProxies PROXIES =
+public final class PlainLines {
+    public static final EnvironmentProxies PROXIES =
             new EnvironmentProxies(Map.of(), ProxySelector::getDefault);
-    static final NetworkSetup REACH =
+    public static final NetworkSetup REACH =
             new NetworkSetup("nobody", PROXIES, new Handshakes(), List.of());
 
     private PlainLines() {}
 
-    static HttpClients make() {
+    public static HttpClients make() {
         return HttpClients.of(new OkHttpClient(), REACH);
     }
 
     /// Creates clients that trust no server.
-    static HttpClients distrusting(OkHttpClient client) {
+    public static HttpClients distrusting(OkHttpClient client) {
         Handshakes handshakes = new Handshakes();
         Authorities stranger =
                 new Authorities(

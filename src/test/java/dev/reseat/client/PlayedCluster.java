@@ -1,14 +1,18 @@
 package dev.reseat.client;
 
+import dev.reseat.client.http.HttpClients;
+import dev.reseat.client.http.TrustedAddresses;
+import dev.reseat.client.login.TokenRenewal;
+import dev.reseat.client.read.HttpConnection;
 import dev.reseat.exchanges.Recording;
-import dev.reseat.vault.ClusterSnapshot;
-import dev.reseat.vault.Namespace;
-import dev.reseat.vault.NodeAddress;
-import dev.reseat.vault.Product;
-import dev.reseat.vault.ServerTraits;
-import dev.reseat.vault.ServerVersion;
-import dev.reseat.vault.Token;
-import dev.reseat.vault.TraitsTable;
+import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.address.Token;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.traits.Product;
+import dev.reseat.vault.traits.ServerTraits;
+import dev.reseat.vault.traits.ServerVersion;
+import dev.reseat.vault.traits.TraitsTable;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,8 +22,8 @@ import java.util.stream.Stream;
 import mockwebserver3.MockResponse;
 
 /// A connection to a server that gives the recorded answers of OpenBao 2.7.2, and those that a test adds.
-final class PlayedCluster implements AutoCloseable {
-    static final String DENIED =
+public final class PlayedCluster implements AutoCloseable {
+    public static final String DENIED =
             "{\"errors\":[\"1 error occurred:\\n\\t* permission denied\\n\\n\"]}";
 
     private static final String HEALTH = "/v1/sys/health";
@@ -27,7 +31,7 @@ final class PlayedCluster implements AutoCloseable {
 
     private final Replay server = new Replay();
 
-    PlayedCluster() {
+    public PlayedCluster() {
         play(
                 "catalog",
                 "mounts",
@@ -40,15 +44,15 @@ final class PlayedCluster implements AutoCloseable {
     }
 
     /// The server at the connection's own address.
-    Replay server() {
+    public Replay server() {
         return server;
     }
 
-    void play(String... situations) {
+    public void play(String... situations) {
         server.play(Stream.of(situations).map(BAO::exchange).toList());
     }
 
-    void redirect(String path, NodeAddress to) {
+    public void redirect(String path, NodeAddress to) {
         server.play(
                 "GET",
                 path,
@@ -58,7 +62,7 @@ final class PlayedCluster implements AutoCloseable {
                         .build());
     }
 
-    void leader(NodeAddress address) {
+    public void leader(NodeAddress address) {
         server.play(
                 "GET",
                 "/v1/sys/leader",
@@ -67,7 +71,7 @@ final class PlayedCluster implements AutoCloseable {
     }
 
     /// Lists this server as active, and one standby.
-    void list(NodeAddress standby) {
+    public void list(NodeAddress standby) {
         health(server, false);
         answer(
                 "sys/ha-status",
@@ -75,22 +79,22 @@ final class PlayedCluster implements AutoCloseable {
     }
 
     /// The body of an answer to `sys/ha-status`.
-    static String nodes(String... nodes) {
+    public static String nodes(String... nodes) {
         return "{\"data\":{\"nodes\":[" + String.join(",", nodes) + "]}}";
     }
 
-    static String node(String name, NodeAddress address, boolean active) {
+    public static String node(String name, NodeAddress address, boolean active) {
         return "{\"hostname\":\"%s\",\"api_address\":\"%s\",\"active_node\":%s}"
                 .formatted(name, address, active);
     }
 
     /// Names the connections of the database engine `db/`.
-    void connections(String... names) {
+    public void connections(String... names) {
         String keys = Stream.of(names).map(n -> '"' + n + '"').collect(Collectors.joining(","));
         answer("db/config", "{\"data\":{\"keys\":[" + keys + "]}}");
     }
 
-    static void health(Replay node, boolean standby) {
+    public static void health(Replay node, boolean standby) {
         node.play(
                 "GET",
                 HEALTH,
@@ -98,17 +102,17 @@ final class PlayedCluster implements AutoCloseable {
                 "{\"initialized\":true,\"sealed\":false,\"standby\":" + standby + "}");
     }
 
-    HttpCluster cluster(Namespace namespace) {
+    public HttpCluster cluster(Namespace namespace) {
         return cluster(namespace, Product.OPENBAO, "2.7.2");
     }
 
     /// Creates a connection with the test's clock.
-    HttpCluster cluster(Namespace namespace, InstantSource clock) {
+    public HttpCluster cluster(Namespace namespace, InstantSource clock) {
         return cluster(
                 namespace, TraitsTable.of(Product.OPENBAO, ServerVersion.of("2.7.2")), clock);
     }
 
-    HttpCluster cluster(Namespace namespace, Product product, String version) {
+    public HttpCluster cluster(Namespace namespace, Product product, String version) {
         return cluster(
                 namespace,
                 TraitsTable.of(product, ServerVersion.of(version)),
@@ -116,20 +120,23 @@ final class PlayedCluster implements AutoCloseable {
     }
 
     /// Creates a connection for which the user has entered more addresses.
-    HttpCluster cluster(List<NodeAddress> others) {
+    public HttpCluster cluster(List<NodeAddress> others) {
         return cluster(
-                new Addresses(server.address(), others),
+                new TrustedAddresses(server.address(), others),
                 Namespace.ROOT,
                 TraitsTable.of(Product.OPENBAO, ServerVersion.of("2.7.2")),
                 InstantSource.system());
     }
 
     private HttpCluster cluster(Namespace namespace, ServerTraits traits, InstantSource clock) {
-        return cluster(new Addresses(server.address()), namespace, traits, clock);
+        return cluster(new TrustedAddresses(server.address()), namespace, traits, clock);
     }
 
     private static HttpCluster cluster(
-            Addresses addresses, Namespace namespace, ServerTraits traits, InstantSource clock) {
+            TrustedAddresses addresses,
+            Namespace namespace,
+            ServerTraits traits,
+            InstantSource clock) {
         HttpClients clients = PlainLines.make();
         HttpConnection connection =
                 new HttpConnection(
@@ -144,21 +151,21 @@ final class PlayedCluster implements AutoCloseable {
     }
 
     /// Answers a GET below `/v1/`.
-    void answer(String path, String json) {
+    public void answer(String path, String json) {
         server.play("GET", "/v1/" + path, 200, json);
     }
 
     /// Answers a GET below `/v1/` as for a token without the right.
-    void deny(String path) {
+    public void deny(String path) {
         server.play("GET", "/v1/" + path, 403, DENIED);
     }
 
     /// Reads the whole cluster in its root namespace.
-    ClusterSnapshot read() {
+    public ClusterSnapshot read() {
         return last(cluster(Namespace.ROOT));
     }
 
-    static ClusterSnapshot last(HttpCluster cluster) {
+    public static ClusterSnapshot last(HttpCluster cluster) {
         List<ClusterSnapshot> seen = new ArrayList<>();
         cluster.read(seen::add);
         return seen.getLast();
@@ -170,7 +177,7 @@ final class PlayedCluster implements AutoCloseable {
     }
 
     /// Makes a node tell its host name and who is active.
-    static void says(Replay node, String hostname, String leader, boolean active) {
+    public static void says(Replay node, String hostname, String leader, boolean active) {
         node.play(
                 "GET",
                 "/v1/sys/leader",

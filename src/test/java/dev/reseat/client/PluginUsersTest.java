@@ -6,11 +6,11 @@ import static dev.reseat.client.AnsweringCluster.mounts;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.reseat.vault.Assessment;
-import dev.reseat.vault.Plugin;
-import dev.reseat.vault.PluginUsers;
-import dev.reseat.vault.PluginUsers.Users;
-import dev.reseat.vault.Product;
+import dev.reseat.vault.plugins.Plugin;
+import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.PluginUsers;
+import dev.reseat.vault.snapshot.PluginUsers.Users;
+import dev.reseat.vault.traits.Product;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;

@@ -9,9 +9,9 @@ import javax.net.ServerSocketFactory;
 import mockwebserver3.MockWebServer;
 
 /// Sends head and body of an answer without waiting for an acknowledgment in between, which takes 40 ms each.
-final class PromptSockets extends ServerSocketFactory {
+public final class PromptSockets extends ServerSocketFactory {
     /// Starts a server on loopback.
-    static void start(MockWebServer server) {
+    public static void start(MockWebServer server) {
         server.setServerSocketFactory(new PromptSockets());
         try {
             server.start(InetAddress.getLoopbackAddress(), 0);

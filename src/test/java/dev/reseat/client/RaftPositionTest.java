@@ -3,8 +3,8 @@ package dev.reseat.client;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.reseat.vault.Cluster;
-import dev.reseat.vault.Namespace;
-import dev.reseat.vault.RaftPosition;
+import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.answer.RaftPosition;
 import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;

@@ -1,6 +1,6 @@
 package dev.reseat.client;
 
-import dev.reseat.vault.NodeAddress;
+import dev.reseat.vault.address.NodeAddress;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -13,9 +13,9 @@ import java.util.Locale;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /// A server on loopback that lets a test control each connection and stores every request byte for byte.
-final class RawServer implements AutoCloseable {
+public final class RawServer implements AutoCloseable {
     /// Behavior of one connection.
-    interface Script {
+    public interface Script {
         void run(Socket socket) throws IOException;
     }
 
@@ -24,12 +24,12 @@ final class RawServer implements AutoCloseable {
     private final List<Socket> sockets = new CopyOnWriteArrayList<>();
 
     /// @param script runs once per connection, each on its own thread
-    RawServer(Script script) throws IOException {
+    public RawServer(Script script) throws IOException {
         this(script, false);
     }
 
     /// Creates a server that reads the request before the script runs.
-    static RawServer answering(Script script) throws IOException {
+    public static RawServer answering(Script script) throws IOException {
         return new RawServer(script, true);
     }
 
@@ -60,23 +60,23 @@ final class RawServer implements AutoCloseable {
     }
 
     /// An address where nobody listens.
-    static NodeAddress nobody() throws IOException {
+    public static NodeAddress nobody() throws IOException {
         try (ServerSocket closed = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             return new NodeAddress("http://127.0.0.1:" + closed.getLocalPort());
         }
     }
 
-    NodeAddress address() {
+    public NodeAddress address() {
         return new NodeAddress("http://127.0.0.1:" + door.getLocalPort());
     }
 
     /// Number of connections so far.
-    int connections() {
+    public int connections() {
         return sockets.size();
     }
 
     /// The complete requests so far.
-    List<String> requests() {
+    public List<String> requests() {
         return requests;
     }
 
@@ -105,13 +105,13 @@ final class RawServer implements AutoCloseable {
     }
 
     /// Writes text unchanged.
-    static void say(Socket socket, String text) throws IOException {
+    public static void say(Socket socket, String text) throws IOException {
         socket.getOutputStream().write(text.getBytes(StandardCharsets.UTF_8));
         socket.getOutputStream().flush();
     }
 
     /// A complete answer with a JSON body.
-    static String answer(int status, String body) {
+    public static String answer(int status, String body) {
         return "HTTP/1.1 "
                 + status
                 + " Status\r\nContent-Type: application/json\r\nContent-Length: "

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.client.TestCertificate.Days;
 import dev.reseat.client.tls.ServerCheck;
-import dev.reseat.vault.TlsSettings;
+import dev.reseat.vault.address.TlsSettings;
 import dev.reseat.vault.signin.AuthMethod;
 import dev.reseat.vault.signin.Login;
 import dev.reseat.vault.signin.SignIn;

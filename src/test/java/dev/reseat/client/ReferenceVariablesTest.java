@@ -2,6 +2,7 @@ package dev.reseat.client;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.client.http.EnvironmentProxies;
 import dev.reseat.client.tls.SystemAuthorities;
 import dev.reseat.fakes.AskedVariables;
 import java.io.IOException;

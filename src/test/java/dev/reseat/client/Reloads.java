@@ -1,20 +1,23 @@
 package dev.reseat.client;
 
-import dev.reseat.vault.NodeAddress;
-import dev.reseat.vault.PlannedRequest;
-import dev.reseat.vault.Token;
+import dev.reseat.client.http.HttpClients;
+import dev.reseat.client.http.TrustedAddresses;
+import dev.reseat.client.send.ReloadSender;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.address.Token;
+import dev.reseat.vault.answer.PlannedRequest;
 import java.util.List;
 
 /// Reload requests and senders for tests.
-final class Reloads {
-    static final String DONE =
+public final class Reloads {
+    public static final String DONE =
             """
             {"request_id":"r-1","lease_id":"","data":{"reload_id":"r-1"},"warnings":null}\
             """;
 
     private Reloads() {}
 
-    static PlannedRequest wire(String body) {
+    public static PlannedRequest wire(String body) {
         return new PlannedRequest(
                 "POST",
                 "/v1/sys/plugins/reload/backend",
@@ -24,21 +27,24 @@ final class Reloads {
                 body);
     }
 
-    static PlannedRequest mounts() {
+    public static PlannedRequest mounts() {
         return wire("{\"mounts\":[\"kv/\"]}");
     }
 
-    static ReloadSender line(NodeAddress address) {
+    public static ReloadSender line(NodeAddress address) {
         return line(address, PlainLines.make());
     }
 
-    static ReloadSender line(NodeAddress address, HttpClients clients) {
+    public static ReloadSender line(NodeAddress address, HttpClients clients) {
         return new ReloadSender(
-                clients, new Addresses(address), new Token("s.test"), ReloadSender.Limits.USUAL);
+                clients,
+                new TrustedAddresses(address),
+                new Token("s.test"),
+                ReloadSender.Limits.USUAL);
     }
 
-    static ReloadSender line(NodeAddress address, ReloadSender.Limits limits) {
+    public static ReloadSender line(NodeAddress address, ReloadSender.Limits limits) {
         return new ReloadSender(
-                PlainLines.make(), new Addresses(address), new Token("s.test"), limits);
+                PlainLines.make(), new TrustedAddresses(address), new Token("s.test"), limits);
     }
 }

@@ -1,7 +1,10 @@
 package dev.reseat.client;
 
+import dev.reseat.client.http.HttpClients;
+import dev.reseat.client.http.SendOnceInterceptor;
+import dev.reseat.client.http.TrustedAddresses;
 import dev.reseat.exchanges.Exchange;
-import dev.reseat.vault.NodeAddress;
+import dev.reseat.vault.address.NodeAddress;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.util.ArrayList;
@@ -31,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /// A server on loopback that gives recorded answers by path. Other paths answer 404 `unsupported path`.
-final class Replay implements AutoCloseable {
+public final class Replay implements AutoCloseable {
     /// Headers that belong to the transport of the recorded answer, not to the answer.
     private static final Set<String> TRANSPORT =
             Set.of("content-length", "content-encoding", "transfer-encoding", "connection", "date");
@@ -43,7 +46,7 @@ final class Replay implements AutoCloseable {
     private final NodeAddress address;
     private final List<RecordedRequest> asked = new CopyOnWriteArrayList<>();
 
-    Replay() {
+    public Replay() {
         server.setDispatcher(
                 new Dispatcher() {
                     @Override
@@ -67,33 +70,33 @@ final class Replay implements AutoCloseable {
     }
 
     /// Adds an answer.
-    void play(String method, String path, MockResponse answer) {
+    public void play(String method, String path, MockResponse answer) {
         var map = new HashMap<>(answers.get());
         map.put(key(method, path), answer);
         answers.set(map);
     }
 
     /// Adds an answer that is made anew for each request.
-    void play(String method, String path, Supplier<MockResponse> answer) {
+    public void play(String method, String path, Supplier<MockResponse> answer) {
         changing.put(key(method, path), answer);
     }
 
     /// Adds an answer with JSON.
-    void play(String method, String path, int status, String json) {
+    public void play(String method, String path, int status, String json) {
         play(method, path, new MockResponse.Builder().code(status).body(json).build());
     }
 
     /// Number of requests to a path since the recorded exchanges were last replaced.
-    long count(String path) {
+    public long count(String path) {
         return asked.stream().filter(r -> r.getUrl().encodedPath().equals(path)).count();
     }
 
-    NodeAddress address() {
+    public NodeAddress address() {
         return address;
     }
 
     /// Requests since the recorded exchanges were last replaced.
-    List<RecordedRequest> asked() {
+    public List<RecordedRequest> asked() {
         return new ArrayList<>(asked);
     }
 
@@ -110,7 +113,7 @@ final class Replay implements AutoCloseable {
 
     private Response answer(Interceptor.Chain chain) throws IOException {
         Request request = chain.request();
-        if (!Addresses.leadsTo(address(), request.url())) {
+        if (!TrustedAddresses.leadsTo(address(), request.url())) {
             throw new ConnectException("Connection refused");
         }
         MockResponse answer = answer(request.method(), request.url());

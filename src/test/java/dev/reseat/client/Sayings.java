@@ -1,10 +1,10 @@
 package dev.reseat.client;
 
-import dev.reseat.vault.Answer;
-import dev.reseat.vault.MountReading;
-import dev.reseat.vault.PluginBuild;
-import dev.reseat.vault.Probe;
-import dev.reseat.vault.VaultFailure;
+import dev.reseat.vault.answer.Answer;
+import dev.reseat.vault.answer.MountReading;
+import dev.reseat.vault.answer.Probe;
+import dev.reseat.vault.answer.VaultFailure;
+import dev.reseat.vault.plugins.PluginBuild;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -5,8 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.reseat.vault.Namespace;
-import dev.reseat.vault.VaultFailure;
+import dev.reseat.client.http.ReadRequest;
+import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.signin.AuthMethod;
 import dev.reseat.vault.signin.Login;
 import dev.reseat.vault.signin.SignIn.Outcome;

@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import dev.reseat.client.TestCertificate.Days;
 import dev.reseat.client.tls.Authorities;
 import dev.reseat.vault.Cluster;
-import dev.reseat.vault.Namespace;
-import dev.reseat.vault.NodeAddress;
-import dev.reseat.vault.Route;
-import dev.reseat.vault.ServerAddress;
-import dev.reseat.vault.TlsSettings;
-import dev.reseat.vault.VaultFailure;
+import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.address.Route;
+import dev.reseat.vault.address.ServerAddress;
+import dev.reseat.vault.address.TlsSettings;
+import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.signin.AuthMethod;
 import dev.reseat.vault.signin.Login;
 import dev.reseat.vault.signin.SignIn;
@@ -27,7 +27,7 @@ import mockwebserver3.RecordedRequest;
 import org.jspecify.annotations.Nullable;
 
 /// A server on loopback that accepts every token, and stores all requests.
-final class VaultDouble implements AutoCloseable {
+public final class VaultDouble implements AutoCloseable {
     private static final String ANSWER =
             """
             {"initialized":true,"sealed":false,"standby":false,"ha_enabled":false,"version":"2.7.2",
@@ -45,7 +45,7 @@ final class VaultDouble implements AutoCloseable {
     private volatile @Nullable MockResponse redirect;
 
     /// @param tls null for plain http
-    VaultDouble(@Nullable SSLContext tls) throws IOException {
+    public VaultDouble(@Nullable SSLContext tls) throws IOException {
         scheme = tls == null ? "http" : "https";
         if (tls != null) {
             server.useHttps(tls.getSocketFactory());
@@ -62,7 +62,7 @@ final class VaultDouble implements AutoCloseable {
     }
 
     /// Signs in with the token `s.secret`, on a computer that trusts a stranger.
-    static SignIn.Outcome signIn(NodeAddress at, TlsSettings tls) {
+    public static SignIn.Outcome signIn(NodeAddress at, TlsSettings tls) {
         return signIn(at, tls, new Login(AuthMethod.TOKEN, "", "", "s.secret"));
     }
 
@@ -80,12 +80,12 @@ final class VaultDouble implements AutoCloseable {
                         });
     }
 
-    static Cluster cluster(SignIn.Outcome signedIn) {
+    public static Cluster cluster(SignIn.Outcome signedIn) {
         return assertInstanceOf(SignIn.Outcome.SignedIn.class, signedIn, signedIn::toString)
                 .cluster();
     }
 
-    static VaultFailure failure(SignIn.Outcome failed) {
+    public static VaultFailure failure(SignIn.Outcome failed) {
         return assertInstanceOf(SignIn.Outcome.Failed.class, failed).why();
     }
 
@@ -110,15 +110,15 @@ final class VaultDouble implements AutoCloseable {
         return requests.stream().filter(VaultDouble::secret).count();
     }
 
-    void requireClientAuth() {
+    public void requireClientAuth() {
         server.requireClientAuth();
     }
 
-    NodeAddress address() {
+    public NodeAddress address() {
         return new NodeAddress(scheme + "://127.0.0.1:" + server.getPort());
     }
 
-    List<RecordedRequest> requests() {
+    public List<RecordedRequest> requests() {
         return requests;
     }
 

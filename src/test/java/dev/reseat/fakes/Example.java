@@ -1,28 +1,28 @@
 package dev.reseat.fakes;
 
-import dev.reseat.vault.Catalog;
-import dev.reseat.vault.ClusterSnapshot;
-import dev.reseat.vault.Databases;
-import dev.reseat.vault.ExternalMounts;
-import dev.reseat.vault.FailedRequest;
-import dev.reseat.vault.Mount;
-import dev.reseat.vault.MountLocation;
-import dev.reseat.vault.MountPath;
-import dev.reseat.vault.Namespace;
-import dev.reseat.vault.Node;
-import dev.reseat.vault.NodeAddress;
-import dev.reseat.vault.NodeRole;
-import dev.reseat.vault.Part;
-import dev.reseat.vault.Plugin;
-import dev.reseat.vault.PluginBuild;
-import dev.reseat.vault.Product;
-import dev.reseat.vault.Rights;
-import dev.reseat.vault.SealStatus;
-import dev.reseat.vault.ServerTraits;
-import dev.reseat.vault.ServerVersion;
-import dev.reseat.vault.TokenFacts;
-import dev.reseat.vault.TraitsTable;
-import dev.reseat.vault.VaultFailure;
+import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.answer.FailedRequest;
+import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.answer.SealStatus;
+import dev.reseat.vault.answer.VaultFailure;
+import dev.reseat.vault.plugins.Catalog;
+import dev.reseat.vault.plugins.Mount;
+import dev.reseat.vault.plugins.MountLocation;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.Plugin;
+import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.snapshot.Capabilities;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.Databases;
+import dev.reseat.vault.snapshot.ExternalMounts;
+import dev.reseat.vault.snapshot.Node;
+import dev.reseat.vault.snapshot.NodeRole;
+import dev.reseat.vault.snapshot.TokenFacts;
+import dev.reseat.vault.traits.Product;
+import dev.reseat.vault.traits.ServerTraits;
+import dev.reseat.vault.traits.ServerVersion;
+import dev.reseat.vault.traits.TraitsTable;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -158,7 +158,7 @@ public final class Example {
                                         node("bao-1", standby),
                                         node("bao-2", standby))))
                 .withToken(known(token()))
-                .withRights(known(new Rights(Map.of(Rights.RELOAD, Set.of("update")))))
+                .withRights(known(new Capabilities(Map.of(Capabilities.RELOAD, Set.of("update")))))
                 .withRaft(denied("read on sys/storage/raft/configuration"))
                 .withDatabases(known(Databases.NONE));
     }

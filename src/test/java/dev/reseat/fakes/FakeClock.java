@@ -1,6 +1,6 @@
 package dev.reseat.fakes;
 
-import dev.reseat.reload.RunClock;
+import dev.reseat.reload.execute.RunClock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,28 +1,28 @@
 package dev.reseat.fakes;
 
 import dev.reseat.session.Connection;
-import dev.reseat.vault.AllNamespaces;
 import dev.reseat.vault.Cluster;
-import dev.reseat.vault.ClusterSnapshot;
-import dev.reseat.vault.ExternalMounts;
-import dev.reseat.vault.MountPath;
-import dev.reseat.vault.MountReading;
-import dev.reseat.vault.Namespace;
-import dev.reseat.vault.NamespaceTree;
-import dev.reseat.vault.Node;
-import dev.reseat.vault.NodeAddress;
-import dev.reseat.vault.Part;
-import dev.reseat.vault.PluginBuild;
-import dev.reseat.vault.PluginProgram;
-import dev.reseat.vault.PluginType;
-import dev.reseat.vault.Probe;
-import dev.reseat.vault.RawJson;
-import dev.reseat.vault.ReloadStatus;
-import dev.reseat.vault.ServerTraits;
-import dev.reseat.vault.TokenFacts;
-import dev.reseat.vault.Topic;
-import dev.reseat.vault.VaultFailure;
+import dev.reseat.vault.RawJsonTopic;
+import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.answer.MountReading;
+import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.answer.Probe;
+import dev.reseat.vault.answer.RawJson;
+import dev.reseat.vault.answer.ReloadStatus;
+import dev.reseat.vault.answer.VaultFailure;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.plugins.PluginProgram;
+import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.signin.Environment;
+import dev.reseat.vault.snapshot.AllNamespaces;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.ExternalMounts;
+import dev.reseat.vault.snapshot.NamespaceTree;
+import dev.reseat.vault.snapshot.Node;
+import dev.reseat.vault.snapshot.TokenFacts;
+import dev.reseat.vault.traits.ServerTraits;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -52,7 +52,7 @@ public final class FakeCluster extends PartialCluster {
     private volatile Probe probe = new Probe.CannotTell("a fake has no mounts");
     private final Map<NodeAddress, Duration> uptimes = new ConcurrentHashMap<>();
     private NodeAddress entry = SampleCluster.ADDRESS;
-    private volatile Function<Topic, List<RawJson>> verbatim =
+    private volatile Function<RawJsonTopic, List<RawJson>> verbatim =
             _ -> List.of(new RawJson("GET /v1/sys/fake", new Part.Awaited<>(), List.of()));
     private volatile Function<NodeAddress, Part<Instant>> starts = RecordedCalls::noTelemetry;
     private volatile BiFunction<NodeAddress, MountPath, MountReading> words = this::asInTheTable;
@@ -223,7 +223,7 @@ public final class FakeCluster extends PartialCluster {
     }
 
     @Override
-    public List<RawJson> verbatim(Topic topic) {
+    public List<RawJson> verbatim(RawJsonTopic topic) {
         return verbatim.apply(topic);
     }
 
@@ -274,7 +274,7 @@ public final class FakeCluster extends PartialCluster {
     }
 
     /// Sets the server's own JSON.
-    public FakeCluster verbatim(Function<Topic, List<RawJson>> given) {
+    public FakeCluster verbatim(Function<RawJsonTopic, List<RawJson>> given) {
         verbatim = given;
         return this;
     }

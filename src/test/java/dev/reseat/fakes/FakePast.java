@@ -1,12 +1,12 @@
 package dev.reseat.fakes;
 
-import dev.reseat.reload.Journal;
-import dev.reseat.reload.JournalException;
 import dev.reseat.reload.ReloadEvent;
-import dev.reseat.reload.ReportFormat;
 import dev.reseat.reload.RunId;
-import dev.reseat.reload.Touched;
 import dev.reseat.reload.Verdict;
+import dev.reseat.reload.journal.Journal;
+import dev.reseat.reload.journal.JournalException;
+import dev.reseat.reload.journal.ReportFormat;
+import dev.reseat.reload.journal.TouchedItem;
 import dev.reseat.session.RunHistory;
 import java.io.IOException;
 import java.time.Duration;
@@ -26,7 +26,7 @@ public final class FakePast implements RunHistory {
 
     private final List<Journal.Summary> runs = new CopyOnWriteArrayList<>();
     private final Map<RunId, Journal.Stored> whole = new HashMap<>();
-    private final List<Touched> asked = new CopyOnWriteArrayList<>();
+    private final List<TouchedItem> asked = new CopyOnWriteArrayList<>();
     private boolean broken;
 
     /// Adds a run on this cluster that touched everything.
@@ -118,7 +118,7 @@ public final class FakePast implements RunHistory {
     }
 
     /// The requested items, in order.
-    public List<Touched> asked() {
+    public List<TouchedItem> asked() {
         return List.copyOf(asked);
     }
 
@@ -132,7 +132,7 @@ public final class FakePast implements RunHistory {
     }
 
     @Override
-    public List<Journal.Summary> touching(Touched what, int limit) throws JournalException {
+    public List<Journal.Summary> touching(TouchedItem what, int limit) throws JournalException {
         asked.add(what);
         trip();
         return runs.stream().limit(limit).toList();

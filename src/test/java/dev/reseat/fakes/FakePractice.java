@@ -2,12 +2,12 @@ package dev.reseat.fakes;
 
 import dev.reseat.ui.state.Practice;
 import dev.reseat.ui.state.PracticeStart;
-import dev.reseat.vault.Assessment;
-import dev.reseat.vault.Namespace;
-import dev.reseat.vault.Node;
-import dev.reseat.vault.NodeAddress;
-import dev.reseat.vault.ServerAddress;
-import dev.reseat.vault.Token;
+import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.address.ServerAddress;
+import dev.reseat.vault.address.Token;
+import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.Node;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;

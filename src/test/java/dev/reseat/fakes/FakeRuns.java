@@ -1,27 +1,27 @@
 package dev.reseat.fakes;
 
-import dev.reseat.reload.Progress;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
-import dev.reseat.reload.ReloadRun;
-import dev.reseat.reload.Rules;
 import dev.reseat.reload.RunId;
 import dev.reseat.reload.SecretValues;
 import dev.reseat.reload.Step;
-import dev.reseat.reload.StepState;
 import dev.reseat.reload.Verdict;
-import dev.reseat.reload.Verdicts;
-import dev.reseat.reload.rehearsal.PluginChange;
+import dev.reseat.reload.plan.PluginChange;
 import dev.reseat.reload.rehearsal.RehearsalResult;
+import dev.reseat.reload.state.Progress;
+import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.reload.state.Rules;
+import dev.reseat.reload.state.StepState;
+import dev.reseat.reload.verdict.Verdicts;
 import dev.reseat.session.Connection;
 import dev.reseat.session.RecordedFailures;
 import dev.reseat.session.Refusal;
 import dev.reseat.session.RunHistory;
 import dev.reseat.session.Runs;
-import dev.reseat.session.Started;
-import dev.reseat.vault.Answer;
-import dev.reseat.vault.PluginBuild;
-import dev.reseat.vault.Probe;
+import dev.reseat.session.StartResult;
+import dev.reseat.vault.answer.Answer;
+import dev.reseat.vault.answer.Probe;
+import dev.reseat.vault.plugins.PluginBuild;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -74,12 +74,12 @@ public final class FakeRuns implements Runs {
     public void leave(RunId run) {}
 
     @Override
-    public Started start(
+    public StartResult start(
             Connection on, ReloadPlan plan, SecretValues secrets, Consumer<Progress> taker) {
         return start(plan, taker);
     }
 
-    public Started start(ReloadPlan plan, Consumer<Progress> taker) {
+    public StartResult start(ReloadPlan plan, Consumer<Progress> taker) {
         if (!refusal.isEmpty()) {
             return new Refusal(Refusal.Code.NOT_RECORDED, refusal);
         }
@@ -89,7 +89,7 @@ public final class FakeRuns implements Runs {
         }
         // Last, because tests on another thread wait for this and then add events.
         started.add(plan);
-        return new Started.Begun() {
+        return new StartResult.Begun() {
             @Override
             public Progress progress() {
                 return Objects.requireNonNull(progress);

@@ -12,7 +12,7 @@ import dev.reseat.ui.state.SavedFiles;
 import dev.reseat.ui.state.Threads;
 import dev.reseat.ui.state.TunnelPrompts;
 import dev.reseat.ui.state.UiServices;
-import dev.reseat.vault.ClusterSnapshot;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;

@@ -1,15 +1,15 @@
 package dev.reseat.fakes;
 
-import dev.reseat.vault.NodeRole;
-import dev.reseat.vault.SealStatus;
-import dev.reseat.vault.ServerAddress;
-import dev.reseat.vault.VaultFailure;
+import dev.reseat.vault.address.ServerAddress;
+import dev.reseat.vault.answer.SealStatus;
+import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.signin.AuthMethod;
 import dev.reseat.vault.signin.AuthMount;
 import dev.reseat.vault.signin.ConnectionStep;
 import dev.reseat.vault.signin.Login;
 import dev.reseat.vault.signin.SignIn;
 import dev.reseat.vault.signin.SignInQuestion;
+import dev.reseat.vault.snapshot.NodeRole;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

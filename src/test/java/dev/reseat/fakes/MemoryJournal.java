@@ -1,13 +1,13 @@
 package dev.reseat.fakes;
 
-import dev.reseat.reload.Journal;
-import dev.reseat.reload.Journal.Summary;
-import dev.reseat.reload.JournalException;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.RunId;
-import dev.reseat.reload.Touched;
 import dev.reseat.reload.Verdict;
+import dev.reseat.reload.journal.Journal;
+import dev.reseat.reload.journal.Journal.Summary;
+import dev.reseat.reload.journal.JournalException;
+import dev.reseat.reload.journal.TouchedItem;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -118,7 +118,7 @@ public final class MemoryJournal implements Journal {
     }
 
     @Override
-    public List<Summary> touching(Touched what, int limit) {
+    public List<Summary> touching(TouchedItem what, int limit) {
         return List.of();
     }
 

@@ -1,26 +1,26 @@
 package dev.reseat.fakes;
 
-import dev.reseat.reload.rehearsal.ThrowAwayMount;
-import dev.reseat.reload.rehearsal.ThrowAwayMounts;
+import dev.reseat.reload.rehearsal.TemporaryMount;
+import dev.reseat.reload.rehearsal.TemporaryMounts;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /// Remembers throw-away mounts in memory.
-public final class MemoryThrowAwayMounts implements ThrowAwayMounts {
-    private final List<ThrowAwayMount> all = new CopyOnWriteArrayList<>();
+public final class MemoryThrowAwayMounts implements TemporaryMounts {
+    private final List<TemporaryMount> all = new CopyOnWriteArrayList<>();
 
     @Override
-    public List<ThrowAwayMount> all() {
+    public List<TemporaryMount> all() {
         return List.copyOf(all);
     }
 
     @Override
-    public void add(ThrowAwayMount mount) {
+    public void add(TemporaryMount mount) {
         all.add(mount);
     }
 
     @Override
-    public void remove(ThrowAwayMount mount) {
+    public void remove(TemporaryMount mount) {
         all.remove(mount);
     }
 }

@@ -1,8 +1,8 @@
 package dev.reseat.fakes;
 
-import dev.reseat.vault.ClusterSnapshot;
-import dev.reseat.vault.Mount;
-import dev.reseat.vault.PluginBuild;
+import dev.reseat.vault.plugins.Mount;
+import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
 import java.util.List;
 
 /// A cluster with a mount of type `plugin`, an entry without a sha256, a mount set to `latest`, and `kv` set to an external

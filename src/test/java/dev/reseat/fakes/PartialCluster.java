@@ -1,32 +1,32 @@
 package dev.reseat.fakes;
 
-import dev.reseat.vault.AllNamespaces;
-import dev.reseat.vault.Answer;
-import dev.reseat.vault.Catalog;
 import dev.reseat.vault.Cluster;
-import dev.reseat.vault.DatabaseConnection;
-import dev.reseat.vault.LogLine;
-import dev.reseat.vault.LogStream;
-import dev.reseat.vault.MountPath;
-import dev.reseat.vault.Namespace;
-import dev.reseat.vault.NamespaceTree;
-import dev.reseat.vault.Node;
-import dev.reseat.vault.NodeAddress;
-import dev.reseat.vault.Part;
-import dev.reseat.vault.PlannedRequest;
-import dev.reseat.vault.PluginProgram;
-import dev.reseat.vault.PluginType;
-import dev.reseat.vault.Probe;
-import dev.reseat.vault.RaftPosition;
-import dev.reseat.vault.RawJson;
-import dev.reseat.vault.RunningReload;
+import dev.reseat.vault.RawJsonTopic;
 import dev.reseat.vault.TestRead;
-import dev.reseat.vault.TestResult;
-import dev.reseat.vault.Token;
-import dev.reseat.vault.TokenHelper;
-import dev.reseat.vault.Topic;
-import dev.reseat.vault.Tunnel;
-import dev.reseat.vault.VaultFailure;
+import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.address.Token;
+import dev.reseat.vault.address.TokenHelper;
+import dev.reseat.vault.address.Tunnel;
+import dev.reseat.vault.answer.Answer;
+import dev.reseat.vault.answer.LogLine;
+import dev.reseat.vault.answer.LogStream;
+import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.answer.PlannedRequest;
+import dev.reseat.vault.answer.Probe;
+import dev.reseat.vault.answer.RaftPosition;
+import dev.reseat.vault.answer.RawJson;
+import dev.reseat.vault.answer.RunningReload;
+import dev.reseat.vault.answer.TestResult;
+import dev.reseat.vault.answer.VaultFailure;
+import dev.reseat.vault.plugins.Catalog;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.PluginProgram;
+import dev.reseat.vault.plugins.PluginType;
+import dev.reseat.vault.snapshot.AllNamespaces;
+import dev.reseat.vault.snapshot.DatabaseConnection;
+import dev.reseat.vault.snapshot.NamespaceTree;
+import dev.reseat.vault.snapshot.Node;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -251,7 +251,7 @@ abstract class PartialCluster implements Cluster {
     }
 
     @Override
-    public List<RawJson> verbatim(Topic topic) {
+    public List<RawJson> verbatim(RawJsonTopic topic) {
         throw unexpected();
     }
 

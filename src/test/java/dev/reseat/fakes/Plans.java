@@ -1,7 +1,6 @@
 package dev.reseat.fakes;
 
 import dev.reseat.reload.Check;
-import dev.reseat.reload.NextStep;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.ReloadChoice;
@@ -9,19 +8,20 @@ import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.Step;
+import dev.reseat.reload.advice.NextStep;
 import dev.reseat.reload.plan.Planner;
-import dev.reseat.session.Choices;
-import dev.reseat.vault.Assessment;
-import dev.reseat.vault.ClusterSnapshot;
-import dev.reseat.vault.Mount;
-import dev.reseat.vault.MountLocation;
-import dev.reseat.vault.MountPath;
-import dev.reseat.vault.Node;
-import dev.reseat.vault.NodeAddress;
-import dev.reseat.vault.Plugin;
-import dev.reseat.vault.PluginBuild;
-import dev.reseat.vault.PluginType;
-import dev.reseat.vault.ServerTraits;
+import dev.reseat.session.ChoiceBuilder;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.plugins.Mount;
+import dev.reseat.vault.plugins.MountLocation;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.Plugin;
+import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.plugins.PluginType;
+import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.Node;
+import dev.reseat.vault.traits.ServerTraits;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,7 +68,7 @@ public final class Plans {
 
     /// What the window plans if the user follows a step.
     public static ReloadChoice choice(NextStep step) {
-        return Choices.of(step, Pace.CAREFUL);
+        return ChoiceBuilder.of(step, Pace.CAREFUL);
     }
 
     /// Reloads auth mounts of the sample cluster on all nodes.

@@ -1,7 +1,7 @@
 package dev.reseat.fakes;
 
-import dev.reseat.vault.AllNamespaces;
-import dev.reseat.vault.Part;
+import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.snapshot.AllNamespaces;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;

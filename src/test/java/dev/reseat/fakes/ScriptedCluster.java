@@ -3,28 +3,28 @@ package dev.reseat.fakes;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.Step;
 import dev.reseat.servers.Await;
-import dev.reseat.vault.AllNamespaces;
-import dev.reseat.vault.Answer;
-import dev.reseat.vault.Catalog;
-import dev.reseat.vault.ClusterSnapshot;
-import dev.reseat.vault.DatabaseConnection;
-import dev.reseat.vault.ExternalMounts;
-import dev.reseat.vault.MountPath;
-import dev.reseat.vault.MountReading;
-import dev.reseat.vault.Namespace;
-import dev.reseat.vault.Node;
-import dev.reseat.vault.NodeAddress;
-import dev.reseat.vault.Part;
-import dev.reseat.vault.PlannedRequest;
-import dev.reseat.vault.PluginProgram;
-import dev.reseat.vault.PluginType;
-import dev.reseat.vault.Probe;
-import dev.reseat.vault.RaftPosition;
-import dev.reseat.vault.ReloadStatus;
-import dev.reseat.vault.RunningReload;
-import dev.reseat.vault.ServerTraits;
-import dev.reseat.vault.TokenFacts;
-import dev.reseat.vault.VaultFailure;
+import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.answer.Answer;
+import dev.reseat.vault.answer.MountReading;
+import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.answer.PlannedRequest;
+import dev.reseat.vault.answer.Probe;
+import dev.reseat.vault.answer.RaftPosition;
+import dev.reseat.vault.answer.ReloadStatus;
+import dev.reseat.vault.answer.RunningReload;
+import dev.reseat.vault.answer.VaultFailure;
+import dev.reseat.vault.plugins.Catalog;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.PluginProgram;
+import dev.reseat.vault.plugins.PluginType;
+import dev.reseat.vault.snapshot.AllNamespaces;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.DatabaseConnection;
+import dev.reseat.vault.snapshot.ExternalMounts;
+import dev.reseat.vault.snapshot.Node;
+import dev.reseat.vault.snapshot.TokenFacts;
+import dev.reseat.vault.traits.ServerTraits;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -97,7 +97,7 @@ public final class ScriptedCluster extends PartialCluster {
     }
 
     /// The node's own reading of a mount that asks for the new version.
-    public static MountReading own(dev.reseat.vault.PluginBuild build) {
+    public static MountReading own(dev.reseat.vault.plugins.PluginBuild build) {
         return new MountReading.Own(build, Plans.NEW.version(), "");
     }
 

@@ -1,11 +1,11 @@
 package dev.reseat.fakes;
 
 import dev.reseat.reload.ReloadPlan;
-import dev.reseat.reload.rehearsal.PluginChange;
+import dev.reseat.reload.plan.PluginChange;
 import dev.reseat.reload.rehearsal.RehearsalResult;
 import dev.reseat.reload.rehearsal.RehearsalResult.Outcome;
 import dev.reseat.reload.rehearsal.RehearsalResult.Trial;
-import dev.reseat.vault.Rights;
+import dev.reseat.vault.snapshot.Capabilities;
 import java.util.List;
 import java.util.Set;
 import java.util.function.IntFunction;
@@ -34,8 +34,9 @@ public final class Trials {
     }
 
     /// The rights of a token that may do everything.
-    public static Rights all() {
-        return new Rights(
-                Rights.paths().stream().collect(Collectors.toMap(p -> p, _ -> Set.of("root"))));
+    public static Capabilities all() {
+        return new Capabilities(
+                Capabilities.paths().stream()
+                        .collect(Collectors.toMap(p -> p, _ -> Set.of("root"))));
     }
 }

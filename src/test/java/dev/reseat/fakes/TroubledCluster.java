@@ -1,13 +1,13 @@
 package dev.reseat.fakes;
 
-import dev.reseat.vault.ClusterSnapshot;
-import dev.reseat.vault.ExternalMounts;
-import dev.reseat.vault.ExternalMounts.Row;
-import dev.reseat.vault.Mount;
-import dev.reseat.vault.MountLocation;
-import dev.reseat.vault.Node;
-import dev.reseat.vault.Part;
-import dev.reseat.vault.PluginBuild;
+import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.plugins.Mount;
+import dev.reseat.vault.plugins.MountLocation;
+import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.ExternalMounts;
+import dev.reseat.vault.snapshot.ExternalMounts.Row;
+import dev.reseat.vault.snapshot.Node;
 import java.util.ArrayList;
 import java.util.List;
 

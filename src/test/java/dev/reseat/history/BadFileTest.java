@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.reseat.reload.Journal;
-import dev.reseat.reload.JournalException;
 import dev.reseat.reload.RunId;
+import dev.reseat.reload.journal.Journal;
+import dev.reseat.reload.journal.JournalException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

@@ -2,9 +2,9 @@ package dev.reseat.history;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.reseat.reload.Journal;
-import dev.reseat.reload.JournalException;
 import dev.reseat.reload.RunId;
+import dev.reseat.reload.journal.Journal;
+import dev.reseat.reload.journal.JournalException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

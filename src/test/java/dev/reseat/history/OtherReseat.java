@@ -1,9 +1,9 @@
 package dev.reseat.history;
 
 import dev.reseat.fakes.TestClassPath;
-import dev.reseat.reload.Journal;
-import dev.reseat.reload.JournalException;
 import dev.reseat.reload.ReloadEvent;
+import dev.reseat.reload.journal.Journal;
+import dev.reseat.reload.journal.JournalException;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

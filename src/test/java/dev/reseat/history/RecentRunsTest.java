@@ -7,19 +7,19 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.Plans;
 import dev.reseat.fakes.RecordedCalls;
-import dev.reseat.reload.Journal;
-import dev.reseat.reload.JournalException;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
-import dev.reseat.reload.Rules;
 import dev.reseat.reload.RunId;
-import dev.reseat.reload.Touched;
 import dev.reseat.reload.Verdict;
-import dev.reseat.reload.Verdicts;
-import dev.reseat.vault.MountPath;
-import dev.reseat.vault.Namespace;
+import dev.reseat.reload.journal.Journal;
+import dev.reseat.reload.journal.JournalException;
+import dev.reseat.reload.journal.TouchedItem;
+import dev.reseat.reload.state.Rules;
+import dev.reseat.reload.verdict.Verdicts;
+import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.plugins.MountPath;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -86,7 +86,7 @@ class RecentRunsTest {
                             .toList());
             assertEquals(
                     List.of(Journal.Where.of(prod)),
-                    journal.touching(Touched.by(prod).iterator().next(), 1).stream()
+                    journal.touching(TouchedItem.by(prod).iterator().next(), 1).stream()
                             .map(Journal.Summary::where)
                             .toList());
         }
@@ -146,7 +146,7 @@ class RecentRunsTest {
             assertEquals(
                     runs,
                     journal.touching(
-                            Touched.mount(
+                            TouchedItem.mount(
                                     WHERE.address(), WHERE.namespace(), MountPath.secret("hello")),
                             10));
             JournalException e =

@@ -3,15 +3,15 @@ package dev.reseat.history;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.reseat.reload.Journal;
-import dev.reseat.reload.JournalException;
 import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.RunId;
-import dev.reseat.reload.Touched;
-import dev.reseat.vault.MountPath;
-import dev.reseat.vault.Namespace;
-import dev.reseat.vault.NodeAddress;
+import dev.reseat.reload.journal.Journal;
+import dev.reseat.reload.journal.JournalException;
+import dev.reseat.reload.journal.TouchedItem;
+import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.plugins.MountPath;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.Statement;
@@ -32,19 +32,19 @@ class RunIndexTest {
     }
 
     /// All items that the sample's plan touches.
-    private static List<Touched> things(ReloadPlan plan) {
+    private static List<TouchedItem> things(ReloadPlan plan) {
         String address = plan.origin().address();
-        List<Touched> all = new ArrayList<>();
+        List<TouchedItem> all = new ArrayList<>();
         plan.mounts()
                 .forEach(m -> {
-                    all.add(Touched.mount(address, plan.origin().namespace(), m.path()));
-                    all.add(Touched.plugin(address, m.path().type(), m.plugin()));
+                    all.add(TouchedItem.mount(address, plan.origin().namespace(), m.path()));
+                    all.add(TouchedItem.plugin(address, m.path().type(), m.plugin()));
                 });
-        plan.nodes().forEach(n -> all.add(Touched.node(address, n.asked())));
+        plan.nodes().forEach(n -> all.add(TouchedItem.node(address, n.asked())));
         return all;
     }
 
-    private static List<String> found(Journal journal, Touched what) throws JournalException {
+    private static List<String> found(Journal journal, TouchedItem what) throws JournalException {
         return journal.touching(what, 10).stream().map(s -> s.run().value()).toList();
     }
 
@@ -52,9 +52,9 @@ class RunIndexTest {
     void whatAPlanTouchesLeadsToItsRunsTheNewestFirst() throws Exception {
         place.beginTwo();
         try (SqliteJournal journal = place.open()) {
-            List<Touched> things = things(Samples.plan(Samples.RUN));
+            List<TouchedItem> things = things(Samples.plan(Samples.RUN));
             assertTrue(things.size() >= 3, things::toString);
-            for (Touched t : things) {
+            for (TouchedItem t : things) {
                 assertEquals(List.of(Samples.LATER, Samples.RUN), found(journal, t), t::toString);
             }
             assertEquals(1, journal.touching(things.getFirst(), 1).size());
@@ -69,13 +69,13 @@ class RunIndexTest {
         Namespace here = plan.origin().namespace();
         try (SqliteJournal journal = place.open()) {
             journal.begin(plan).close();
-            for (Touched other :
+            for (TouchedItem other :
                     List.of(
-                            Touched.mount("https://other:8200", here, m.path()),
-                            Touched.mount(address, new Namespace("other"), m.path()),
-                            Touched.mount(address, here, MountPath.secret("nobody")),
-                            Touched.plugin("https://other:8200", m.path().type(), m.plugin()),
-                            Touched.node(address, new NodeAddress("https://other:8200")))) {
+                            TouchedItem.mount("https://other:8200", here, m.path()),
+                            TouchedItem.mount(address, new Namespace("other"), m.path()),
+                            TouchedItem.mount(address, here, MountPath.secret("nobody")),
+                            TouchedItem.plugin("https://other:8200", m.path().type(), m.plugin()),
+                            TouchedItem.node(address, new NodeAddress("https://other:8200")))) {
                 assertEquals(List.of(), found(journal, other), other::toString);
             }
         }
@@ -148,7 +148,7 @@ class RunIndexTest {
                     List.of(Samples.LATER),
                     found(
                             journal,
-                            Touched.mount(
+                            TouchedItem.mount(
                                     sample.origin().address(),
                                     sample.origin().namespace(),
                                     MountPath.secret("team-13999/kv"))));

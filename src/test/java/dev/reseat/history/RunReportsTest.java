@@ -9,22 +9,22 @@ import dev.reseat.fakes.Example;
 import dev.reseat.fakes.PastRun;
 import dev.reseat.fakes.Plans;
 import dev.reseat.fakes.RecordedCalls;
-import dev.reseat.reload.CellState;
 import dev.reseat.reload.Check;
-import dev.reseat.reload.Journal;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
-import dev.reseat.reload.ReportFormat;
-import dev.reseat.reload.Rules;
 import dev.reseat.reload.RunId;
 import dev.reseat.reload.Verdict;
-import dev.reseat.reload.Verdicts;
-import dev.reseat.vault.Answer;
-import dev.reseat.vault.CsvField;
-import dev.reseat.vault.Mount;
-import dev.reseat.vault.PluginBuild;
+import dev.reseat.reload.journal.Journal;
+import dev.reseat.reload.journal.ReportFormat;
+import dev.reseat.reload.state.CellState;
+import dev.reseat.reload.state.Rules;
+import dev.reseat.reload.verdict.Verdicts;
+import dev.reseat.text.CsvField;
+import dev.reseat.vault.answer.Answer;
+import dev.reseat.vault.plugins.Mount;
+import dev.reseat.vault.plugins.PluginBuild;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
@@ -235,7 +235,7 @@ class RunReportsTest {
     }
 
     private static final CellState UNSEEN =
-            new CellState.NotSeen("not checked, because the reload stopped early");
+            new CellState.Unknown("not checked, because the reload stopped early");
 
     private static Journal.Stored closed(RecordedCalls told) {
         List<ReloadEvent> events = new ArrayList<>(told.events());

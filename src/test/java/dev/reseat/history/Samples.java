@@ -3,7 +3,7 @@ package dev.reseat.history;
 import dev.reseat.fakes.Plans;
 import dev.reseat.reload.Check;
 import dev.reseat.reload.ConnectionResult;
-import dev.reseat.reload.Expectation;
+import dev.reseat.reload.ExpectedBuild;
 import dev.reseat.reload.LeftOut;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.PlannedConnection;
@@ -19,21 +19,21 @@ import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.RunId;
 import dev.reseat.reload.Step;
 import dev.reseat.reload.Verdict;
-import dev.reseat.vault.Answer;
-import dev.reseat.vault.MountLocation;
-import dev.reseat.vault.MountPath;
-import dev.reseat.vault.Namespace;
-import dev.reseat.vault.NodeAddress;
-import dev.reseat.vault.NodeRole;
-import dev.reseat.vault.PlannedRequest;
-import dev.reseat.vault.PluginBuild;
-import dev.reseat.vault.PluginType;
-import dev.reseat.vault.Probe;
-import dev.reseat.vault.Product;
-import dev.reseat.vault.ReloadStatus;
-import dev.reseat.vault.ServerTraits;
-import dev.reseat.vault.ServerVersion;
-import dev.reseat.vault.TestResult;
+import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.answer.Answer;
+import dev.reseat.vault.answer.PlannedRequest;
+import dev.reseat.vault.answer.Probe;
+import dev.reseat.vault.answer.ReloadStatus;
+import dev.reseat.vault.answer.TestResult;
+import dev.reseat.vault.plugins.MountLocation;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.plugins.PluginType;
+import dev.reseat.vault.snapshot.NodeRole;
+import dev.reseat.vault.traits.Product;
+import dev.reseat.vault.traits.ServerTraits;
+import dev.reseat.vault.traits.ServerVersion;
 import java.time.Instant;
 import java.util.List;
 
@@ -81,13 +81,19 @@ final class Samples {
                         new ReloadTarget.OfMounts(List.of(kv)), ReloadScope.GLOBAL, Pace.CAREFUL),
                 List.of(
                         new PlannedMount(
-                                kv, "hello", OLD, "v0.9.2", new Expectation.Changes(NEW), "", null),
+                                kv,
+                                "hello",
+                                OLD,
+                                "v0.9.2",
+                                new ExpectedBuild.Changes(NEW),
+                                "",
+                                null),
                         new PlannedMount(
                                 MountPath.auth("corp"),
                                 "corp",
                                 NEW,
                                 "",
-                                new Expectation.SameBinary(NEW),
+                                new ExpectedBuild.SameBinary(NEW),
                                 "",
                                 null),
                         new PlannedMount(
@@ -95,7 +101,7 @@ final class Samples {
                                 "kv",
                                 BUILTIN,
                                 "",
-                                new Expectation.Builtin(BUILTIN),
+                                new ExpectedBuild.Builtin(BUILTIN),
                                 "",
                                 null),
                         new PlannedMount(
@@ -103,7 +109,7 @@ final class Samples {
                                 "odd",
                                 null,
                                 "",
-                                new Expectation.Unknown("no row"),
+                                new ExpectedBuild.Unknown("no row"),
                                 "",
                                 null)),
                 List.of(

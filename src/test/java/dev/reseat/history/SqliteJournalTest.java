@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.reseat.reload.Journal;
-import dev.reseat.reload.JournalException;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.RunId;
+import dev.reseat.reload.journal.Journal;
+import dev.reseat.reload.journal.JournalException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;

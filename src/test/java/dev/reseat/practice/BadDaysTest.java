@@ -22,7 +22,7 @@ class BadDaysTest extends OnPracticeCluster {
 
     @ParameterizedTest
     @EnumSource
-    void aDeniedTokenSeesEverythingAndReloadsNothing(Flavour flavour) {
+    void aDeniedTokenSeesEverythingAndReloadsNothing(SimulatedServer flavour) {
         var cluster = start(flavour, BadDay.TOKEN_DENIED);
         var node = cluster.activeAddress();
         var may =
@@ -42,7 +42,7 @@ class BadDaysTest extends OnPracticeCluster {
 
     @ParameterizedTest
     @EnumSource
-    void theReloadThatFindsNoActiveNodeIsRefused(Flavour flavour) {
+    void theReloadThatFindsNoActiveNodeIsRefused(SimulatedServer flavour) {
         var cluster = start(flavour, BadDay.ACTIVE_STEPS_DOWN);
         var former = cluster.addresses().getFirst();
 
@@ -56,7 +56,7 @@ class BadDaysTest extends OnPracticeCluster {
 
     @Test
     void afterAStepDownAnotherNodeLeadsAndRunsWhatMountsAreTunedTo() {
-        var cluster = start(Flavour.OPENBAO_2_7_2, BadDay.ACTIVE_STEPS_DOWN);
+        var cluster = start(SimulatedServer.OPENBAO_2_7_2, BadDay.ACTIVE_STEPS_DOWN);
         var former = cluster.addresses().getFirst();
         var next = cluster.addresses().get(1);
         assertEquals(500, asker.post(former, RELOAD, CORP).status());
@@ -74,7 +74,7 @@ class BadDaysTest extends OnPracticeCluster {
 
     @Test
     void onVaultAMountThatWasDeadAtTheStartSavesNothingUntilAnotherNodeLeads() {
-        var cluster = start(Flavour.VAULT_1_15, BadDay.STORAGE_STUCK);
+        var cluster = start(SimulatedServer.VAULT_1_15, BadDay.STORAGE_STUCK);
         var node = cluster.activeAddress();
         assertEquals(404, asker.get(node, "auth/corp/?help=1").status());
         assertEquals(204, save(node, "acme/").status());
@@ -92,7 +92,7 @@ class BadDaysTest extends OnPracticeCluster {
 
     @Test
     void aNewActiveNodeWithoutTheBinaryShowsTheNewVersionOfADeadMount() {
-        var cluster = start(Flavour.VAULT_2_0, BadDay.TAKEOVER_WITHOUT_BINARY);
+        var cluster = start(SimulatedServer.VAULT_2_0, BadDay.TAKEOVER_WITHOUT_BINARY);
         var former = cluster.addresses().getFirst();
         var next = cluster.addresses().get(1);
 
@@ -107,7 +107,7 @@ class BadDaysTest extends OnPracticeCluster {
 
     @Test
     void onOpenBaoTheNewVersionHangsOnStandbysTooUntilAReloadEndsIt() {
-        var cluster = start(Flavour.OPENBAO_2_7_2, BadDay.NEW_VERSION_HANGS);
+        var cluster = start(SimulatedServer.OPENBAO_2_7_2, BadDay.NEW_VERSION_HANGS);
         var standby = cluster.state().nodes().getLast();
         var mount = cluster.state().namespaces().mounts("").at("auth/corp/").orElseThrow();
         assertEquals(200, asker.post(standby.address(), RELOAD, CORP).status());
@@ -123,7 +123,7 @@ class BadDaysTest extends OnPracticeCluster {
 
     @Test
     void onVaultAVersionThatHangsLooksWellAndHoldsBackItsNextReload() throws IOException {
-        var cluster = start(Flavour.VAULT_2_0, BadDay.NEW_VERSION_HANGS);
+        var cluster = start(SimulatedServer.VAULT_2_0, BadDay.NEW_VERSION_HANGS);
         var node = cluster.activeAddress();
         var mount = cluster.state().namespaces().mounts("").at("auth/corp/").orElseThrow();
         var route = cluster.state().active().backend(mount).route;
@@ -148,7 +148,7 @@ class BadDaysTest extends OnPracticeCluster {
 
     @Test
     void aPinDecidesWhatAReloadStarts() {
-        var cluster = start(Flavour.VAULT_2_0, BadDay.VERSION_PINNED);
+        var cluster = start(SimulatedServer.VAULT_2_0, BadDay.VERSION_PINNED);
         var node = cluster.activeAddress();
         assertEquals(200, asker.post(node, RELOAD, CORP).status());
         assertEquals("v0.9.1", corp(node).path("running_plugin_version").asString());
@@ -163,7 +163,7 @@ class BadDaysTest extends OnPracticeCluster {
 
     @Test
     void onOpenBaoAReloadHealsSuchAMountWhole() {
-        var cluster = start(Flavour.OPENBAO_2_7_2, BadDay.STORAGE_STUCK);
+        var cluster = start(SimulatedServer.OPENBAO_2_7_2, BadDay.STORAGE_STUCK);
         var node = cluster.activeAddress();
         assertEquals(404, save(node, "auth/corp/").status());
 

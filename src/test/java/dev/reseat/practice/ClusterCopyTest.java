@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.reseat.practice.ClusterCopy.CopiedMount;
 import dev.reseat.practice.ClusterCopy.Plugin;
+import dev.reseat.practice.state.Fault;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +37,7 @@ class ClusterCopyTest extends OnPracticeCluster {
         var cluster =
                 use(
                         PracticeCluster.start(
-                                Flavour.OPENBAO_2_7_2,
+                                SimulatedServer.OPENBAO_2_7_2,
                                 copy(STAFF),
                                 Map.of("eu-3", Fault.LACKS_NEW_FILES),
                                 Set.of()));
@@ -67,7 +68,7 @@ class ClusterCopyTest extends OnPracticeCluster {
         var cluster =
                 use(
                         PracticeCluster.start(
-                                Flavour.VAULT_2_0,
+                                SimulatedServer.VAULT_2_0,
                                 copy(mounts.toArray(CopiedMount[]::new)),
                                 Map.of(),
                                 Set.of()));
@@ -94,7 +95,7 @@ class ClusterCopyTest extends OnPracticeCluster {
         var cluster =
                 use(
                         PracticeCluster.start(
-                                Flavour.OPENBAO_2_7_2,
+                                SimulatedServer.OPENBAO_2_7_2,
                                 copy(test),
                                 Map.of("eu-3", Fault.LACKS_NEW_FILES),
                                 Set.of("bb")));
@@ -106,7 +107,9 @@ class ClusterCopyTest extends OnPracticeCluster {
     void aCopyMadeInANamespaceHasARootAndParentsToo() {
         var mount = new CopiedMount("team/a", "auth/staff/", "staff-sso", "v1.1.0", "v1.0.0", "aa");
         var cluster =
-                use(PracticeCluster.start(Flavour.OPENBAO_2_7_2, copy(mount), Map.of(), Set.of()));
+                use(
+                        PracticeCluster.start(
+                                SimulatedServer.OPENBAO_2_7_2, copy(mount), Map.of(), Set.of()));
         assertEquals(200, asker.get(cluster.activeAddress(), "sys/health").status());
         assertEquals(
                 "team/",
@@ -122,7 +125,7 @@ class ClusterCopyTest extends OnPracticeCluster {
         var cluster =
                 use(
                         PracticeCluster.start(
-                                Flavour.OPENBAO_2_7_2,
+                                SimulatedServer.OPENBAO_2_7_2,
                                 copy(STAFF),
                                 Map.of("eu-1", Fault.SEALED, "eu-3", Fault.STEPS_DOWN),
                                 Set.of()));
@@ -136,7 +139,7 @@ class ClusterCopyTest extends OnPracticeCluster {
         var cluster =
                 use(
                         PracticeCluster.start(
-                                Flavour.OPENBAO_2_7_2,
+                                SimulatedServer.OPENBAO_2_7_2,
                                 copy(STAFF),
                                 Map.of("eu-3", Fault.LACKS_NEW_FILES),
                                 Set.of()));
@@ -159,7 +162,9 @@ class ClusterCopyTest extends OnPracticeCluster {
                         .mapToObj(i -> new CopiedMount("", "kv-" + i + "/", "kv", "", "", ""))
                         .toArray(CopiedMount[]::new);
         var cluster =
-                use(PracticeCluster.start(Flavour.VAULT_2_0, copy(mounts), Map.of(), Set.of()));
+                use(
+                        PracticeCluster.start(
+                                SimulatedServer.VAULT_2_0, copy(mounts), Map.of(), Set.of()));
         var listed = asker.get(cluster.activeAddress(), "sys/mounts").data();
         assertEquals(14_000 + 3, listed.size(), "with the server's own");
     }

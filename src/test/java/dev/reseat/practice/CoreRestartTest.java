@@ -3,6 +3,8 @@ package dev.reseat.practice;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
+import dev.reseat.practice.state.Node;
+import dev.reseat.practice.state.PluginFile;
 import dev.reseat.servers.Await;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +17,8 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 class CoreRestartTest extends OnPracticeCluster {
     private static final String CORP = "{\"mounts\":[\"auth/corp/\"],\"scope\":\"global\"}";
 
-    private final PracticeCluster cluster = start(Flavour.OPENBAO_2_7_2, BadDay.ONE_NODE_FAILING);
+    private final PracticeCluster cluster =
+            start(SimulatedServer.OPENBAO_2_7_2, BadDay.ONE_NODE_FAILING);
     private final Node failing = cluster.state().nodes().get(3);
     private final Node other = cluster.state().nodes().get(4);
 

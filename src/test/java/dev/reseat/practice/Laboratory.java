@@ -1,6 +1,14 @@
 package dev.reseat.practice;
 
 import dev.reseat.exchanges.Recording;
+import dev.reseat.practice.state.CatalogRow;
+import dev.reseat.practice.state.Inventory;
+import dev.reseat.practice.state.Mount;
+import dev.reseat.practice.state.Namespaces;
+import dev.reseat.practice.state.PluginFile;
+import dev.reseat.practice.state.ServerBehaviour;
+import dev.reseat.practice.state.Token;
+import dev.reseat.practice.state.Trait;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -17,7 +25,7 @@ final class Laboratory {
         this.binaries = binaries;
     }
 
-    static PracticeCluster start(Flavour flavour, Recording recording) {
+    static PracticeCluster start(SimulatedServer flavour, Recording recording) {
         var laboratory = new Laboratory(recording.binaries());
         var cluster =
                 PracticeCluster.start(

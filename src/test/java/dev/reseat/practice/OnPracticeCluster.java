@@ -11,7 +11,7 @@ abstract class OnPracticeCluster {
     final Asker asker = new Asker("");
     private final List<PracticeCluster> started = new ArrayList<>();
 
-    PracticeCluster start(Flavour flavour, BadDay day) {
+    PracticeCluster start(SimulatedServer flavour, BadDay day) {
         return use(PracticeCluster.start(flavour, day));
     }
 

@@ -19,7 +19,7 @@ class PracticeClusterTest extends OnPracticeCluster {
 
     @ParameterizedTest
     @EnumSource
-    void fiveNodesAreUpAndOneOfThemIsActive(Flavour flavour) {
+    void fiveNodesAreUpAndOneOfThemIsActive(SimulatedServer flavour) {
         var cluster = start(flavour, BadDay.ALL_WELL);
         var statuses =
                 cluster.addresses().stream()
@@ -38,7 +38,7 @@ class PracticeClusterTest extends OnPracticeCluster {
     /// Matches OpenBao 2.7.2.
     @Test
     void noNodeTellsSinceWhenItRunsAsNoneDoesWithoutTelemetry() {
-        var cluster = start(Flavour.OPENBAO_2_7_2, BadDay.ALL_WELL);
+        var cluster = start(SimulatedServer.OPENBAO_2_7_2, BadDay.ALL_WELL);
         for (var node : cluster.addresses()) {
             var reply = asker.get(node, "sys/metrics?format=prometheus");
             assertEquals(400, reply.status());
@@ -49,11 +49,11 @@ class PracticeClusterTest extends OnPracticeCluster {
 
     @ParameterizedTest
     @EnumSource
-    void exactlyTwoOfThirtyMountsNeedAReload(Flavour flavour) {
+    void exactlyTwoOfThirtyMountsNeedAReload(SimulatedServer flavour) {
         var cluster = start(flavour, BadDay.ALL_WELL);
         var secret = asker.get(cluster.activeAddress(), "sys/mounts").data();
         var auth = asker.get(cluster.activeAddress(), "sys/auth").data();
-        int own = flavour == Flavour.VAULT_2_0 ? 5 : 4;
+        int own = flavour == SimulatedServer.VAULT_2_0 ? 5 : 4;
         assertEquals(30 + own, secret.size() + auth.size(), "with the server's own mounts");
         assertEquals(List.of(), behind(secret));
         assertEquals(List.of("corp/", "corp-partners/"), behind(auth));
@@ -72,7 +72,7 @@ class PracticeClusterTest extends OnPracticeCluster {
 
     @ParameterizedTest
     @EnumSource
-    void aReloadStartsTheTunedVersion(Flavour flavour) {
+    void aReloadStartsTheTunedVersion(SimulatedServer flavour) {
         var cluster = start(flavour, BadDay.ALL_WELL);
         var node = cluster.activeAddress();
         var reply = asker.post(node, RELOAD, "{\"mounts\":[\"auth/corp/\"]}");
@@ -88,7 +88,7 @@ class PracticeClusterTest extends OnPracticeCluster {
 
     @ParameterizedTest
     @EnumSource
-    void aStrangerIsRefused(Flavour flavour) {
+    void aStrangerIsRefused(SimulatedServer flavour) {
         var cluster = start(flavour, BadDay.ALL_WELL);
         asker.signIn("nobody");
         var refused = asker.post(cluster.activeAddress(), RELOAD, "{\"plugin\":\"kv\"}");
@@ -98,7 +98,7 @@ class PracticeClusterTest extends OnPracticeCluster {
 
     @ParameterizedTest
     @EnumSource
-    void theCatalogHasBuiltinsAndWhatWasRegistered(Flavour flavour) {
+    void theCatalogHasBuiltinsAndWhatWasRegistered(SimulatedServer flavour) {
         var cluster = start(flavour, BadDay.ALL_WELL);
         var rows = asker.get(cluster.activeAddress(), "sys/plugins/catalog").data().get("detailed");
         var external =
@@ -121,15 +121,15 @@ class PracticeClusterTest extends OnPracticeCluster {
 
     @Test
     void theSameIdsFindTheSameThings() {
-        assertEquals(Flavour.VAULT_1_15, Flavour.of("vault-1.15"));
+        assertEquals(SimulatedServer.VAULT_1_15, SimulatedServer.of("vault-1.15"));
         assertEquals(BadDay.ONE_NODE_FAILING, BadDay.of("one-node-failing"));
-        assertThrows(IllegalArgumentException.class, () -> Flavour.of("vault-0"));
+        assertThrows(IllegalArgumentException.class, () -> SimulatedServer.of("vault-0"));
         assertThrows(IllegalArgumentException.class, () -> BadDay.of("rain"));
     }
 
     @ParameterizedTest
     @EnumSource
-    void itIsUpAndGoneAtOnceEvenInMidReload(Flavour flavour) {
+    void itIsUpAndGoneAtOnceEvenInMidReload(SimulatedServer flavour) {
         var cluster = start(flavour, BadDay.ONE_NODE_SLOW);
         var running =
                 asker.begin(

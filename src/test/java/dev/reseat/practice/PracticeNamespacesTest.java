@@ -13,7 +13,7 @@ class PracticeNamespacesTest extends OnPracticeCluster {
 
     @Test
     void thereAreThreeOnServersThatHaveNamespaces() {
-        var cluster = start(Flavour.OPENBAO_2_7_2, BadDay.ALL_WELL);
+        var cluster = start(SimulatedServer.OPENBAO_2_7_2, BadDay.ALL_WELL);
         assertEquals(List.of("team-payments/", "team-search/"), keys(ask(cluster, "", LIST)));
         assertEquals(List.of("fraud/"), keys(ask(cluster, "team-payments", LIST)));
         assertEquals(404, ask(cluster, "team-search", LIST).status());
@@ -22,7 +22,7 @@ class PracticeNamespacesTest extends OnPracticeCluster {
 
     @Test
     void vaultCommunityHasNoneAndOverlooksTheHeader() {
-        var cluster = start(Flavour.VAULT_1_15, BadDay.ALL_WELL);
+        var cluster = start(SimulatedServer.VAULT_1_15, BadDay.ALL_WELL);
         assertEquals(
                 ask(cluster, "", "sys/mounts").data().propertyNames(),
                 ask(cluster, "team-payments", "sys/mounts").data().propertyNames());
@@ -30,7 +30,7 @@ class PracticeNamespacesTest extends OnPracticeCluster {
 
     @Test
     void eachHasMountsOfItsOwnAndOneOfThemNeedsAReload() {
-        var cluster = start(Flavour.OPENBAO_2_7_2, BadDay.ALL_WELL);
+        var cluster = start(SimulatedServer.OPENBAO_2_7_2, BadDay.ALL_WELL);
         var mounts = ask(cluster, "team-payments", "sys/mounts").data();
         assertEquals(
                 List.of(
@@ -50,7 +50,7 @@ class PracticeNamespacesTest extends OnPracticeCluster {
 
     @Test
     void aReloadInANamespaceLeavesTheRootAlone() {
-        var cluster = start(Flavour.OPENBAO_2_7_2, BadDay.ALL_WELL);
+        var cluster = start(SimulatedServer.OPENBAO_2_7_2, BadDay.ALL_WELL);
         var reply =
                 asker.ask(
                         "POST",

@@ -104,7 +104,7 @@ class RecordedContractTest {
         var recording = Recording.of(recorded);
         var wrong = new ArrayList<String>();
         int played = 0;
-        try (var cluster = Laboratory.start(Flavour.of(flavour), recording);
+        try (var cluster = Laboratory.start(SimulatedServer.of(flavour), recording);
                 var player = new TranscriptPlayer(cluster)) {
             for (var line : recording.lines()) {
                 if (!GROUPS.contains(line.json().path("group").asString(""))) {

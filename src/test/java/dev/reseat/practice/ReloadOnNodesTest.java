@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.practice.state.Node;
 import dev.reseat.servers.Await;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -47,7 +48,7 @@ class ReloadOnNodesTest extends OnPracticeCluster {
 
     @Test
     void standbysOfOpenBaoFollowAGlobalReloadByThemselves() {
-        var cluster = start(Flavour.OPENBAO_2_7_2, BadDay.ALL_WELL);
+        var cluster = start(SimulatedServer.OPENBAO_2_7_2, BadDay.ALL_WELL);
         var standbys = cluster.state().nodes().subList(1, 5);
         standbys.forEach(ReloadOnNodesTest::holdStarts);
         assertEquals(200, asker.post(cluster.addresses().get(3), RELOAD, GLOBAL).status());
@@ -62,7 +63,7 @@ class ReloadOnNodesTest extends OnPracticeCluster {
 
     @Test
     void aProbeThatComesTooEarlyFindsTheOldProcessAndALaterOneWaits() {
-        var cluster = start(Flavour.OPENBAO_2_7_2, BadDay.ALL_WELL);
+        var cluster = start(SimulatedServer.OPENBAO_2_7_2, BadDay.ALL_WELL);
         var standby = cluster.state().nodes().get(1);
         assertEquals(Duration.ofMillis(44), standby.hearsAfter());
         standby.hearsAfter(Duration.ofHours(1));
@@ -82,7 +83,7 @@ class ReloadOnNodesTest extends OnPracticeCluster {
 
     @Test
     void aSlowStandbyOfOpenBaoFollowsLast() {
-        var cluster = start(Flavour.OPENBAO_2_7_2, BadDay.ONE_NODE_SLOW);
+        var cluster = start(SimulatedServer.OPENBAO_2_7_2, BadDay.ONE_NODE_SLOW);
         var slow = cluster.state().nodes().get(2);
         assertTrue(
                 slow.files().values().stream()
@@ -99,21 +100,21 @@ class ReloadOnNodesTest extends OnPracticeCluster {
 
     @Test
     void onVaultAStandbyWithoutTheBinaryShowsNothing() {
-        var cluster = start(Flavour.VAULT_1_15, BadDay.ONE_NODE_FAILING);
+        var cluster = start(SimulatedServer.VAULT_1_15, BadDay.ONE_NODE_FAILING);
         assertEquals(202, asker.post(cluster.activeAddress(), RELOAD, GLOBAL).status());
         assertEquals(List.of("v0.9.2", "v0.9.2", "v0.9.2", "v0.9.2", "v0.9.2"), running(cluster));
     }
 
     @Test
     void aLocalReloadAtAStandbyOfOpenBaoTouchesThatStandbyOnly() {
-        var cluster = start(Flavour.OPENBAO_2_7_2, BadDay.ALL_WELL);
+        var cluster = start(SimulatedServer.OPENBAO_2_7_2, BadDay.ALL_WELL);
         asker.post(cluster.addresses().get(1), RELOAD, "{\"mounts\":[\"auth/corp/\"]}");
         assertEquals(List.of("v0.9.1", "v0.9.2", "v0.9.1", "v0.9.1", "v0.9.1"), running(cluster));
     }
 
     @Test
     void enterpriseTellsByIdHowManyNodesAreDone() {
-        var cluster = start(Flavour.VAULT_ENTERPRISE_1_19, BadDay.ONE_NODE_FAILING);
+        var cluster = start(SimulatedServer.VAULT_ENTERPRISE_1_19, BadDay.ONE_NODE_FAILING);
         var reply = asker.post(cluster.activeAddress(), RELOAD, GLOBAL);
         assertEquals(202, reply.status());
         cluster.state().followed().join();
@@ -132,7 +133,7 @@ class ReloadOnNodesTest extends OnPracticeCluster {
 
     @Test
     void whileAReloadRunsListsWaitAndSingleMountsDoNot() throws Exception {
-        var cluster = start(Flavour.OPENBAO_2_7_2, BadDay.ALL_WELL);
+        var cluster = start(SimulatedServer.OPENBAO_2_7_2, BadDay.ALL_WELL);
         var node = cluster.state().active();
         holdStarts(node);
         var reload = asker.begin("POST", node.address(), RELOAD, "{\"mounts\":[\"auth/corp/\"]}");
@@ -152,15 +153,15 @@ class ReloadOnNodesTest extends OnPracticeCluster {
     @Test
     void whoHangsUpKillsTheRestOfAListButNotOfAName() throws Exception {
         var list = "{\"mounts\":[\"devices/\",\"devices-test/\",\"acme/\"]}";
-        assertEquals(List.of(404, 404, 404), probesAfterCut(Flavour.OPENBAO_2_7_2, list));
+        assertEquals(List.of(404, 404, 404), probesAfterCut(SimulatedServer.OPENBAO_2_7_2, list));
         assertEquals(
                 List.of(404, 200, 200),
-                probesAfterCut(Flavour.OPENBAO_2_7_2, "{\"plugin\":\"device-certs\"}"));
-        assertEquals(List.of(200, 200, 200), probesAfterCut(Flavour.VAULT_1_15, list));
+                probesAfterCut(SimulatedServer.OPENBAO_2_7_2, "{\"plugin\":\"device-certs\"}"));
+        assertEquals(List.of(200, 200, 200), probesAfterCut(SimulatedServer.VAULT_1_15, list));
     }
 
     /// Disconnects while the first mount is reloaded, and probes each mount when the reload has ended.
-    private List<Integer> probesAfterCut(Flavour flavour, String body) throws Exception {
+    private List<Integer> probesAfterCut(SimulatedServer flavour, String body) throws Exception {
         var cluster = start(flavour, BadDay.ALL_WELL);
         var node = cluster.state().active();
         node.files().replaceAll((name, file) -> file.starting(Duration.ofSeconds(20)));
@@ -177,7 +178,7 @@ class ReloadOnNodesTest extends OnPracticeCluster {
 
     @Test
     void anAnswerThatIsLostWasAReloadAllTheSame() {
-        var cluster = start(Flavour.OPENBAO_2_7_2, BadDay.ANSWER_LOST);
+        var cluster = start(SimulatedServer.OPENBAO_2_7_2, BadDay.ANSWER_LOST);
         var node = cluster.activeAddress();
         assertThrows(
                 UncheckedIOException.class,
@@ -187,7 +188,7 @@ class ReloadOnNodesTest extends OnPracticeCluster {
 
     @Test
     void aSealedStandbySaysSoAndFollowsNothing() {
-        var cluster = start(Flavour.OPENBAO_2_7_2, BadDay.STANDBY_SEALED);
+        var cluster = start(SimulatedServer.OPENBAO_2_7_2, BadDay.STANDBY_SEALED);
         var sealed = cluster.addresses().getLast();
         assertEquals(503, asker.get(sealed, "sys/health").status());
         assertEquals("Vault is sealed", asker.get(sealed, "sys/mounts").error());
@@ -197,7 +198,7 @@ class ReloadOnNodesTest extends OnPracticeCluster {
 
     @Test
     void aSharedProcessIsStartedOnceForSeveralMounts() {
-        var cluster = start(Flavour.OPENBAO_2_7_2, BadDay.ALL_WELL);
+        var cluster = start(SimulatedServer.OPENBAO_2_7_2, BadDay.ALL_WELL);
         var node = cluster.activeAddress();
         var before = pid(node, "acme");
         assertEquals(before, pid(node, "acme-internal"));

@@ -1,5 +1,8 @@
 package dev.reseat.practice;
 
+import dev.reseat.practice.state.Node;
+import dev.reseat.practice.state.PluginFile;
+
 /// Gives a practice cluster a defect that none of its scenarios has.
 public final class Spoiled {
     private Spoiled() {}

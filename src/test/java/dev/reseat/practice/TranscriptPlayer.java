@@ -2,6 +2,9 @@ package dev.reseat.practice;
 
 import dev.reseat.exchanges.Exchange;
 import dev.reseat.exchanges.Recording;
+import dev.reseat.practice.state.Fault;
+import dev.reseat.practice.state.Node;
+import dev.reseat.practice.state.PluginFile;
 import java.net.URI;
 import java.time.Duration;
 import java.util.HashMap;
@@ -52,7 +55,7 @@ final class TranscriptPlayer implements AutoCloseable {
             return;
         }
         if (action.action().equals("node-started")) {
-            Fault.SEALED.befall(of(details.get("node").asString()));
+            Fault.SEALED.applyTo(of(details.get("node").asString()));
             return;
         }
         details.path("nodes")

@@ -3,10 +3,10 @@ package dev.reseat.profile;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.reseat.fakes.FakeServices;
-import dev.reseat.vault.MountPath;
-import dev.reseat.vault.Namespace;
-import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.TestRead;
+import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.plugins.MountPath;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,7 +19,7 @@ class ClusterMemoryTest {
     private static final MountPath MOUNT = MountPath.auth("corp");
     private static final Optional<TestRead> READ = TestRead.of(MOUNT, "auth/corp/config");
 
-    private final Remembered store = FakeServices.preferences();
+    private final TextStore store = FakeServices.preferences();
 
     private ClusterMemory met(String id, NodeAddress at) {
         return ClusterMemory.met(store, new ClusterIdentity(id, ""), at);

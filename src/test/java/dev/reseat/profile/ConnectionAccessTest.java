@@ -8,11 +8,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.reseat.client.HttpSignIn;
 import dev.reseat.fakes.FakeKeychain;
 import dev.reseat.practice.BadDay;
-import dev.reseat.practice.Flavour;
 import dev.reseat.practice.PracticeCluster;
+import dev.reseat.practice.SimulatedServer;
 import dev.reseat.vault.Cluster;
-import dev.reseat.vault.ExtraHeaders;
-import dev.reseat.vault.NodeAddress;
+import dev.reseat.vault.address.ExtraHeaders;
+import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.signin.SignIn;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -53,7 +53,7 @@ class ConnectionAccessTest {
     void aSavedConnectionSignsInWithoutAWindow() throws IOException {
         Path file = new Directories(home, home, home).connectionsFile();
         try (PracticeCluster practice =
-                PracticeCluster.start(Flavour.OPENBAO_2_7_2, BadDay.ALL_WELL)) {
+                PracticeCluster.start(SimulatedServer.OPENBAO_2_7_2, BadDay.ALL_WELL)) {
             String address = practice.activeAddress().toString();
             SavedConnection made =
                     SavedConnection.of(Map.of("address", address, "readOnly", "true"))

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.reseat.client.TestCertificate;
 import dev.reseat.client.TestCertificate.Days;
 import dev.reseat.client.tls.Trust;
-import dev.reseat.vault.Token;
+import dev.reseat.vault.address.Token;
 import dev.reseat.vault.signin.EnvironmentDefaults;
 import java.io.IOException;
 import java.nio.charset.Charset;

@@ -5,13 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.MemoryJournal;
-import dev.reseat.reload.CellState;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
-import dev.reseat.reload.StepState;
 import dev.reseat.reload.Verdict;
+import dev.reseat.reload.state.CellState;
+import dev.reseat.reload.state.StepState;
 import dev.reseat.servers.Await;
 import dev.reseat.servers.LabPlugins;
 import dev.reseat.servers.PluginFile;
@@ -19,9 +19,9 @@ import dev.reseat.servers.RaftCluster;
 import dev.reseat.servers.ServerNode;
 import dev.reseat.servers.SharedCluster;
 import dev.reseat.servers.Steering;
-import dev.reseat.session.Started;
-import dev.reseat.vault.Answer;
-import dev.reseat.vault.PluginBuild;
+import dev.reseat.session.StartResult;
+import dev.reseat.vault.answer.Answer;
+import dev.reseat.vault.plugins.PluginBuild;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Order;
@@ -48,8 +48,8 @@ class BadDaysRealTest {
             Findings found = new Findings(operator.run(plan)).is(Verdict.Word.PARTIAL);
 
             assertInstanceOf(Answer.Done.class, found.answer(0), "the server saw nothing of it");
-            assertInstanceOf(CellState.Proved.class, found.cell("gap/a/", cluster.active()));
-            assertInstanceOf(CellState.Proved.class, found.cell("gap/a/", other));
+            assertInstanceOf(CellState.Verified.class, found.cell("gap/a/", cluster.active()));
+            assertInstanceOf(CellState.Verified.class, found.cell("gap/a/", other));
             CellState.Down down =
                     assertInstanceOf(CellState.Down.class, found.cell("gap/a/", lacking));
             assertTrue(down.words().contains("backend is nil"), down::words);
@@ -60,7 +60,7 @@ class BadDaysRealTest {
             ReloadPlan again = operator.plan(Operator.mounts("gap/a/"), ReloadScope.GLOBAL);
             Findings healed = new Findings(operator.run(again)).is(Verdict.Word.ACCEPTED);
             assertEquals(
-                    new CellState.Proved(new PluginBuild("v1.1.0", NEW.sha256())),
+                    new CellState.Verified(new PluginBuild("v1.1.0", NEW.sha256())),
                     healed.cell("gap/a/", lacking));
         } finally {
             NEW.installInto(lacking.pluginDirectory());
@@ -143,7 +143,7 @@ class BadDaysRealTest {
         try (Operator operator = Operator.at(cluster)) {
             ReloadPlan plan =
                     operator.plan(Operator.mounts("cut/a/", "cut/b/"), ReloadScope.GLOBAL);
-            Started.Begun running = operator.start(plan, new MemoryJournal(), _ -> {});
+            StartResult.Begun running = operator.start(plan, new MemoryJournal(), _ -> {});
             Await.until("the request arrived", () -> requests(cluster) == before + 1);
 
             cluster.kill(active);
@@ -152,7 +152,7 @@ class BadDaysRealTest {
             Answer.Lost lost = assertInstanceOf(Answer.Lost.class, found.answer(0));
             assertTrue(lost.why().contains("connection"), lost::why);
             assertInstanceOf(StepState.Pending.class, found.run().steps().get(1));
-            assertInstanceOf(CellState.NotSeen.class, found.cell("cut/a/", active));
+            assertInstanceOf(CellState.Unknown.class, found.cell("cut/a/", active));
             assertTrue(found.said().contains("The connection broke"), found::said);
             assertTrue(found.said().contains("1 mount not reloaded."), found::said);
             assertEquals(before + 1, requests(cluster));

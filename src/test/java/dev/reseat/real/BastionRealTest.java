@@ -12,7 +12,7 @@ import dev.reseat.servers.RealPlugins;
 import dev.reseat.servers.RealServer;
 import dev.reseat.servers.ServerBinary;
 import dev.reseat.tunnel.Answers;
-import dev.reseat.vault.NodeAddress;
+import dev.reseat.vault.address.NodeAddress;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

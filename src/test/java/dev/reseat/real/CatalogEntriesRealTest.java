@@ -15,11 +15,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.Plans;
 import dev.reseat.reload.Check.Code;
-import dev.reseat.reload.NextStep;
 import dev.reseat.reload.ReloadPlan;
-import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.Verdict;
-import dev.reseat.reload.plan.Inheritance;
+import dev.reseat.reload.advice.NextStep;
+import dev.reseat.reload.plan.InheritedSettings;
+import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.servers.Await;
 import dev.reseat.servers.DevServer;
 import dev.reseat.servers.ImageRegistry;
@@ -30,11 +30,11 @@ import dev.reseat.servers.RealServer;
 import dev.reseat.servers.ServerApi;
 import dev.reseat.servers.Steering;
 import dev.reseat.servers.VaultBinary;
-import dev.reseat.vault.Assessment;
-import dev.reseat.vault.Mount;
-import dev.reseat.vault.MountState;
-import dev.reseat.vault.PluginBlock;
-import dev.reseat.vault.PluginType;
+import dev.reseat.vault.plugins.Mount;
+import dev.reseat.vault.plugins.PluginBlock;
+import dev.reseat.vault.plugins.PluginType;
+import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.MountState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
@@ -202,7 +202,7 @@ class CatalogEntriesRealTest {
         Assessment now = Assessment.of(operator.read());
         assertEquals(
                 arguments,
-                Inheritance.read(operator.cluster(), now, PluginType.SECRET, old.name())
+                InheritedSettings.read(operator.cluster(), now, PluginType.SECRET, old.name())
                         .orElseThrow()
                         .arguments());
         ReloadPlan bare = operator.plan(change(registration(next)));

@@ -4,27 +4,27 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.reseat.reload.AttentionNeeded;
 import dev.reseat.reload.Check.Code;
-import dev.reseat.reload.CheckAgain;
 import dev.reseat.reload.ConnectionResult.State;
-import dev.reseat.reload.ConnectionResults;
-import dev.reseat.reload.NextMove;
-import dev.reseat.reload.NextStep;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
-import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget.Connections;
 import dev.reseat.reload.ReloadTarget.Connections.Config;
 import dev.reseat.reload.Stop;
 import dev.reseat.reload.Verdict.Word;
+import dev.reseat.reload.advice.NextConnectionMove;
+import dev.reseat.reload.advice.NextStep;
+import dev.reseat.reload.execute.CheckAgain;
+import dev.reseat.reload.state.ConnectionResults;
+import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.reload.verdict.AttentionNeeded;
 import dev.reseat.servers.DevServer;
 import dev.reseat.servers.PluginFile;
 import dev.reseat.servers.Postgres;
 import dev.reseat.servers.Product;
 import dev.reseat.servers.ServerBinary;
-import dev.reseat.vault.MountPath;
+import dev.reseat.vault.plugins.MountPath;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -147,7 +147,7 @@ abstract class ConnectionCases {
     }
 
     Connections next(ReloadRun run, NextStep.Kind kind) {
-        return NextMove.after(run, operator.read().catalog().known()).stream()
+        return NextConnectionMove.after(run, operator.read().catalog().known()).stream()
                 .filter(m -> m.kind() == kind)
                 .findFirst()
                 .orElseThrow()

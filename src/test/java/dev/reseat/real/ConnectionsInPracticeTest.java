@@ -4,14 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.reseat.practice.BadDay;
-import dev.reseat.practice.Flavour;
 import dev.reseat.practice.PracticeCluster;
-import dev.reseat.reload.AttentionNeeded;
-import dev.reseat.reload.ConnectionResults;
-import dev.reseat.reload.ReloadRun;
+import dev.reseat.practice.SimulatedServer;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget.Connections;
-import dev.reseat.vault.MountPath;
+import dev.reseat.reload.state.ConnectionResults;
+import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.reload.verdict.AttentionNeeded;
+import dev.reseat.vault.plugins.MountPath;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -19,8 +19,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 /// The practice cluster answers what Reseat asks about database connections.
 class ConnectionsInPracticeTest {
     @ParameterizedTest
-    @EnumSource(Flavour.class)
-    void anEngineIsReloadedAndAConnectionMoved(Flavour flavour) {
+    @EnumSource(SimulatedServer.class)
+    void anEngineIsReloadedAndAConnectionMoved(SimulatedServer flavour) {
         try (PracticeCluster practice = PracticeCluster.start(flavour, BadDay.ALL_WELL);
                 Operator operator = Operator.at(practice.activeAddress(), practice.token())) {
             ReloadRun reloaded =

@@ -4,13 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.reseat.reload.AttentionNeeded;
 import dev.reseat.reload.Check.Code;
 import dev.reseat.reload.ConnectionResult.State;
-import dev.reseat.reload.ConnectionResults;
 import dev.reseat.reload.ReloadPlan;
-import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.Verdict.Word;
+import dev.reseat.reload.state.ConnectionResults;
+import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.reload.verdict.AttentionNeeded;
 import dev.reseat.servers.Product;
 import dev.reseat.servers.RealPlugins;
 import dev.reseat.servers.RealServer;

@@ -2,13 +2,13 @@ package dev.reseat.real;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.reseat.reload.CellState;
 import dev.reseat.reload.ReloadPlan;
-import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.Verdict;
+import dev.reseat.reload.state.CellState;
+import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.servers.ServerNode;
-import dev.reseat.vault.Answer;
-import dev.reseat.vault.MountPath;
+import dev.reseat.vault.answer.Answer;
+import dev.reseat.vault.plugins.MountPath;
 
 /// A run with access by mount path and real node.
 record Findings(ReloadRun run) {

@@ -5,16 +5,16 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.MemoryJournal;
-import dev.reseat.reload.CellState;
 import dev.reseat.reload.Check;
-import dev.reseat.reload.CheckAgain;
-import dev.reseat.reload.NextStep;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
-import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.Verdict;
+import dev.reseat.reload.advice.NextStep;
+import dev.reseat.reload.execute.CheckAgain;
+import dev.reseat.reload.state.CellState;
+import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.servers.Await;
 import dev.reseat.servers.LabPlugins;
 import dev.reseat.servers.PluginFile;
@@ -22,8 +22,8 @@ import dev.reseat.servers.RaftCluster;
 import dev.reseat.servers.ServerNode;
 import dev.reseat.servers.SharedVault;
 import dev.reseat.servers.Steering;
-import dev.reseat.session.Started;
-import dev.reseat.vault.Node;
+import dev.reseat.session.StartResult;
+import dev.reseat.vault.snapshot.Node;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -186,7 +186,7 @@ class FollowTheActiveNodeRealTest {
                             Operator.mounts("first/", "second/"),
                             ReloadScope.LOCAL,
                             Pace.ONE_BY_ONE);
-            Started.Begun running = operator.start(plan, journal, _ -> {});
+            StartResult.Begun running = operator.start(plan, journal, _ -> {});
             Await.until(
                     kind.getSimpleName() + " is recorded",
                     () -> running.ended() || journal.events(kind).size() >= count);
@@ -220,7 +220,7 @@ class FollowTheActiveNodeRealTest {
     private void assertServedBy(ServerNode next, ReloadRun run) {
         assertEquals("v1.1.0", cluster.setUp().info("first").version());
         assertEquals(next.address().toString(), run.nodes().getFirst().asked().value());
-        assertInstanceOf(CellState.Proved.class, run.cells().at(0, 0).state());
+        assertInstanceOf(CellState.Verified.class, run.cells().at(0, 0).state());
         assertTrue(run.checkedAgain().orElseThrow().down().isEmpty(), run.checkedAgain()::toString);
     }
 }

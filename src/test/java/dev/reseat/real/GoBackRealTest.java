@@ -4,20 +4,20 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.Plans;
-import dev.reseat.reload.CellState;
-import dev.reseat.reload.NextStep;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadChoice;
-import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.Verdict;
+import dev.reseat.reload.advice.NextStep;
+import dev.reseat.reload.state.CellState;
+import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.servers.LabPlugins;
 import dev.reseat.servers.PluginFile;
 import dev.reseat.servers.RaftCluster;
 import dev.reseat.servers.ServerNode;
 import dev.reseat.servers.SharedCluster;
 import dev.reseat.servers.Steering;
-import dev.reseat.vault.Assessment;
+import dev.reseat.vault.snapshot.Assessment;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -49,7 +49,7 @@ class GoBackRealTest {
             for (int node = 0; node < 3; node++) {
                 CellState state = healed.cells().at(0, node).state();
                 assertTrue(
-                        state instanceof CellState.Proved
+                        state instanceof CellState.Verified
                                 || state.detail().startsWith("was already running v1.0.0")
                                 || state.detail().startsWith("same binary"),
                         state::toString);

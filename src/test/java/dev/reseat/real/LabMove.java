@@ -2,22 +2,22 @@ package dev.reseat.real;
 
 import dev.reseat.fakes.MemoryJournal;
 import dev.reseat.fakes.Plans;
-import dev.reseat.reload.Damage;
-import dev.reseat.reload.Leftovers;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
-import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
+import dev.reseat.reload.state.Damage;
+import dev.reseat.reload.state.PendingVersions;
+import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.servers.Await;
 import dev.reseat.servers.LabPlugins;
 import dev.reseat.servers.PluginFile;
 import dev.reseat.servers.RaftCluster;
 import dev.reseat.servers.ServerNode;
-import dev.reseat.session.Started;
-import dev.reseat.vault.MountPath;
+import dev.reseat.session.StartResult;
+import dev.reseat.vault.plugins.MountPath;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -75,7 +75,7 @@ final class LabMove implements AutoCloseable {
                         }));
     }
 
-    static Findings verdict(Started.Begun running) {
+    static Findings verdict(StartResult.Begun running) {
         Await.until(
                 "the run has a verdict",
                 VERDICT,
@@ -90,8 +90,8 @@ final class LabMove implements AutoCloseable {
 
     /// The paths that Reseat calls set to a version that they don't run, sorted.
     static List<String> onlySet(ReloadRun run) {
-        return Leftovers.of(run).entries().stream()
-                .filter(Leftovers.Entry::pending)
+        return PendingVersions.of(run).entries().stream()
+                .filter(PendingVersions.Entry::pending)
                 .map(e -> e.mount().value())
                 .sorted()
                 .toList();

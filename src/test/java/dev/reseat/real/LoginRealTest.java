@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.reseat.servers.RealServer;
 import dev.reseat.servers.ServerApi;
 import dev.reseat.vault.Cluster;
-import dev.reseat.vault.VaultFailure;
+import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.signin.AuthMethod;
 import dev.reseat.vault.signin.AuthMount;
 import dev.reseat.vault.signin.Login;

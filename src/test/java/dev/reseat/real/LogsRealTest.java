@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.Plans;
-import dev.reseat.reload.Damage;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadChoice;
-import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.Verdict;
+import dev.reseat.reload.state.Damage;
+import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.servers.LabPlugins;
 import dev.reseat.servers.PluginFile;
 import dev.reseat.servers.RaftCluster;

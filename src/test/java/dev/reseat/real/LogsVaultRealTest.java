@@ -3,9 +3,9 @@ package dev.reseat.real;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.Verdict;
+import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.servers.RaftCluster;
 import dev.reseat.servers.SharedVault;
 import org.junit.jupiter.api.Test;

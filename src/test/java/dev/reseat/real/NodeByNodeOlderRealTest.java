@@ -15,7 +15,7 @@ import dev.reseat.servers.RaftCluster;
 import dev.reseat.servers.RealPlugins;
 import dev.reseat.servers.RealServer;
 import dev.reseat.servers.ServerNode;
-import dev.reseat.vault.NodeAddress;
+import dev.reseat.vault.address.NodeAddress;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;

@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.reseat.reload.CellState;
 import dev.reseat.reload.Check;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.Verdict;
+import dev.reseat.reload.state.CellState;
 import dev.reseat.servers.BaoBinary;
 import dev.reseat.servers.DevServer;
 import dev.reseat.servers.LabPlugins;
@@ -17,13 +17,13 @@ import dev.reseat.servers.PluginFile;
 import dev.reseat.servers.RealPlugins;
 import dev.reseat.servers.RealServer;
 import dev.reseat.servers.Steering;
-import dev.reseat.vault.Answer;
-import dev.reseat.vault.Assessment;
-import dev.reseat.vault.MountPath;
-import dev.reseat.vault.MountState;
-import dev.reseat.vault.Product;
-import dev.reseat.vault.ServerTraits;
-import dev.reseat.vault.ServerTraits.GlobalScope;
+import dev.reseat.vault.answer.Answer;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.MountState;
+import dev.reseat.vault.traits.Product;
+import dev.reseat.vault.traits.ServerTraits;
+import dev.reseat.vault.traits.ServerTraits.GlobalScope;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -106,7 +106,7 @@ class OlderServerRealTest {
             ReloadPlan again = operator.plan(Operator.mounts("broken/"), ReloadScope.LOCAL);
             Findings healed = new Findings(operator.run(again)).is(Verdict.Word.VERIFIED);
 
-            assertInstanceOf(CellState.Proved.class, healed.cell("broken/", server.node()));
+            assertInstanceOf(CellState.Verified.class, healed.cell("broken/", server.node()));
             assertInstanceOf(MountState.InOrder.class, state(operator, "broken/"));
         } finally {
             NEW.unsteer(server.node().pluginDirectory());

@@ -8,18 +8,18 @@ import dev.reseat.fakes.MemoryJournal;
 import dev.reseat.fakes.MemoryThrowAwayMounts;
 import dev.reseat.profile.ClusterIdentity;
 import dev.reseat.reload.Check;
-import dev.reseat.reload.Journal;
 import dev.reseat.reload.Pace;
-import dev.reseat.reload.Progress;
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadPlan;
-import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.RunId;
 import dev.reseat.reload.SecretValues;
+import dev.reseat.reload.journal.Journal;
 import dev.reseat.reload.rehearsal.RehearsalResult;
-import dev.reseat.reload.rehearsal.ThrowAwayMounts;
+import dev.reseat.reload.rehearsal.TemporaryMounts;
+import dev.reseat.reload.state.Progress;
+import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.servers.Await;
 import dev.reseat.servers.DevServer;
 import dev.reseat.servers.RaftCluster;
@@ -29,21 +29,21 @@ import dev.reseat.session.Connection;
 import dev.reseat.session.JournaledRuns;
 import dev.reseat.session.Refusal;
 import dev.reseat.session.Session;
-import dev.reseat.session.Started;
+import dev.reseat.session.StartResult;
 import dev.reseat.tunnel.Prompts;
-import dev.reseat.vault.Assessment;
 import dev.reseat.vault.Cluster;
-import dev.reseat.vault.ClusterSnapshot;
-import dev.reseat.vault.MountPath;
-import dev.reseat.vault.Namespace;
-import dev.reseat.vault.NodeAddress;
-import dev.reseat.vault.Part;
-import dev.reseat.vault.ServerAddress;
 import dev.reseat.vault.TestRead;
-import dev.reseat.vault.Token;
-import dev.reseat.vault.TokenFacts;
+import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.address.ServerAddress;
+import dev.reseat.vault.address.Token;
+import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.signin.Environment;
 import dev.reseat.vault.signin.SignIn.Outcome;
+import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.TokenFacts;
 import java.net.URI;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -203,7 +203,7 @@ public final class Operator implements AutoCloseable {
     }
 
     /// Each run gets a session of its own, because tests look into its journal.
-    private Session session(Basis basis, Journal journal, ThrowAwayMounts kept) {
+    private Session session(Basis basis, Journal journal, TemporaryMounts kept) {
         JournaledRuns runs = new JournaledRuns(() -> journal, new WallClock(), threads, kept);
         newestRuns = runs;
         Session session = Session.open(connection(), runs, InstantSource.system(), basis.reads());
@@ -246,18 +246,18 @@ public final class Operator implements AutoCloseable {
     }
 
     /// Begins a run. If the nodes have answered something new since the plan was made, goes on all the same.
-    public Started.Begun start(ReloadPlan plan, Journal journal, Consumer<Progress> publish) {
+    public StartResult.Begun start(ReloadPlan plan, Journal journal, Consumer<Progress> publish) {
         Session session = session(basis(plan), journal, new MemoryThrowAwayMounts());
         Approval approval = Approval.of(plan).accepting(EnumSet.allOf(Check.Code.class));
-        Started started = session.apply(approval, SecretValues.NONE, publish);
+        StartResult started = session.apply(approval, SecretValues.NONE, publish);
         if (started instanceof Refusal r && r.code() == Refusal.Code.CHANGED) {
             started = session.apply(approval.unreviewed(), SecretValues.NONE, publish);
         }
-        return assertInstanceOf(Started.Begun.class, started, started.toString());
+        return assertInstanceOf(StartResult.Begun.class, started, started.toString());
     }
 
     /// Rehearses a plan, and remembers its temporary mounts here.
-    public RehearsalResult rehearse(ReloadPlan plan, ThrowAwayMounts kept) {
+    public RehearsalResult rehearse(ReloadPlan plan, TemporaryMounts kept) {
         AtomicReference<RehearsalResult> last = new AtomicReference<>(RehearsalResult.NONE);
         assertEquals(
                 Optional.empty(),
@@ -267,13 +267,13 @@ public final class Operator implements AutoCloseable {
     }
 
     /// Does what a new connection does first: removes what rehearsals have left.
-    void reconnect(ThrowAwayMounts kept) {
+    void reconnect(TemporaryMounts kept) {
         new JournaledRuns(MemoryJournal::new, new WallClock(), Runnable::run, kept)
                 .connected(connection());
     }
 
     /// Waits for the end of a run.
-    static ReloadRun ended(Started.Begun running) {
+    static ReloadRun ended(StartResult.Begun running) {
         Await.until("the run ends", RUN_ENDS, running::ended);
         return running.progress().run();
     }

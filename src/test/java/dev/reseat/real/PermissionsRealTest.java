@@ -6,17 +6,17 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.reseat.reload.CellState;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadChoice;
-import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.Verdict;
+import dev.reseat.reload.state.CellState;
+import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.servers.LabPlugins;
 import dev.reseat.servers.RaftCluster;
 import dev.reseat.servers.SharedCluster;
-import dev.reseat.vault.ClusterSnapshot;
-import dev.reseat.vault.Part;
+import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -72,7 +72,7 @@ class PermissionsRealTest {
             assertEquals(Verdict.Word.REFUSED, word(reload(operator)));
         }
         try (Operator operator = operator(cluster, "no-single", without("mounts/*"))) {
-            assertInstanceOf(CellState.NotSeen.class, reload(operator).cells().at(0, 0).state());
+            assertInstanceOf(CellState.Unknown.class, reload(operator).cells().at(0, 0).state());
         } finally {
             cluster.api().delete("sys/mounts/permitted").ok();
         }

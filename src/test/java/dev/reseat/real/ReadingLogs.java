@@ -17,11 +17,11 @@ import dev.reseat.servers.Product;
 import dev.reseat.servers.RaftCluster;
 import dev.reseat.servers.ServerNode;
 import dev.reseat.servers.Steering;
-import dev.reseat.session.Started;
-import dev.reseat.vault.LogLine;
-import dev.reseat.vault.LogStream;
-import dev.reseat.vault.Node;
-import dev.reseat.vault.PluginType;
+import dev.reseat.session.StartResult;
+import dev.reseat.vault.answer.LogLine;
+import dev.reseat.vault.answer.LogStream;
+import dev.reseat.vault.plugins.PluginType;
+import dev.reseat.vault.snapshot.Node;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -187,7 +187,7 @@ abstract class ReadingLogs {
             List<Long> before = active.pluginProcesses();
             ALONE.steer(
                     active.pluginDirectory(), Steering.asBuilt().startTakes(Duration.ofSeconds(1)));
-            Started.Begun running = operator.start(plan, journal, _ -> {});
+            StartResult.Begun running = operator.start(plan, journal, _ -> {});
             Await.until(
                     "the reload has begun", () -> !active.pluginProcesses().containsAll(before));
 

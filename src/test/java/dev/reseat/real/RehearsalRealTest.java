@@ -7,23 +7,23 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.reseat.fakes.MemoryThrowAwayMounts;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
-import dev.reseat.reload.rehearsal.PluginChange;
+import dev.reseat.reload.plan.PluginChange;
 import dev.reseat.reload.rehearsal.RehearsalResult;
 import dev.reseat.reload.rehearsal.RehearsalResult.Missing;
 import dev.reseat.reload.rehearsal.RehearsalResult.Outcome;
 import dev.reseat.reload.rehearsal.RehearsalResult.Starts;
 import dev.reseat.reload.rehearsal.RehearsalResult.WouldFail;
-import dev.reseat.reload.rehearsal.ThrowAwayMount;
+import dev.reseat.reload.rehearsal.TemporaryMount;
 import dev.reseat.servers.Await;
 import dev.reseat.servers.LabPlugins;
 import dev.reseat.servers.PluginFile;
 import dev.reseat.servers.RaftCluster;
 import dev.reseat.servers.ServerNode;
 import dev.reseat.servers.SharedCluster;
-import dev.reseat.vault.Namespace;
-import dev.reseat.vault.NodeAddress;
-import dev.reseat.vault.PluginType;
-import dev.reseat.vault.Rights;
+import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.plugins.PluginType;
+import dev.reseat.vault.snapshot.Capabilities;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -73,7 +73,7 @@ class RehearsalRealTest {
         try (LiveMounts live = new LiveMounts(cluster, LIVE);
                 Operator operator = Operator.at(cluster.active().address(), token)) {
             ReloadPlan plan = operator.plan(Operator.mounts(mount), ReloadScope.GLOBAL);
-            Rights rights = Operator.known(operator.read().rights());
+            Capabilities rights = Operator.known(operator.read().rights());
             assertTrue(PluginChange.of(plan).stream().allMatch(c -> rights.mayRehearse(c.type())));
             RehearsalResult result = operator.rehearse(plan, kept);
             result.trials().forEach(t -> outcomes.put(t.node().asked().value(), t.outcome()));
@@ -147,8 +147,8 @@ class RehearsalRealTest {
 
     @Test
     void whatACrashLeftIsRemovedAlthoughItIsDownOnAStandby(RaftCluster cluster) {
-        ThrowAwayMount left =
-                new ThrowAwayMount(
+        TemporaryMount left =
+                new TemporaryMount(
                         "reseat-rehearsal-left",
                         new NodeAddress(of(cluster.active())),
                         cluster.api().get("sys/health").body().path("cluster_name").asString(),

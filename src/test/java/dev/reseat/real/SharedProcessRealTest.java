@@ -10,7 +10,7 @@ import dev.reseat.servers.PluginFile;
 import dev.reseat.servers.RealPlugins;
 import dev.reseat.servers.RealServer;
 import dev.reseat.servers.ServerSetUp;
-import dev.reseat.vault.Namespace;
+import dev.reseat.vault.address.Namespace;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -11,21 +11,21 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.MemoryJournal;
-import dev.reseat.reload.CellState;
-import dev.reseat.reload.NextStep;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadEvent.CellRef;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.Verdict;
+import dev.reseat.reload.advice.NextStep;
+import dev.reseat.reload.state.CellState;
 import dev.reseat.servers.Await;
 import dev.reseat.servers.RaftCluster;
 import dev.reseat.servers.ServerNode;
 import dev.reseat.servers.SharedVault;
 import dev.reseat.servers.Steering;
-import dev.reseat.session.Started;
-import dev.reseat.vault.Answer;
+import dev.reseat.session.StartResult;
+import dev.reseat.vault.answer.Answer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -75,7 +75,7 @@ class SilenceOnVaultRealTest {
         try (Operator operator = Operator.at(cluster)) {
             ReloadPlan plan = move.plan(operator, ReloadScope.LOCAL, Pace.ONE_BY_ONE);
             int reloadsSecond = 3;
-            Started.Begun running = operator.start(plan, new MemoryJournal(), _ -> {});
+            StartResult.Begun running = operator.start(plan, new MemoryJournal(), _ -> {});
             Await.until("the second reload arrived", () -> move.reloads() == 2);
 
             active.pause();

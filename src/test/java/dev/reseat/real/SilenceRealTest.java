@@ -8,14 +8,14 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.reseat.reload.CellState;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
-import dev.reseat.reload.StepState;
 import dev.reseat.reload.Verdict;
+import dev.reseat.reload.state.CellState;
+import dev.reseat.reload.state.StepState;
 import dev.reseat.servers.Await;
 import dev.reseat.servers.BaoBinary;
 import dev.reseat.servers.RaftCluster;
@@ -23,9 +23,9 @@ import dev.reseat.servers.RealPlugins;
 import dev.reseat.servers.RealServer;
 import dev.reseat.servers.ServerNode;
 import dev.reseat.servers.Steering;
-import dev.reseat.vault.Answer;
-import dev.reseat.vault.PluginBuild;
-import dev.reseat.vault.PluginType;
+import dev.reseat.vault.answer.Answer;
+import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.plugins.PluginType;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -102,7 +102,7 @@ class SilenceRealTest {
             found.is(Verdict.Word.PARTIAL);
             assertInstanceOf(CellState.Down.class, found.cell(CANARY, active), found::whole);
             for (ServerNode standby : cluster.standbys()) {
-                assertInstanceOf(CellState.Proved.class, found.cell(CANARY, standby));
+                assertInstanceOf(CellState.Verified.class, found.cell(CANARY, standby));
             }
             assertEquals(1, move.reloads());
             assertEquals(List.of(CANARY), move.setToNew(active));
@@ -126,7 +126,7 @@ class SilenceRealTest {
                 assertTrue(
                         plan.unseen().stream().anyMatch(check -> check.nodes().contains(name)),
                         plan.checks()::toString);
-                assertInstanceOf(CellState.NotSeen.class, found.cell(CANARY, standby));
+                assertInstanceOf(CellState.Unknown.class, found.cell(CANARY, standby));
             }
         } finally {
             standbys.forEach(node -> node.relay().open());

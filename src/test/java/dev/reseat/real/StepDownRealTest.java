@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.reseat.reload.NextStep;
-import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
+import dev.reseat.reload.advice.NextStep;
+import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.servers.BaoBinary;
 import dev.reseat.servers.LabPlugins;
 import dev.reseat.servers.PluginFile;

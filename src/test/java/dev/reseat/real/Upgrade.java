@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.reseat.fakes.MemoryJournal;
-import dev.reseat.reload.CellState;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.Verdict;
+import dev.reseat.reload.state.CellState;
 import dev.reseat.servers.Await;
 import dev.reseat.servers.LabPlugins;
 import dev.reseat.servers.PluginFile;
@@ -17,7 +17,7 @@ import dev.reseat.servers.RaftCluster;
 import dev.reseat.servers.Reply;
 import dev.reseat.servers.ServerNode;
 import dev.reseat.servers.Steering;
-import dev.reseat.session.Started;
+import dev.reseat.session.StartResult;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -86,7 +86,7 @@ final class Upgrade implements AutoCloseable {
     /// Strikes while the server works on the reload, and checks every word of the result.
     Findings runWith(Operator operator, Runnable fault) {
         slowDown();
-        Started.Begun running = operator.start(plan(operator), new MemoryJournal(), _ -> {});
+        StartResult.Begun running = operator.start(plan(operator), new MemoryJournal(), _ -> {});
         awaitArrival();
         fault.run();
         Findings found = new Findings(Operator.ended(running));
@@ -109,7 +109,8 @@ final class Upgrade implements AutoCloseable {
                 .forEach(placed -> {
                     String runs = runs(place(placed.node().name()));
                     switch (placed.cell().state()) {
-                        case CellState.Proved _ -> assertEquals(next.version(), runs, found::whole);
+                        case CellState.Verified _ ->
+                                assertEquals(next.version(), runs, found::whole);
                         case CellState.Down _ -> assertEquals(DOWN, runs, found::whole);
                         case CellState.Waiting _ -> assertEquals(old.version(), runs, found::whole);
                         default -> {}

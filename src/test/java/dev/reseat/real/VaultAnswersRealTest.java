@@ -3,16 +3,16 @@ package dev.reseat.real;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
-import dev.reseat.reload.CellState;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.Verdict;
+import dev.reseat.reload.state.CellState;
 import dev.reseat.servers.LabPlugins;
 import dev.reseat.servers.PluginFile;
 import dev.reseat.servers.RaftCluster;
 import dev.reseat.servers.SharedVault;
 import dev.reseat.servers.Steering;
-import dev.reseat.vault.PluginType;
+import dev.reseat.vault.plugins.PluginType;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

@@ -12,7 +12,7 @@ import dev.reseat.reload.rehearsal.RehearsalResult;
 import dev.reseat.reload.rehearsal.RehearsalResult.Outcome;
 import dev.reseat.reload.rehearsal.RehearsalResult.Starts;
 import dev.reseat.reload.rehearsal.RehearsalResult.WouldFail;
-import dev.reseat.reload.rehearsal.TrialWords;
+import dev.reseat.reload.rehearsal.TrialText;
 import dev.reseat.servers.LabPlugins;
 import dev.reseat.servers.PluginFile;
 import dev.reseat.servers.RaftCluster;
@@ -54,7 +54,7 @@ class VaultRehearsalRealTest {
             assertInstanceOf(expected, result.trials().getFirst().outcome());
             assertEquals(List.of(), kept.all());
             assertEquals(process, cluster.setUp().info("rehearsed").pid());
-            return TrialWords.findings(plan, TrialWords.known(plan, result, RehearsalResult.NONE))
+            return TrialText.findings(plan, TrialText.known(plan, result, RehearsalResult.NONE))
                     .checks()
                     .getFirst();
         }

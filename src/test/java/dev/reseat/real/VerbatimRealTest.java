@@ -11,13 +11,13 @@ import dev.reseat.servers.RaftCluster;
 import dev.reseat.servers.Reply;
 import dev.reseat.servers.ServerSetUp;
 import dev.reseat.servers.SharedCluster;
-import dev.reseat.vault.MountPath;
-import dev.reseat.vault.Node;
-import dev.reseat.vault.Plugin;
-import dev.reseat.vault.PluginBuild;
-import dev.reseat.vault.PluginType;
-import dev.reseat.vault.RawJson;
-import dev.reseat.vault.Topic;
+import dev.reseat.vault.RawJsonTopic;
+import dev.reseat.vault.answer.RawJson;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.Plugin;
+import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.plugins.PluginType;
+import dev.reseat.vault.snapshot.Node;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
@@ -74,7 +74,7 @@ class VerbatimRealTest {
                 "the server shows a plugin's arguments");
         try (Operator operator = Operator.at(cluster)) {
             RawJson mount = only(operator, mount());
-            RawJson plugin = only(operator, new Topic.OfPlugin(ROW));
+            RawJson plugin = only(operator, new RawJsonTopic.OfPlugin(ROW));
 
             assertEquals(List.of("options.pin"), mount.withheld());
             assertEquals(List.of("args"), plugin.withheld());
@@ -90,7 +90,7 @@ class VerbatimRealTest {
         try (Operator operator = Operator.at(cluster.active().address(), token)) {
             RawJson said =
                     operator.cluster()
-                            .verbatim(new Topic.OfMount(new MountPath("auth/token/")))
+                            .verbatim(new RawJsonTopic.OfMount(new MountPath("auth/token/")))
                             .getFirst();
 
             Reply asked = cluster.api().get("sys/mounts/auth/token");
@@ -114,7 +114,7 @@ class VerbatimRealTest {
                 });
         try (Operator operator = Operator.at(cluster)) {
             for (Node node : Operator.known(operator.cluster().readNodes())) {
-                List<RawJson> said = operator.cluster().verbatim(new Topic.OfNode(node));
+                List<RawJson> said = operator.cluster().verbatim(new RawJsonTopic.OfNode(node));
 
                 assertEquals(
                         !node.active(),
@@ -129,11 +129,11 @@ class VerbatimRealTest {
         }
     }
 
-    private static Topic mount() {
-        return new Topic.OfMount(new MountPath("verbatim/kv/"));
+    private static RawJsonTopic mount() {
+        return new RawJsonTopic.OfMount(new MountPath("verbatim/kv/"));
     }
 
-    private static RawJson only(Operator operator, Topic topic) {
+    private static RawJson only(Operator operator, RawJsonTopic topic) {
         List<RawJson> said = operator.cluster().verbatim(topic);
         assertEquals(1, said.size(), said::toString);
         return said.getFirst();

@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.reseat.reload.CellState;
-import dev.reseat.reload.Expectation;
+import dev.reseat.reload.ExpectedBuild;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.Step;
 import dev.reseat.reload.Verdict;
+import dev.reseat.reload.state.CellState;
 import dev.reseat.servers.Await;
 import dev.reseat.servers.LabPlugins;
 import dev.reseat.servers.PluginFile;
@@ -18,7 +18,7 @@ import dev.reseat.servers.RaftCluster;
 import dev.reseat.servers.ServerNode;
 import dev.reseat.servers.ServerSetUp;
 import dev.reseat.servers.SharedCluster;
-import dev.reseat.vault.PluginBuild;
+import dev.reseat.vault.plugins.PluginBuild;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -45,7 +45,7 @@ class VersionChangeRealTest {
                     List.of(Step.Role.CANARY, Step.Role.FEW),
                     plan.steps().stream().map(s -> ((Step.Reload) s).role()).toList());
             assertEquals(
-                    new Expectation.Changes(new PluginBuild("v1.1.0", next.sha256())),
+                    new ExpectedBuild.Changes(new PluginBuild("v1.1.0", next.sha256())),
                     plan.mounts().getFirst().expectation());
 
             Findings found = new Findings(operator.run(plan)).is(Verdict.Word.VERIFIED);
@@ -54,7 +54,7 @@ class VersionChangeRealTest {
             for (ServerNode node : cluster.nodes()) {
                 for (String mount : mounts) {
                     assertEquals(
-                            new CellState.Proved(new PluginBuild("v1.1.0", next.sha256())),
+                            new CellState.Verified(new PluginBuild("v1.1.0", next.sha256())),
                             found.cell(mount, node));
                 }
             }
@@ -75,7 +75,7 @@ class VersionChangeRealTest {
             Findings found = new Findings(operator.run(plan)).is(Verdict.Word.ACCEPTED);
 
             for (ServerNode node : cluster.nodes()) {
-                assertInstanceOf(CellState.DoneWithoutProof.class, found.cell("same/", node));
+                assertInstanceOf(CellState.Unverified.class, found.cell("same/", node));
             }
         }
         Await.until(
@@ -97,7 +97,7 @@ class VersionChangeRealTest {
 
             Findings found = new Findings(operator.run(plan)).is(Verdict.Word.VERIFIED);
 
-            assertInstanceOf(CellState.Proved.class, found.cell("near/", cluster.active()));
+            assertInstanceOf(CellState.Verified.class, found.cell("near/", cluster.active()));
             assertEquals("1 mount now runs v1.1.0 on 1 node.", found.verdict().sentence());
         }
         Insides after = Insides.of(cluster, "near/");
@@ -138,7 +138,7 @@ class VersionChangeRealTest {
 
         for (ServerNode node : cluster.nodes()) {
             assertEquals(
-                    new CellState.Proved(new PluginBuild(to.version(), to.sha256())),
+                    new CellState.Verified(new PluginBuild(to.version(), to.sha256())),
                     found.cell(mount, node));
         }
     }

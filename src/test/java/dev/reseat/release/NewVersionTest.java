@@ -11,12 +11,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.reload.ReloadTarget.CatalogEntry;
-import dev.reseat.reload.plan.Inheritance;
-import dev.reseat.vault.Assessment;
-import dev.reseat.vault.Catalog;
-import dev.reseat.vault.Plugin;
-import dev.reseat.vault.PluginBuild;
-import dev.reseat.vault.PluginType;
+import dev.reseat.reload.plan.InheritedSettings;
+import dev.reseat.vault.plugins.Catalog;
+import dev.reseat.vault.plugins.Plugin;
+import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.plugins.PluginType;
+import dev.reseat.vault.snapshot.Assessment;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -120,9 +120,10 @@ class NewVersionTest {
         assertEquals("sso_v1.2.0", after("v0.9.2", "sso").fileName(program, "1.2.0"));
     }
 
-    private static Optional<Inheritance> inherited(String... arguments) {
+    private static Optional<InheritedSettings> inherited(String... arguments) {
         Plugin from = new Plugin(PluginType.AUTH, "sso", new PluginBuild("v0.9.2", ""), false, "");
-        return Optional.of(new Inheritance(from, List.of(arguments), "corp/sso", "runsc", ""));
+        return Optional.of(
+                new InheritedSettings(from, List.of(arguments), "corp/sso", "runsc", ""));
     }
 
     @Test
@@ -174,7 +175,8 @@ class NewVersionTest {
     void aProcessorThatANameContradictsIsWarnedOf() throws ReleaseException {
         Program program = program("sso_1.2.0_Linux_aarch64", PROGRAM);
         assertFalse(
-                after("v0.9.2", "sso_0.9.2").findings(program).stream().anyMatch(Finding::warns));
+                after("v0.9.2", "sso_0.9.2").findings(program).stream()
+                        .anyMatch(ProgramCheck::warns));
         assertEquals(
                 "It’s built for arm64, but the name sso_x86_64 says amd64. Check your servers with uname -m.",
                 after("v0.9.2", "sso_x86_64").findings(program).getLast().text());

@@ -74,8 +74,8 @@ class ReleaseTest {
         assertTrue(refusal.why().contains(says), refusal::why);
     }
 
-    private static List<Finding.Code> codes(Program program) {
-        return program.findings().stream().map(Finding::code).toList();
+    private static List<ProgramCheck.Code> codes(Program program) {
+        return program.findings().stream().map(ProgramCheck::code).toList();
     }
 
     private List<String> filesInFolder() throws IOException {
@@ -97,7 +97,7 @@ class ReleaseTest {
             assertEquals(sha256(PROGRAM), program.sha256());
             assertEquals("Linux, arm64", program.description());
             assertEquals("v1.2.0", program.version());
-            assertEquals(List.of(Finding.Code.SUM_UNCHECKED), codes(program));
+            assertEquals(List.of(ProgramCheck.Code.SUM_UNCHECKED), codes(program));
 
             Path saved = folder.resolve("saved");
             program.save(saved, false);
@@ -121,8 +121,9 @@ class ReleaseTest {
         file(name, before + String.format(Locale.ROOT, form, sha256(ZIP), ZIP_NAME) + "\r\n")
                 .in(folder);
         assertEquals(
-                new Finding(
-                        Finding.Code.SUM_CONFIRMED, "The archive matches its sum in " + name + "."),
+                new ProgramCheck(
+                        ProgramCheck.Code.SUM_CONFIRMED,
+                        "The archive matches its sum in " + name + "."),
                 program(ARCHIVE).findings().getFirst());
 
         Item wrong = file(name, before + String.format(Locale.ROOT, form, OTHER_SUM, ZIP_NAME));
@@ -134,9 +135,9 @@ class ReleaseTest {
     @Test
     void aListMayNameTheProgramInsideOrTheFileBeforeItWasRenamed() throws Exception {
         Item windows = file("sums", INSIDE.line().getBytes(StandardCharsets.UTF_16));
-        assertEquals(List.of(Finding.Code.SUM_CONFIRMED), codes(program(ARCHIVE, windows)));
+        assertEquals(List.of(ProgramCheck.Code.SUM_CONFIRMED), codes(program(ARCHIVE, windows)));
         assertEquals(
-                Finding.Code.SUM_CONFIRMED,
+                ProgramCheck.Code.SUM_CONFIRMED,
                 codes(program(file("new.zip", ZIP), file("sums", ARCHIVE.line()))).getFirst());
         assertRefused(
                 Code.OTHER_SUM,
@@ -155,7 +156,7 @@ class ReleaseTest {
     void theListOfAnotherReleaseIsIgnoredBesideTheFileAndRefusedWithIt() throws Exception {
         Item older = file("checksums.txt", OTHER_SUM + "  corp-sso_1.1.0_linux_arm64.zip");
         assertRefused(Code.NOT_LISTED, "has no line for " + ZIP_NAME, ARCHIVE, older);
-        assertEquals(List.of(Finding.Code.SUM_UNCHECKED), codes(program(ARCHIVE)));
+        assertEquals(List.of(ProgramCheck.Code.SUM_UNCHECKED), codes(program(ARCHIVE)));
         assertRefused(Code.NOT_LISTED, "is a web page", ARCHIVE, file("SHA256SUMS", "<html>"));
     }
 
@@ -172,8 +173,8 @@ class ReleaseTest {
     })
     void sha512ConfirmsOrRefuses(String name, String form) throws Exception {
         Item right = file(name, String.format(Locale.ROOT, form, sha512(ZIP), ZIP_NAME));
-        assertEquals(List.of(Finding.Code.SUM_CONFIRMED), codes(program(ARCHIVE, right)));
-        assertEquals(List.of(Finding.Code.SUM_CONFIRMED), codes(program(ARCHIVE)));
+        assertEquals(List.of(ProgramCheck.Code.SUM_CONFIRMED), codes(program(ARCHIVE, right)));
+        assertEquals(List.of(ProgramCheck.Code.SUM_CONFIRMED), codes(program(ARCHIVE)));
 
         Item wrong = file(name, String.format(Locale.ROOT, form, "a".repeat(128), ZIP_NAME));
         assertRefused(Code.OTHER_SUM, name, ARCHIVE, wrong);
@@ -186,14 +187,14 @@ class ReleaseTest {
         Item table =
                 file("hashes.txt", "SHA256     " + OTHER_SUM + "   C:\\Users\\Ada\\" + ZIP_NAME);
         assertRefused(Code.OTHER_SUM, "hashes.txt", ARCHIVE, table);
-        assertEquals(List.of(Finding.Code.SUM_UNCHECKED), codes(program(ARCHIVE)));
+        assertEquals(List.of(ProgramCheck.Code.SUM_UNCHECKED), codes(program(ARCHIVE)));
     }
 
     @Test
     void sha512MayBeThatOfTheProgramInsideButNeverReachesTheCatalog() throws Exception {
         Item list = file("sums", sha512(PROGRAM) + "  corp-sso");
         Program program = program(ARCHIVE, list);
-        assertEquals(List.of(Finding.Code.SUM_CONFIRMED), codes(program));
+        assertEquals(List.of(ProgramCheck.Code.SUM_CONFIRMED), codes(program));
         assertEquals(sha256(PROGRAM), program.sha256());
         assertRefused(Code.NO_PROGRAM, "without the SHA-256", list);
     }
@@ -268,7 +269,7 @@ class ReleaseTest {
         Release first = read(ARCHIVE, file("SHA256SUMS.sig", "MEUCIQ=="));
         assertTrue(first.unused().getFirst().text().contains("checks no signatures"));
         Release then = first.then(List.of(file("sums", ARCHIVE.line()).in(folder)));
-        assertEquals(List.of(Finding.Code.SUM_CONFIRMED), codes(then.programOf("corp-sso")));
+        assertEquals(List.of(ProgramCheck.Code.SUM_CONFIRMED), codes(then.programOf("corp-sso")));
         assertEquals(
                 "p",
                 then.then(List.of(file("p", PROGRAM).in(folder))).programOf("corp-sso").name());
@@ -285,7 +286,7 @@ class ReleaseTest {
         List<Program> offered = read(list).programs();
         assertEquals(
                 List.of("demo_1.9.0_linux_amd64"), offered.stream().map(Program::name).toList());
-        assertEquals(List.of(Finding.Code.PROGRAM_UNREAD), codes(offered.getFirst()));
+        assertEquals(List.of(ProgramCheck.Code.PROGRAM_UNREAD), codes(offered.getFirst()));
         assertFails(
                 Code.NOT_SAVED,
                 "only its checksum",
@@ -323,7 +324,7 @@ class ReleaseTest {
                 Code.UNDECIDED,
                 "holds a program for " + system,
                 file("a.zip", zip(foreign, file("corp-sso.sh", "#!/bin/sh"))));
-        assertTrue(codes(read(foreign).named("corp-sso")).contains(Finding.Code.OTHER_SYSTEM));
+        assertTrue(codes(read(foreign).named("corp-sso")).contains(ProgramCheck.Code.OTHER_SYSTEM));
     }
 
     @Test
@@ -333,7 +334,7 @@ class ReleaseTest {
         assertEquals("FreeBSD, amd64", program(file("p", bsd)).description());
         Program solaris = program(file("p", elf(AMD64, goInfo("build\tGOOS=solaris"))));
         assertEquals("Solaris, amd64", solaris.description());
-        assertTrue(codes(solaris).contains(Finding.Code.OTHER_SYSTEM));
+        assertTrue(codes(solaris).contains(ProgramCheck.Code.OTHER_SYSTEM));
     }
 
     @Test
@@ -518,9 +519,11 @@ class ReleaseTest {
     @Test
     void aNameThatContradictsGoIsWarnedOf() throws Exception {
         byte[] built = elf(AMD64, goInfo("mod\texample.com/p\tv1.1.0\t"));
-        assertTrue(codes(program(file("p_1.2.0", built))).contains(Finding.Code.VERSIONS_DIFFER));
+        assertTrue(
+                codes(program(file("p_1.2.0", built))).contains(ProgramCheck.Code.VERSIONS_DIFFER));
         assertEquals(
-                List.of(Finding.Code.SUM_UNCHECKED), codes(program(file("p_1.1.0+ent", built))));
+                List.of(ProgramCheck.Code.SUM_UNCHECKED),
+                codes(program(file("p_1.1.0+ent", built))));
     }
 
     @Test

@@ -8,23 +8,23 @@ import static dev.reseat.fakes.Shipped.elf;
 import static dev.reseat.fakes.Shipped.file;
 import static dev.reseat.fakes.Shipped.goInfo;
 import static dev.reseat.fakes.Shipped.zip;
-import static dev.reseat.vault.EntrySource.API;
-import static dev.reseat.vault.EntrySource.DECLARED_FILE;
-import static dev.reseat.vault.EntrySource.DECLARED_IMAGE;
-import static dev.reseat.vault.EntrySource.REGISTERED_IMAGE;
+import static dev.reseat.vault.plugins.EntrySource.API;
+import static dev.reseat.vault.plugins.EntrySource.DECLARED_FILE;
+import static dev.reseat.vault.plugins.EntrySource.DECLARED_IMAGE;
+import static dev.reseat.vault.plugins.EntrySource.REGISTERED_IMAGE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.SampleCluster;
-import dev.reseat.vault.Assessment;
-import dev.reseat.vault.Catalog;
-import dev.reseat.vault.EntrySource;
-import dev.reseat.vault.Plugin;
-import dev.reseat.vault.PluginBuild;
-import dev.reseat.vault.PluginType;
-import dev.reseat.vault.ServerTraits;
+import dev.reseat.vault.plugins.Catalog;
+import dev.reseat.vault.plugins.EntrySource;
+import dev.reseat.vault.plugins.Plugin;
+import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.plugins.PluginType;
+import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.traits.ServerTraits;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
@@ -229,7 +229,8 @@ class VersionStepsTest {
         assertEquals("", steps(after("v1.0.0", API, VAULT_1_20), form, false));
 
         Program tagged = program("sso", elf(AMD64, goInfo("mod\texample.com/p\tv1.1.0\t")));
-        assertEquals(Finding.Code.FILE_OF_UNVERSIONED, rules.findings(tagged).getLast().code());
+        assertEquals(
+                ProgramCheck.Code.FILE_OF_UNVERSIONED, rules.findings(tagged).getLast().code());
     }
 
     @Test
@@ -263,7 +264,7 @@ class VersionStepsTest {
         assertEquals(
                 dynamic,
                 program("sso", elf.array()).findings().stream()
-                        .anyMatch(f -> f.code() == Finding.Code.LINKED_DYNAMICALLY));
+                        .anyMatch(f -> f.code() == ProgramCheck.Code.LINKED_DYNAMICALLY));
     }
 
     @Test

@@ -4,10 +4,10 @@ import static dev.reseat.fakes.Example.BAO_2_7;
 
 import dev.reseat.fakes.Plans;
 import dev.reseat.fakes.RecordedCalls;
-import dev.reseat.vault.ServerTraits;
+import dev.reseat.vault.traits.ServerTraits;
 
 /// Runs whose events a test adds, up to the verdict.
-final class Endings {
+public final class Endings {
     private Endings() {}
 
     private static RecordedCalls mounts(ServerTraits traits, ReloadScope scope, int mounts) {
@@ -15,12 +15,12 @@ final class Endings {
     }
 
     /// Changes some mounts at the active node in careful steps.
-    static RecordedCalls local(int mounts) {
+    public static RecordedCalls local(int mounts) {
         return mounts(BAO_2_7, ReloadScope.LOCAL, mounts);
     }
 
     /// Changes one mount on every node of a server with these traits.
-    static RecordedCalls global(ServerTraits traits) {
+    public static RecordedCalls global(ServerTraits traits) {
         return mounts(traits, ReloadScope.GLOBAL, 1);
     }
 }

@@ -2,9 +2,9 @@ package dev.reseat.reload;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.reseat.vault.MountPath;
-import dev.reseat.vault.Namespace;
-import dev.reseat.vault.PlannedRequest;
+import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.answer.PlannedRequest;
+import dev.reseat.vault.plugins.MountPath;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.SampleCluster;
-import dev.reseat.ui.kit.FileQuestion;
-import dev.reseat.ui.kit.FileQuestion.Answer;
-import dev.reseat.ui.kit.FileQuestion.Kind;
+import dev.reseat.ui.kit.desktop.FileQuestion;
+import dev.reseat.ui.kit.desktop.FileQuestion.Answer;
+import dev.reseat.ui.kit.desktop.FileQuestion.Kind;
 import dev.reseat.ui.window.Screen;
 import dev.reseat.ui.window.Toolkit;
-import dev.reseat.vault.MountPath;
+import dev.reseat.vault.plugins.MountPath;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -9,7 +9,7 @@ import dev.reseat.ui.table.Row;
 import dev.reseat.ui.table.Sorting;
 import dev.reseat.ui.window.Screen;
 import dev.reseat.ui.window.Toolkit;
-import dev.reseat.vault.ClusterSnapshot;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -1,6 +1,6 @@
 package dev.reseat.servers;
 
-import dev.reseat.vault.Tunnel;
+import dev.reseat.vault.address.Tunnel;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,11 +1,11 @@
 package dev.reseat.servers;
 
-import dev.reseat.vault.Namespace;
-import dev.reseat.vault.NodeAddress;
-import dev.reseat.vault.Route;
-import dev.reseat.vault.ServerAddress;
-import dev.reseat.vault.TlsSettings;
-import dev.reseat.vault.Tunnel;
+import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.address.Route;
+import dev.reseat.vault.address.ServerAddress;
+import dev.reseat.vault.address.TlsSettings;
+import dev.reseat.vault.address.Tunnel;
 import java.nio.file.Path;
 
 /// The one certificate of all pods and machines. As in the charts' examples, it names neither `localhost` nor a pod's IP.

@@ -1,8 +1,8 @@
 package dev.reseat.servers;
 
 import dev.reseat.servers.RaftCluster.Layout;
-import dev.reseat.vault.NodeAddress;
-import dev.reseat.vault.ServerAddress;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.address.ServerAddress;
 
 /// Three real nodes as the pods `vault-0` to `vault-2`. They announce closed ports, so only forwards of kubectl reach them.
 ///

@@ -16,29 +16,29 @@ import dev.reseat.fakes.ScriptedCluster;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
-import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.ReloadScope;
-import dev.reseat.reload.RunExecution;
 import dev.reseat.reload.RunId;
-import dev.reseat.reload.Runner;
 import dev.reseat.reload.SecretValues;
 import dev.reseat.reload.Verdict;
+import dev.reseat.reload.execute.RunExecution;
+import dev.reseat.reload.execute.Runner;
 import dev.reseat.reload.rehearsal.Rehearsal;
 import dev.reseat.reload.rehearsal.RehearsalResult;
-import dev.reseat.reload.rehearsal.ThrowAwayMount;
+import dev.reseat.reload.rehearsal.TemporaryMount;
+import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.servers.Await;
-import dev.reseat.vault.Answer;
 import dev.reseat.vault.Cluster;
-import dev.reseat.vault.MountReading;
-import dev.reseat.vault.Namespace;
-import dev.reseat.vault.NodeAddress;
-import dev.reseat.vault.PlannedRequest;
-import dev.reseat.vault.PluginType;
-import dev.reseat.vault.Probe;
-import dev.reseat.vault.Product;
-import dev.reseat.vault.ServerVersion;
-import dev.reseat.vault.TraitsTable;
+import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.answer.Answer;
+import dev.reseat.vault.answer.MountReading;
+import dev.reseat.vault.answer.PlannedRequest;
+import dev.reseat.vault.answer.Probe;
+import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.signin.Environment;
+import dev.reseat.vault.traits.Product;
+import dev.reseat.vault.traits.ServerVersion;
+import dev.reseat.vault.traits.TraitsTable;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -80,7 +80,7 @@ class JournaledRunsTest {
         NodeAddress address = new NodeAddress(plan.origin().address());
         MemoryThrowAwayMounts left = new MemoryThrowAwayMounts();
         left.add(
-                new ThrowAwayMount(
+                new TemporaryMount(
                         "reseat-rehearsal-1",
                         address,
                         "",
@@ -287,7 +287,7 @@ class JournaledRunsTest {
                 new JournaledRuns(
                         MemoryJournal::new, clock, clock.threads(), new MemoryThrowAwayMounts());
         Connection on = here(slow, two);
-        assertInstanceOf(Started.Begun.class, held.start(on, two, SecretValues.NONE, _ -> {}));
+        assertInstanceOf(StartResult.Begun.class, held.start(on, two, SecretValues.NONE, _ -> {}));
         slow.awaitReload();
         CompletableFuture<Void> finished = CompletableFuture.runAsync(held::finish);
 

@@ -10,26 +10,26 @@ import dev.reseat.fakes.Example;
 import dev.reseat.fakes.FakeRuns;
 import dev.reseat.fakes.Plans;
 import dev.reseat.reload.Check;
-import dev.reseat.reload.NextStep;
-import dev.reseat.reload.NextStep.Kind;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadEvent.DownMount;
 import dev.reseat.reload.ReloadEvent.Surveyed;
 import dev.reseat.reload.ReloadPlan;
-import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
-import dev.reseat.reload.RunSeries;
-import dev.reseat.vault.Assessment;
-import dev.reseat.vault.Catalog;
-import dev.reseat.vault.ClusterSnapshot;
-import dev.reseat.vault.MountLocation;
-import dev.reseat.vault.MountPath;
-import dev.reseat.vault.Namespace;
-import dev.reseat.vault.Part;
-import dev.reseat.vault.PluginBuild;
-import dev.reseat.vault.VaultFailure;
+import dev.reseat.reload.advice.NextStep;
+import dev.reseat.reload.advice.NextStep.Kind;
+import dev.reseat.reload.advice.RunSeries;
+import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.answer.VaultFailure;
+import dev.reseat.vault.plugins.Catalog;
+import dev.reseat.vault.plugins.MountLocation;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -102,8 +102,8 @@ class NextStepsTest {
 
         assertEquals(List.of(Kind.HEAL, Kind.GO_BACK), kinds(next));
         assertEquals(
-                List.of(OutsideAct.Kind.REMOVE_CAUSE),
-                next.recommended().orElseThrow().before().stream().map(OutsideAct::kind).toList());
+                List.of(ManualStep.Kind.REMOVE_CAUSE),
+                next.recommended().orElseThrow().before().stream().map(ManualStep::kind).toList());
         assertEquals(Kind.GO_BACK, next.alternative().orElseThrow().kind());
     }
 
@@ -137,7 +137,7 @@ class NextStepsTest {
 
         assertEquals(new Recommendation.Check(), next.best());
         assertEquals(List.of(Kind.HEAL, Kind.GO_BACK), kinds(next));
-        OutsideAct spare = next.beforeCheck().getLast();
+        ManualStep spare = next.beforeCheck().getLast();
         assertTrue(spare.text().contains("team/near/"), spare::text);
         assertTrue(next.offers().stream().allMatch(o -> o.before().contains(spare)));
     }
@@ -197,8 +197,8 @@ class NextStepsTest {
                         choice -> Plans.of(now, choice));
 
         assertEquals(
-                List.of(OutsideAct.Kind.SIGN_IN),
-                next.beforeCheck().stream().map(OutsideAct::kind).toList());
+                List.of(ManualStep.Kind.SIGN_IN),
+                next.beforeCheck().stream().map(ManualStep::kind).toList());
     }
 
     @Test
@@ -215,6 +215,8 @@ class NextStepsTest {
 
         assertFalse(
                 promisesWayBack(
-                        Plans.of(running(NEW, "docs-2"), Choices.of(back.step(), Pace.CAREFUL))));
+                        Plans.of(
+                                running(NEW, "docs-2"),
+                                ChoiceBuilder.of(back.step(), Pace.CAREFUL))));
     }
 }

@@ -9,15 +9,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.Plans;
 import dev.reseat.reload.Check;
-import dev.reseat.reload.JournalException;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.Step;
-import dev.reseat.vault.MountPath;
-import dev.reseat.vault.PluginType;
+import dev.reseat.reload.journal.JournalException;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.PluginType;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -164,6 +164,7 @@ class PlanAfterFailureTest {
         assertEquals(
                 Refusal.Code.RISK_NOT_ACCEPTED, session.objection(approval).orElseThrow().code());
         assertEquals(
-                Optional.empty(), session.objection(approval.despite(Set.of(Doubt.Code.LEFT_SET))));
+                Optional.empty(),
+                session.objection(approval.despite(Set.of(HistoryCheck.Code.LEFT_SET))));
     }
 }

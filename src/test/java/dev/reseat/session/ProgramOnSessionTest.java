@@ -8,8 +8,8 @@ import dev.reseat.fakes.Example;
 import dev.reseat.fakes.MemoryJournal;
 import dev.reseat.fakes.MemoryThrowAwayMounts;
 import dev.reseat.practice.BadDay;
-import dev.reseat.practice.Flavour;
 import dev.reseat.practice.PracticeCluster;
+import dev.reseat.practice.SimulatedServer;
 import dev.reseat.real.Operator;
 import dev.reseat.real.WallClock;
 import dev.reseat.reload.Pace;
@@ -18,12 +18,12 @@ import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.SecretValues;
 import dev.reseat.session.Refusal.Code;
-import dev.reseat.vault.Namespace;
-import dev.reseat.vault.NodeAddress;
-import dev.reseat.vault.PluginType;
-import dev.reseat.vault.Route;
-import dev.reseat.vault.ServerAddress;
-import dev.reseat.vault.TlsSettings;
+import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.address.Route;
+import dev.reseat.vault.address.ServerAddress;
+import dev.reseat.vault.address.TlsSettings;
+import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.signin.Environment;
 import java.time.InstantSource;
 import java.util.List;
@@ -60,7 +60,7 @@ class ProgramOnSessionTest {
 
     private void on(
             BadDay day, Environment environment, boolean readOnly, Consumer<Session> program) {
-        try (PracticeCluster practice = PracticeCluster.start(Flavour.OPENBAO_2_7_2, day);
+        try (PracticeCluster practice = PracticeCluster.start(SimulatedServer.OPENBAO_2_7_2, day);
                 ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             NodeAddress address = new NodeAddress(practice.activeAddress().toString());
             ServerAddress server =
@@ -89,7 +89,7 @@ class ProgramOnSessionTest {
     }
 
     private static Code refused(Session session, ReloadChoice choice) {
-        Started started =
+        StartResult started =
                 session.apply(Approval.of(session.plan(choice)), SecretValues.NONE, _ -> {});
         return assertInstanceOf(Refusal.class, started).code();
     }

@@ -22,14 +22,14 @@ import dev.reseat.reload.rehearsal.RehearsalResult;
 import dev.reseat.reload.rehearsal.RehearsalResult.Missing;
 import dev.reseat.reload.rehearsal.RehearsalResult.Starts;
 import dev.reseat.session.Refusal.Code;
-import dev.reseat.vault.Assessment;
-import dev.reseat.vault.Catalog;
-import dev.reseat.vault.ClusterSnapshot;
-import dev.reseat.vault.MountPath;
-import dev.reseat.vault.NodeAddress;
-import dev.reseat.vault.Plugin;
-import dev.reseat.vault.PluginType;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.plugins.Catalog;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.Plugin;
+import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.signin.Environment;
+import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,7 +64,7 @@ class SessionTest {
         return Approval.of(session.plan(choice)).named(production.name());
     }
 
-    private Started apply(Approval approval) {
+    private StartResult apply(Approval approval) {
         return session.apply(approval, SecretValues.NONE, _ -> {});
     }
 
@@ -75,7 +75,7 @@ class SessionTest {
     @Test
     void theReviewedPlanIsSentWithItsTicket() {
         Approval approval = named(RELOAD).noted("CHG-7");
-        assertInstanceOf(Started.Begun.class, apply(approval));
+        assertInstanceOf(StartResult.Begun.class, apply(approval));
         assertEquals(List.of(approval.plan().noted("CHG-7")), runs.started());
     }
 
@@ -112,7 +112,7 @@ class SessionTest {
 
         risks.forEach(one ->
                 assertEquals(Code.RISK_NOT_ACCEPTED, refused(approval.accepting(List.of(one)))));
-        assertInstanceOf(Started.Begun.class, apply(approval.accepting(risks)));
+        assertInstanceOf(StartResult.Begun.class, apply(approval.accepting(risks)));
     }
 
     @Test
@@ -182,7 +182,7 @@ class SessionTest {
                 Assessment.of(
                         snapshot.withCatalog(Example.known(new Catalog(earlier, List.of())))));
         assertInstanceOf(
-                Started.Begun.class,
+                StartResult.Begun.class,
                 apply(
                         named(
                                 new ReloadChoice(
@@ -203,7 +203,7 @@ class SessionTest {
         assertTrue(session.needsName(other));
         runs.rehearsing(Trials.of(move, _ -> new Starts()));
         assertEquals(Optional.empty(), session.rehearse(Approval.of(move), _ -> {}));
-        assertInstanceOf(Started.Begun.class, apply(Approval.of(session.plan(RELOAD))));
+        assertInstanceOf(StartResult.Begun.class, apply(Approval.of(session.plan(RELOAD))));
         assertTrue(session.needsName(move), "the errand is over");
     }
 
@@ -243,7 +243,7 @@ class SessionTest {
         assertEquals(Code.RISK_NOT_ACCEPTED, refused(unattended));
 
         runs.having(Trials.of(plan, _ -> new RehearsalResult.Awaited()));
-        assertInstanceOf(Started.Begun.class, apply(unattended));
+        assertInstanceOf(StartResult.Begun.class, apply(unattended));
     }
 
     @Test
@@ -264,10 +264,10 @@ class SessionTest {
         assertEquals(Code.RISK_NOT_ACCEPTED, refused(approval.unreviewed()));
         assertEquals(
                 Code.RISK_NOT_ACCEPTED,
-                refused(approval.unreviewed().despite(Set.of(Doubt.Code.LEFT_SET))));
+                refused(approval.unreviewed().despite(Set.of(HistoryCheck.Code.LEFT_SET))));
         assertInstanceOf(
-                Started.Begun.class,
-                apply(approval.unreviewed().despite(Set.of(Doubt.Code.REHEARSAL_UNCLEAR))));
+                StartResult.Begun.class,
+                apply(approval.unreviewed().despite(Set.of(HistoryCheck.Code.REHEARSAL_UNCLEAR))));
     }
 
     @Test

@@ -10,33 +10,33 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.FakeRuns;
 import dev.reseat.fakes.RecordedCalls;
-import dev.reseat.reload.Journal;
-import dev.reseat.reload.JournalException;
-import dev.reseat.reload.NextStep;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
-import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
+import dev.reseat.reload.advice.NextStep;
+import dev.reseat.reload.journal.Journal;
+import dev.reseat.reload.journal.JournalException;
+import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.session.Health.Concern;
-import dev.reseat.vault.Answer;
-import dev.reseat.vault.Assessment;
-import dev.reseat.vault.ExternalMounts;
-import dev.reseat.vault.FailedReloads;
-import dev.reseat.vault.Mount;
-import dev.reseat.vault.MountLocation;
-import dev.reseat.vault.MountPath;
-import dev.reseat.vault.MountReading;
-import dev.reseat.vault.MountState;
-import dev.reseat.vault.Namespace;
-import dev.reseat.vault.NodeAddress;
-import dev.reseat.vault.NodeRole;
-import dev.reseat.vault.PluginBuild;
-import dev.reseat.vault.PluginType;
-import dev.reseat.vault.ServerTraits;
+import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.answer.Answer;
+import dev.reseat.vault.answer.MountReading;
+import dev.reseat.vault.plugins.Mount;
+import dev.reseat.vault.plugins.MountLocation;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.plugins.PluginType;
+import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.ExternalMounts;
+import dev.reseat.vault.snapshot.FailedReloads;
+import dev.reseat.vault.snapshot.MountState;
+import dev.reseat.vault.snapshot.NodeRole;
+import dev.reseat.vault.traits.ServerTraits;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
@@ -114,8 +114,8 @@ class StandingFailuresTest {
         assertTrue(why.contains(FailureRig.CAUSE) && why.contains("2026-03-04 at 10:00 UTC"), why);
         assertEquals(List.of(Concern.LAST_RELOAD_FAILED), new Health(now).concerns());
         assertEquals(List.of(0, 0, 1), List.of(now.down(), now.due(), now.failed()));
-        assertEquals(List.of(), Due.mounts(now));
-        assertEquals(List.of(), Due.remaining(new Health(now)));
+        assertEquals(List.of(), DueReloads.mounts(now));
+        assertEquals(List.of(), DueReloads.remaining(new Health(now)));
     }
 
     @Test
@@ -497,7 +497,7 @@ class StandingFailuresTest {
                                         })
                                 .read());
         assertEquals(List.of(Concern.UNREAD), health.concerns());
-        assertEquals(List.of(), Due.remaining(health));
+        assertEquals(List.of(), DueReloads.remaining(health));
     }
 
     @Test

@@ -8,19 +8,19 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.FakeRuns;
 import dev.reseat.fakes.Plans;
-import dev.reseat.reload.NextStep.Kind;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
-import dev.reseat.reload.RunSeries;
-import dev.reseat.vault.Assessment;
-import dev.reseat.vault.Catalog;
-import dev.reseat.vault.ClusterSnapshot;
-import dev.reseat.vault.MountPath;
-import dev.reseat.vault.PluginBuild;
-import dev.reseat.vault.Probe;
+import dev.reseat.reload.advice.NextStep.Kind;
+import dev.reseat.reload.advice.RunSeries;
+import dev.reseat.vault.answer.Probe;
+import dev.reseat.vault.plugins.Catalog;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -70,8 +70,8 @@ class StepsOnBadDaysTest {
                 choice -> Plans.of(now, choice));
     }
 
-    private static List<OutsideAct.Kind> kinds(List<OutsideAct> acts) {
-        return acts.stream().map(OutsideAct::kind).toList();
+    private static List<ManualStep.Kind> kinds(List<ManualStep> acts) {
+        return acts.stream().map(ManualStep::kind).toList();
     }
 
     @Test
@@ -79,7 +79,7 @@ class StepsOnBadDaysTest {
         NextSteps next = after("route entry is tainted", "a", "b");
 
         assertEquals(new Recommendation.Check(), next.best());
-        assertEquals(List.of(OutsideAct.Kind.FINISH_DISABLE), kinds(next.beforeCheck()));
+        assertEquals(List.of(ManualStep.Kind.FINISH_DISABLE), kinds(next.beforeCheck()));
         assertEquals(List.of(), next.of(Kind.HEAL, Kind.RETRY));
     }
 
@@ -95,7 +95,7 @@ class StepsOnBadDaysTest {
     void theWayBackToAnUnreadFileAsksToCheckItFirst() {
         NextSteps.Offer unread = after(CRASHED, "", "").of(Kind.GO_BACK).getFirst();
 
-        assertEquals(List.of(OutsideAct.Kind.CHECK_FILES), kinds(unread.before()));
+        assertEquals(List.of(ManualStep.Kind.CHECK_FILES), kinds(unread.before()));
         assertTrue(after(CRASHED, "a", "b").of(Kind.GO_BACK).getFirst().before().isEmpty());
     }
 }

@@ -1,10 +1,10 @@
 package dev.reseat.truth;
 
-import dev.reseat.app.CommandUser.Result;
-import dev.reseat.reload.AttentionNeeded;
-import dev.reseat.reload.Leftovers;
-import dev.reseat.reload.ReloadRun;
-import dev.reseat.reload.StepState;
+import dev.reseat.cli.CommandUser.Result;
+import dev.reseat.reload.state.PendingVersions;
+import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.reload.state.StepState;
+import dev.reseat.reload.verdict.AttentionNeeded;
 import dev.reseat.servers.RaftCluster;
 import dev.reseat.servers.ServerApi;
 import dev.reseat.servers.ServerNode;
@@ -226,7 +226,7 @@ final class AdviceLoop {
                     }
                 });
         unsaved.forEach((mount, words) -> wrong.add(mount + " can't save: " + words));
-        boolean retuned = Leftovers.of(run).any(Leftovers.By.SOMEBODY_ELSE);
+        boolean retuned = PendingVersions.of(run).any(PendingVersions.By.SOMEBODY_ELSE);
         for (int m = 0; m < run.plan().mounts().size(); m++) {
             int mount = m;
             String set = set(played.location(m));

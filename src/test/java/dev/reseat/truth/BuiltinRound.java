@@ -1,17 +1,17 @@
 package dev.reseat.truth;
 
 import dev.reseat.real.Operator;
-import dev.reseat.reload.CellState;
 import dev.reseat.reload.Pace;
-import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
+import dev.reseat.reload.state.CellState;
+import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.servers.Await;
 import dev.reseat.servers.RaftCluster;
 import dev.reseat.servers.ServerApi;
-import dev.reseat.vault.MountPath;
-import dev.reseat.vault.Namespace;
-import dev.reseat.vault.NodeRole;
+import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.snapshot.NodeRole;
 import java.util.List;
 import java.util.Map;
 
@@ -40,7 +40,7 @@ final class BuiltinRound {
                 boolean wrong =
                         run.placedCells()
                                 .anyMatch(p ->
-                                        p.cell().state() instanceof CellState.Proved
+                                        p.cell().state() instanceof CellState.Verified
                                                 && !(restarted
                                                         && p.node().role() == NodeRole.ACTIVE));
                 summary.addBuiltin(run);

@@ -1,15 +1,15 @@
 package dev.reseat.truth;
 
-import dev.reseat.reload.CellState;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadEvent.CellRef;
 import dev.reseat.reload.Step;
-import dev.reseat.reload.StepState;
 import dev.reseat.reload.Verdict;
+import dev.reseat.reload.state.CellState;
+import dev.reseat.reload.state.StepState;
 import dev.reseat.truth.Truth.Spot;
 import dev.reseat.truth.Truth.State;
-import dev.reseat.vault.Answer;
-import dev.reseat.vault.Probe;
+import dev.reseat.vault.answer.Answer;
+import dev.reseat.vault.answer.Probe;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -91,7 +91,7 @@ final class EvidenceRules {
     }
 
     private boolean unknown(CellRef place) {
-        return played.run().cells().at(place).state() instanceof CellState.NotSeen;
+        return played.run().cells().at(place).state() instanceof CellState.Unknown;
     }
 
     /// Returns true if the mount answered at the node between the step's request and the event `before`.

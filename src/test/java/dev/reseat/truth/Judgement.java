@@ -1,6 +1,6 @@
 package dev.reseat.truth;
 
-import dev.reseat.reload.Cells;
+import dev.reseat.reload.state.Cells;
 import java.util.List;
 import java.util.stream.Stream;
 

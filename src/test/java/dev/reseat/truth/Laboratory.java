@@ -1,6 +1,6 @@
 package dev.reseat.truth;
 
-import dev.reseat.app.CommandUser;
+import dev.reseat.cli.CommandUser;
 import dev.reseat.real.Operator;
 import dev.reseat.real.WallClock;
 import dev.reseat.servers.BaoBinary;
@@ -15,11 +15,11 @@ import dev.reseat.servers.ServerBinary;
 import dev.reseat.servers.ServerNode;
 import dev.reseat.servers.ServerSetUp;
 import dev.reseat.servers.VaultBinary;
-import dev.reseat.vault.Namespace;
-import dev.reseat.vault.NodeAddress;
-import dev.reseat.vault.Route;
-import dev.reseat.vault.ServerAddress;
-import dev.reseat.vault.TlsSettings;
+import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.address.Route;
+import dev.reseat.vault.address.ServerAddress;
+import dev.reseat.vault.address.TlsSettings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;

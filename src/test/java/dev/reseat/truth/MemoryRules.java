@@ -2,11 +2,11 @@ package dev.reseat.truth;
 
 import dev.reseat.reload.Check;
 import dev.reseat.reload.ReloadPlan;
-import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.Step;
+import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.session.Health;
-import dev.reseat.vault.Assessment;
-import dev.reseat.vault.MountPath;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.snapshot.Assessment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -1,9 +1,9 @@
 package dev.reseat.truth;
 
-import dev.reseat.reload.Leftovers;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
-import dev.reseat.reload.ReloadRun;
+import dev.reseat.reload.state.PendingVersions;
+import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.truth.Truth.Spot;
 import java.time.Duration;
 import java.time.Instant;
@@ -111,8 +111,8 @@ record Played(
 
     /// Locations of the mounts that Reseat calls set to a version that they don't run.
     Set<String> toldOnlySet() {
-        return Leftovers.of(run).entries().stream()
-                .filter(Leftovers.Entry::pending)
+        return PendingVersions.of(run).entries().stream()
+                .filter(PendingVersions.Entry::pending)
                 .map(e -> location(plan().origin().namespace().path(), e.mount().value()))
                 .collect(Collectors.toSet());
     }

@@ -5,29 +5,29 @@ import dev.reseat.fakes.Plans;
 import dev.reseat.history.SqliteJournal;
 import dev.reseat.real.Operator;
 import dev.reseat.real.WallClock;
-import dev.reseat.reload.Journal;
-import dev.reseat.reload.JournalException;
-import dev.reseat.reload.Recovery;
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
-import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.Step;
+import dev.reseat.reload.execute.CrashRecovery;
+import dev.reseat.reload.journal.Journal;
+import dev.reseat.reload.journal.JournalException;
+import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.servers.Await;
 import dev.reseat.servers.Product;
 import dev.reseat.servers.RaftCluster;
 import dev.reseat.servers.Reply;
 import dev.reseat.servers.ServerApi;
 import dev.reseat.servers.ServerNode;
-import dev.reseat.session.Started;
-import dev.reseat.vault.ClusterSnapshot;
-import dev.reseat.vault.MountPath;
-import dev.reseat.vault.Namespace;
-import dev.reseat.vault.Node;
-import dev.reseat.vault.NodeAddress;
-import dev.reseat.vault.PluginType;
+import dev.reseat.session.StartResult;
+import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.PluginType;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.Node;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -129,7 +129,7 @@ final class Player {
             boolean ran = false;
             ReloadRun run = ReloadRun.of(plan);
             if (plan.sendable()) {
-                Started.Begun running = sent(operator, plan, journal, trouble);
+                StartResult.Begun running = sent(operator, plan, journal, trouble);
                 ran = trouble.strike(before, () -> decided(running));
                 run = ended(running);
             }
@@ -207,19 +207,19 @@ final class Player {
         return second;
     }
 
-    private static boolean decided(Started.Begun running) {
+    private static boolean decided(StartResult.Begun running) {
         return running.progress().run().verdict().isPresent();
     }
 
-    private static ReloadRun ended(Started.Begun running) {
+    private static ReloadRun ended(StartResult.Begun running) {
         Await.until("the run ends", RUN_ENDS, running::ended);
         return running.progress().run();
     }
 
-    private Started.Begun sent(
+    private StartResult.Begun sent(
             Operator operator, ReloadPlan plan, Journal journal, Trouble trouble) {
-        CompletableFuture<Started.Begun> started = new CompletableFuture<>();
-        Started.Begun running =
+        CompletableFuture<StartResult.Begun> started = new CompletableFuture<>();
+        StartResult.Begun running =
                 operator.start(
                         plan,
                         journal,
@@ -258,7 +258,8 @@ final class Player {
     }
 
     private static ReloadRun recovered(MemoryJournal journal) {
-        try (Recovery recovery = Recovery.ofAll(journal, new WallClock(), _ -> {}).getFirst()) {
+        try (CrashRecovery recovery =
+                CrashRecovery.ofAll(journal, new WallClock(), _ -> {}).getFirst()) {
             return recovery.progress().run();
         } catch (JournalException e) {
             throw new AssertionError(e);

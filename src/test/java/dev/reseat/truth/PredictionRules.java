@@ -2,10 +2,10 @@ package dev.reseat.truth;
 
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.Step;
-import dev.reseat.reload.StepState;
+import dev.reseat.reload.state.StepState;
 import dev.reseat.truth.Truth.Spot;
 import dev.reseat.truth.Truth.State;
-import dev.reseat.vault.ServerTraits;
+import dev.reseat.vault.traits.ServerTraits;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

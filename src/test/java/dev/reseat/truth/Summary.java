@@ -1,9 +1,9 @@
 package dev.reseat.truth;
 
-import dev.reseat.reload.CellState;
-import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.Step;
 import dev.reseat.reload.Verdict;
+import dev.reseat.reload.state.CellState;
+import dev.reseat.reload.state.ReloadRun;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -105,7 +105,7 @@ final class Summary {
                         Step step = run.plan().steps().get(run.stepOf(p.place()));
                         int where = run.plan().askedNode(step) == p.place().node() ? 0 : 1;
                         cells[where]++;
-                        proved[where] += p.cell().state() instanceof CellState.Proved ? 1 : 0;
+                        proved[where] += p.cell().state() instanceof CellState.Verified ? 1 : 0;
                     });
         }
         long whole =

@@ -1,14 +1,14 @@
 package dev.reseat.truth;
 
-import dev.reseat.reload.CellState;
 import dev.reseat.reload.ReloadEvent.CellRef;
 import dev.reseat.reload.Step;
-import dev.reseat.reload.StepState;
 import dev.reseat.reload.Verdict;
+import dev.reseat.reload.state.CellState;
+import dev.reseat.reload.state.StepState;
 import dev.reseat.truth.Truth.Spot;
 import dev.reseat.truth.Truth.State;
-import dev.reseat.vault.Answer;
-import dev.reseat.vault.PluginBuild;
+import dev.reseat.vault.answer.Answer;
+import dev.reseat.vault.plugins.PluginBuild;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -76,20 +76,20 @@ final class VerdictRules {
         }
         Optional<String> wrong =
                 switch (said) {
-                    case CellState.Proved(var build) -> proved(build, spot, fair);
-                    case CellState.DoneWithoutProof(var why) -> done(why, spot, fair);
+                    case CellState.Verified(var build) -> proved(build, spot, fair);
+                    case CellState.Unverified(var why) -> done(why, spot, fair);
                     case CellState.Failed _ -> failed(spot, fair);
                     case CellState.Down _ ->
                             played.dead(spot) ? Optional.empty() : Optional.of("it isn't");
                     case CellState.Waiting _ -> waiting(spot, new CellRef(mount, node));
                     case CellState.Reloading _ -> Optional.of("the run is over");
-                    case CellState.NotSeen _ -> Optional.empty();
+                    case CellState.Unknown _ -> Optional.empty();
                 };
         wrong.ifPresent(why -> disagree(spot, said, why, fair));
     }
 
     private static boolean praised(CellState said) {
-        return said instanceof CellState.Proved || said instanceof CellState.DoneWithoutProof;
+        return said instanceof CellState.Verified || said instanceof CellState.Unverified;
     }
 
     /// A node that is gone or speechless can't be praised without a word about that.

@@ -1,10 +1,10 @@
 package dev.reseat.truth;
 
-import dev.reseat.app.CommandUser;
-import dev.reseat.app.CommandUser.Result;
+import dev.reseat.cli.CommandUser;
+import dev.reseat.cli.CommandUser.Result;
 import dev.reseat.cli.PrintedSteps;
 import dev.reseat.reload.RunId;
-import dev.reseat.vault.Tunnel;
+import dev.reseat.vault.address.Tunnel;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;

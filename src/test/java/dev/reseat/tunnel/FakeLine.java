@@ -2,7 +2,7 @@ package dev.reseat.tunnel;
 
 import java.net.InetSocketAddress;
 
-final class FakeLine implements Line {
+final class FakeLine implements LocalForward {
     private final int port;
     private volatile boolean alive = true;
 
@@ -12,7 +12,7 @@ final class FakeLine implements Line {
 
     @Override
     public InetSocketAddress local() {
-        return ChildLine.loopback(port);
+        return ProcessForward.loopback(port);
     }
 
     @Override

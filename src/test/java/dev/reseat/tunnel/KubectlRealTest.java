@@ -11,7 +11,7 @@ import dev.reseat.servers.Await;
 import dev.reseat.servers.KubeStandIn;
 import dev.reseat.servers.Product;
 import dev.reseat.tunnel.TunnelFailure.Kind;
-import dev.reseat.vault.Tunnel;
+import dev.reseat.vault.address.Tunnel;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -130,7 +130,7 @@ class KubectlRealTest {
     @Test
     void anOwnLineOutlivesTheSharedForwards() throws IOException {
         PodForwards forwards = open();
-        Line line = forwards.own("vault-0");
+        LocalForward line = forwards.own("vault-0");
         try (line;
                 Socket request = Echo.connect(line.local())) {
             assertEquals("first sent", Echo.ask(request, "sent"));

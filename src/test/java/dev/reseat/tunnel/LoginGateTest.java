@@ -18,7 +18,7 @@ class LoginGateTest {
     private final LoginGate gate = new LoginGate(now::get);
     private final AtomicInteger starts = new AtomicInteger();
 
-    private Line expired() throws TunnelFailure {
+    private LocalForward expired() throws TunnelFailure {
         starts.incrementAndGet();
         throw new TunnelFailure(Kind.LOGIN, "Expired.");
     }
@@ -38,9 +38,9 @@ class LoginGateTest {
 
     @Test
     void theFirstStartRunsAloneAndTheOthersTogether() {
-        CompletableFuture<Line> login = new CompletableFuture<>();
-        CompletableFuture<Line> later = new CompletableFuture<>();
-        SharedLine.Start start = () -> (starts.incrementAndGet() == 1 ? login : later).join();
+        CompletableFuture<LocalForward> login = new CompletableFuture<>();
+        CompletableFuture<LocalForward> later = new CompletableFuture<>();
+        SharedForward.Start start = () -> (starts.incrementAndGet() == 1 ? login : later).join();
         List<Thread> threads = List.of(reading(start), reading(start), reading(start));
         Await.until(
                 "all wait",
@@ -57,7 +57,7 @@ class LoginGateTest {
         later.complete(new FakeLine(2));
     }
 
-    private Thread reading(SharedLine.Start start) {
+    private Thread reading(SharedForward.Start start) {
         return Thread.startVirtualThread(new FutureTask<>(() -> gate.forReads(start)));
     }
 

@@ -10,7 +10,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.reseat.servers.Await;
 import dev.reseat.servers.UserPrograms;
 import dev.reseat.tunnel.TunnelFailure.Kind;
-import dev.reseat.vault.Tunnel;
+import dev.reseat.vault.address.Tunnel;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -115,8 +115,8 @@ class ProgramsTest {
                         """
                         + STAYS);
 
-        try (Line line = kubectl.forward(POD, 8200, false)) {
-            Child child = ((ChildLine) line).child();
+        try (LocalForward line = kubectl.forward(POD, 8200, false)) {
+            TunnelProcess child = ((ProcessForward) line).child();
             Await.until("all is read", () -> child.messages().endsWith("last"));
             assertEquals(20, child.messages().lines().count());
         }
@@ -130,10 +130,12 @@ class ProgramsTest {
                         + "echo 'E1226 error creating error stream for port 4711: Timeout occurred'; echo last\n"
                         + STAYS);
 
-        try (Line own = kubectl.forward(POD, 8200, false);
-                Line shared = kubectl.forward(POD, 8200, true)) {
+        try (LocalForward own = kubectl.forward(POD, 8200, false);
+                LocalForward shared = kubectl.forward(POD, 8200, true)) {
             Await.until("the shared forward ends", () -> !shared.alive());
-            Await.until("all is read", () -> ((ChildLine) own).child().messages().endsWith("last"));
+            Await.until(
+                    "all is read",
+                    () -> ((ProcessForward) own).child().messages().endsWith("last"));
             assertTrue(own.alive());
         }
     }
@@ -144,7 +146,7 @@ class ProgramsTest {
         Process process = programs.start("kubectl", List.of(), Map.of(), true);
         assertEquals('d', process.getInputStream().read());
 
-        try (Child child = new Child(process)) {
+        try (TunnelProcess child = new TunnelProcess(process)) {
             assertFails(
                     Kind.UNREACHABLE,
                     "Late.",

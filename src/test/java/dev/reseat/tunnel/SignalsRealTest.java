@@ -8,7 +8,7 @@ import dev.reseat.servers.KubeStandIn;
 import dev.reseat.servers.Product;
 import dev.reseat.servers.SeparateJvm;
 import dev.reseat.servers.UserPrograms;
-import dev.reseat.vault.Tunnel;
+import dev.reseat.vault.address.Tunnel;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -31,7 +31,7 @@ class SignalsRealTest {
         public static void main(String[] args) throws IOException {
             Tunnels tunnels = new UserPrograms(Path.of(args[0])).tunnels();
             var pod = new Tunnel.Kubernetes(KubeStandIn.CONTEXT, KubeStandIn.NAMESPACE, "vault-0");
-            Line line =
+            LocalForward line =
                     args[1].equals("ssh")
                             ? tunnels.open(Bastion.TUNNEL, Prompts.NONE).own()
                             : tunnels.open(pod, Prompts.NONE).own(pod.pod());
@@ -55,7 +55,7 @@ class SignalsRealTest {
     }
 
     private static InetSocketAddress port(SeparateJvm jvm) {
-        return ChildLine.loopback(Integer.parseInt(jvm.await("port")));
+        return ProcessForward.loopback(Integer.parseInt(jvm.await("port")));
     }
 
     private static void assertLivesUntilTheJvmEnds(SeparateJvm jvm, String signal, Socket request) {

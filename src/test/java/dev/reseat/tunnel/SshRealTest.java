@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.reseat.servers.Await;
 import dev.reseat.servers.Bastion;
 import dev.reseat.tunnel.TunnelFailure.Kind;
-import dev.reseat.vault.Tunnel;
+import dev.reseat.vault.address.Tunnel;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -73,7 +73,7 @@ class SshRealTest {
                         .formatted(sockets, node.port()));
         SshProxy proxy = open(Prompts.NONE);
         ProcessHandle shared = bastion.user().running("ssh", "-D").getFirst();
-        try (Line line = proxy.own();
+        try (LocalForward line = proxy.own();
                 Socket request = node.through(line.local())) {
             assertEquals(2, bastion.logins());
 
@@ -97,7 +97,7 @@ class SshRealTest {
                 """
                         .formatted(bastion.port(), sockets));
         SshProxy proxy = open(Prompts.NONE);
-        try (Line line = proxy.own();
+        try (LocalForward line = proxy.own();
                 Socket request = node.through(line.local())) {
             proxy.close();
 
@@ -120,7 +120,7 @@ class SshRealTest {
 
         Answers user = new Answers("yes");
         try (SshProxy proxy = open(user);
-                Line line = proxy.own()) {
+                LocalForward line = proxy.own()) {
             assertCarries(line.local());
         }
         assertEquals(1, user.asked.size());
@@ -147,7 +147,7 @@ class SshRealTest {
 
         Answers user = new Answers("wrong", passphrase);
         try (SshProxy proxy = open(user);
-                Line line = proxy.own()) {
+                LocalForward line = proxy.own()) {
             assertCarries(line.local());
             assertFalse(bastion.user().visible().contains("it's"));
         }

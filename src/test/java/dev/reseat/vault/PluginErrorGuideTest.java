@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.vault.PluginErrorGuide.Request;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.traits.Product;
 import java.util.Locale;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

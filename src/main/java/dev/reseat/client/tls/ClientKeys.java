@@ -1,6 +1,6 @@
 package dev.reseat.client.tls;
 
-import dev.reseat.vault.ClientCertificate;
+import dev.reseat.vault.address.ClientCertificate;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

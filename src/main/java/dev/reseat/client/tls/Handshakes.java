@@ -1,6 +1,6 @@
 package dev.reseat.client.tls;
 
-import dev.reseat.vault.NodeAddress;
+import dev.reseat.vault.address.NodeAddress;
 import java.net.Socket;
 import java.security.cert.X509Certificate;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package dev.reseat.client.tls;
 
-import dev.reseat.vault.TextFile;
+import dev.reseat.text.TextFile;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.reseat.client.tls;
 
-import dev.reseat.vault.TlsSettings;
+import dev.reseat.vault.address.TlsSettings;
 import java.net.Socket;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;

@@ -1,6 +1,6 @@
 package dev.reseat.client.tls;
 
-import dev.reseat.vault.TlsSettings;
+import dev.reseat.vault.address.TlsSettings;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package dev.reseat.client.tls;
 
-import dev.reseat.vault.TextFile;
+import dev.reseat.text.TextFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;

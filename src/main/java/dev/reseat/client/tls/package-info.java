@@ -1,3 +1,2 @@
-/// Certificates, keys and the decision whether a server is trusted. {@link dev.reseat.client.tls.Trust} applies it to
-/// OkHttp.
+/// Loads certificates and keys, and decides whether a server is trusted.
 package dev.reseat.client.tls;

@@ -64,7 +64,7 @@ public final class Loopback implements AutoCloseable {
     private void answer(Socket guest, Handler handler) {
         try (guest) {
             var in = new BufferedInputStream(guest.getInputStream());
-            var line = new Line(guest.getOutputStream());
+            var line = new ClientSocket(guest.getOutputStream());
             var request = Request.read(in, line);
             threads.execute(() -> watch(in, line));
             guest.getOutputStream().write(handler.answer(request).bytes());
@@ -76,7 +76,7 @@ public final class Loopback implements AutoCloseable {
     }
 
     /// Waits for the end of the stream. Nothing else follows a request, so the client has disconnected then.
-    private static void watch(InputStream in, Line line) {
+    private static void watch(InputStream in, ClientSocket line) {
         try {
             var _ = in.read();
         } catch (IOException e) {

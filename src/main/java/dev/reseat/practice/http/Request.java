@@ -18,12 +18,12 @@ import java.util.TreeMap;
 /// @param body empty if there is none
 /// @param line the client's connection
 public record Request(
-        String method, String target, Map<String, String> headers, String body, Line line) {
+        String method, String target, Map<String, String> headers, String body, ClientSocket line) {
     private static final int LARGEST_HEAD = 1 << 18;
     private static final int LARGEST_BODY = 1 << 25;
 
     /// Reads a request. Limits its size, because any program of this computer can send one.
-    static Request read(InputStream in, Line line) throws IOException {
+    static Request read(InputStream in, ClientSocket line) throws IOException {
         var head = new StringBuilder();
         while (head.indexOf("\r\n\r\n", head.length() - 4) < 0) {
             int next = in.read();

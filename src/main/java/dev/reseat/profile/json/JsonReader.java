@@ -1,6 +1,6 @@
 package dev.reseat.profile.json;
 
-import dev.reseat.vault.HiddenCharacters;
+import dev.reseat.text.HiddenCharacters;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -1,19 +1,17 @@
 package dev.reseat.reload.plan;
 
-import dev.reseat.reload.CatalogGuard;
 import dev.reseat.reload.Check;
 import dev.reseat.reload.Check.Code;
 import dev.reseat.reload.ReloadTarget;
-import dev.reseat.reload.RemovalChecks;
-import dev.reseat.reload.Risk;
-import dev.reseat.vault.Assessment;
-import dev.reseat.vault.Catalog;
-import dev.reseat.vault.Mount;
-import dev.reseat.vault.Plugin;
-import dev.reseat.vault.PluginType;
-import dev.reseat.vault.Rights;
-import dev.reseat.vault.ServerTraits;
-import dev.reseat.vault.Versions;
+import dev.reseat.reload.RiskKind;
+import dev.reseat.vault.plugins.Catalog;
+import dev.reseat.vault.plugins.Mount;
+import dev.reseat.vault.plugins.Plugin;
+import dev.reseat.vault.plugins.PluginType;
+import dev.reseat.vault.plugins.Versions;
+import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.Capabilities;
+import dev.reseat.vault.traits.ServerTraits;
 import java.util.List;
 import java.util.Optional;
 
@@ -33,7 +31,7 @@ record CatalogChangeChecks(Assessment assessment, CheckList found) {
             registration(entry);
             catalog().ifPresent(c -> new LaunchChecks(assessment, c, found).registration(entry));
             LatestMounts.following(assessment, entry.type(), entry.name(), entry.build().version())
-                    .ifPresent(text -> found.warn(Risk.HITS_OTHERS, Code.FOLLOWS_LATEST, text));
+                    .ifPresent(text -> found.warn(RiskKind.HITS_OTHERS, Code.FOLLOWS_LATEST, text));
         }
     }
 
@@ -45,7 +43,7 @@ record CatalogChangeChecks(Assessment assessment, CheckList found) {
     private void declarations(ReloadTarget.CatalogEntry entry) {
         if (!entry.removes() && traits().conflictsWithDeclaration()) {
             found.warn(
-                    Risk.NODE_RESTARTS,
+                    RiskKind.NODE_RESTARTS,
                     Code.NEVER_DECLARE,
                     ("Don’t declare %s in the server’s configuration later. With a version that is both registered"
                                     + " and declared, no node becomes active after a restart or step-down.")
@@ -55,7 +53,7 @@ record CatalogChangeChecks(Assessment assessment, CheckList found) {
                 && traits().declaresPlugins()
                 && catalog().filter(c -> sourcesKnown(c, entry)).isEmpty()) {
             found.warn(
-                    Risk.NODE_RESTARTS,
+                    RiskKind.NODE_RESTARTS,
                     Code.DECLARATIONS_UNREAD,
                     ("Reseat couldn’t read whether the server’s configuration declares %s. If it has a plugin"
                                     + " block for it, add one for this version instead of registering it.")
@@ -69,7 +67,7 @@ record CatalogChangeChecks(Assessment assessment, CheckList found) {
     }
 
     private void rights(ReloadTarget.CatalogEntry entry) {
-        String path = Rights.entry(entry.type(), entry.name());
+        String path = Capabilities.entry(entry.type(), entry.name());
         String verb = entry.removes() ? "delete" : "update";
         assessment
                 .snapshot()
@@ -78,7 +76,7 @@ record CatalogChangeChecks(Assessment assessment, CheckList found) {
                 .filter(r -> r.lacks(verb, path) || r.lacks("sudo", path))
                 .ifPresent(_ ->
                         found.warn(
-                                Risk.NO_EFFECT,
+                                RiskKind.NO_EFFECT,
                                 Code.LACKS_RIGHT,
                                 "Your token lacks %s or sudo on %s, so the server will refuse this."
                                         .formatted(verb, path)));
@@ -93,20 +91,20 @@ record CatalogChangeChecks(Assessment assessment, CheckList found) {
                 catalog().flatMap(c -> c.row(r.type(), r.name(), r.build().version()));
         if (Mount.alwaysBuiltin(r.type(), r.name())) {
             found.warn(
-                    Risk.NO_EFFECT,
+                    RiskKind.NO_EFFECT,
                     Code.BUILTIN_ONLY,
                     EntryChecks.builtinOnly(r.name())
                             + " With this entry, the server may also refuse new mounts of that type.");
         } else if (same.filter(Plugin::builtin).isPresent()) {
             found.warn(
-                    Risk.HITS_OTHERS,
+                    RiskKind.HITS_OTHERS,
                     Code.REPLACES_BUILTIN,
                     "Without a version, this plugin replaces the server’s own "
                             + r.name()
                             + " for all mounts that have no version set.");
         } else if (catalog().filter(c -> becomesDefault(c, r)).isPresent()) {
             found.warn(
-                    Risk.HITS_OTHERS,
+                    RiskKind.HITS_OTHERS,
                     Code.REPLACES_BUILTIN,
                     "New %s that name no version will run %s instead of the server’s own %s. To prevent that, register it under another name."
                             .formatted(
@@ -117,7 +115,7 @@ record CatalogChangeChecks(Assessment assessment, CheckList found) {
         same = same.filter(p -> !p.builtin());
         if (catalog().isEmpty()) {
             found.warn(
-                    Risk.NO_WAY_BACK,
+                    RiskKind.NO_WAY_BACK,
                     Code.CATALOG_UNREAD,
                     "Reseat couldn’t read the catalog. If %s is already there, this may overwrite it, with its arguments and environment."
                             .formatted(r.label()));
@@ -129,7 +127,7 @@ record CatalogChangeChecks(Assessment assessment, CheckList found) {
                             + " and mounts use them after a reload.");
         } else if (same.isPresent()) {
             found.warn(
-                    Risk.NO_WAY_BACK,
+                    RiskKind.NO_WAY_BACK,
                     Code.REPLACES_FILE,
                     r.label()
                             + " is already registered with another build (sha256 "
@@ -143,7 +141,7 @@ record CatalogChangeChecks(Assessment assessment, CheckList found) {
                 continue;
             }
             found.warn(
-                    Risk.NO_WAY_BACK,
+                    RiskKind.NO_WAY_BACK,
                     Code.SHARED_FILE,
                     other.fullName()
                             + " uses the file "
@@ -174,7 +172,8 @@ record CatalogChangeChecks(Assessment assessment, CheckList found) {
                 found.add(check);
             } else {
                 found.warn(
-                        check.code() == Code.UNNAMED_MOUNTS ? Risk.FAILS : Risk.HITS_OTHERS, check);
+                        check.code() == Code.UNNAMED_MOUNTS ? RiskKind.FAILS : RiskKind.HITS_OTHERS,
+                        check);
             }
         }
     }

@@ -2,7 +2,7 @@ package dev.reseat.reload.plan;
 
 import dev.reseat.reload.Check;
 import dev.reseat.reload.Check.Code;
-import dev.reseat.reload.Risk;
+import dev.reseat.reload.RiskKind;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -15,7 +15,7 @@ final class CheckList {
     private final List<Check> notes = new ArrayList<>();
     private final List<Check> passed = new ArrayList<>();
 
-    private record Warning(Risk risk, Check check) {}
+    private record Warning(RiskKind risk, Check check) {}
 
     void pass(Code code, String text) {
         add(new Check(Check.Level.PASS, code, text));
@@ -30,15 +30,15 @@ final class CheckList {
         add(new Check(Check.Level.NOTE, code, nodes, text, ""));
     }
 
-    void warn(Risk risk, Code code, String text) {
+    void warn(RiskKind risk, Code code, String text) {
         warn(risk, code, List.of(), text);
     }
 
-    void warn(Risk risk, Code code, List<String> nodes, String text) {
+    void warn(RiskKind risk, Code code, List<String> nodes, String text) {
         warn(risk, new Check(Check.Level.WARNING, code, nodes, text, ""));
     }
 
-    void warn(Risk risk, Check check) {
+    void warn(RiskKind risk, Check check) {
         warnings.add(new Warning(risk, check));
     }
 
@@ -56,12 +56,12 @@ final class CheckList {
             case PASS -> passed.add(check);
             case NOTE -> {
                 switch (check.code()) {
-                    case WAY_BACK_NEEDS_RIGHT -> warn(Risk.NO_WAY_BACK, check);
-                    case NEEDS_FILE -> warn(Risk.NODE_RESTARTS, check);
+                    case WAY_BACK_NEEDS_RIGHT -> warn(RiskKind.NO_WAY_BACK, check);
+                    case NEEDS_FILE -> warn(RiskKind.NODE_RESTARTS, check);
                     default -> notes.add(check);
                 }
             }
-            case WARNING -> warn(check.fails() ? Risk.FAILS : Risk.UNSEEN, check);
+            case WARNING -> warn(check.fails() ? RiskKind.FAILS : RiskKind.UNSEEN, check);
             case STOP -> stops.add(check);
         }
     }

@@ -4,23 +4,23 @@ import dev.reseat.reload.Check;
 import dev.reseat.reload.Check.Code;
 import dev.reseat.reload.PlannedConnection;
 import dev.reseat.reload.PlannedNode;
-import dev.reseat.reload.Plurals;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadTarget.Connections;
 import dev.reseat.reload.ReloadTarget.Connections.Config;
-import dev.reseat.reload.Risk;
-import dev.reseat.reload.SharedFiles;
-import dev.reseat.vault.Catalog;
-import dev.reseat.vault.ClusterSnapshot;
-import dev.reseat.vault.DatabaseConnection;
-import dev.reseat.vault.Databases;
-import dev.reseat.vault.MountPath;
-import dev.reseat.vault.NextStart;
-import dev.reseat.vault.Node;
-import dev.reseat.vault.Plugin;
-import dev.reseat.vault.PluginBuild;
-import dev.reseat.vault.PluginType;
-import dev.reseat.vault.Rights;
+import dev.reseat.reload.RiskKind;
+import dev.reseat.reload.advice.SharedFiles;
+import dev.reseat.text.Plurals;
+import dev.reseat.vault.plugins.Catalog;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.Plugin;
+import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.plugins.PluginType;
+import dev.reseat.vault.snapshot.Capabilities;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.DatabaseConnection;
+import dev.reseat.vault.snapshot.Databases;
+import dev.reseat.vault.snapshot.NextStart;
+import dev.reseat.vault.snapshot.Node;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -55,7 +55,7 @@ record ConnectionChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList fou
                     c -> programs.add((c.plugin() + " " + c.after().orElse(c.before())).strip()));
             if (found.all().stream().noneMatch(Check::fails)) {
                 found.warn(
-                        Risk.PARTIAL,
+                        RiskKind.PARTIAL,
                         Code.CONNECTIONS_MAY_FAIL,
                         "%s must start %s again. If a program is missing or was replaced, its connections stop issuing credentials."
                                 .formatted(
@@ -88,7 +88,7 @@ record ConnectionChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList fou
         }
         if (!gaps.isEmpty()) {
             found.warn(
-                    Risk.UNSEEN,
+                    RiskKind.UNSEEN,
                     Code.CONNECTIONS_UNREAD,
                     "The reload closes all database connections of %s, and Reseat can’t tell for each whether it opens again: %s."
                             .formatted(
@@ -108,7 +108,7 @@ record ConnectionChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList fou
         }
         lost.forEach((program, labels) ->
                 found.warn(
-                        Risk.FAILS,
+                        RiskKind.FAILS,
                         Code.FAILS_ON_NODE,
                         plan.nodes().stream().map(PlannedNode::name).toList(),
                         "%s isn’t in the catalog, so a reload would take %s down."
@@ -170,7 +170,7 @@ record ConnectionChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList fou
         }
         boolean moves = !pinned.equals(move.version());
         found.warn(
-                Risk.HITS_OTHERS,
+                RiskKind.HITS_OTHERS,
                 Code.CONNECTIONS_PINNED,
                 "%s is pinned to %s, so %s. A connection that can’t open with %s stays down until you go back."
                         .formatted(
@@ -196,7 +196,7 @@ record ConnectionChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList fou
                 plan.traits().namespaces() || databases.cut() || !databases.closed().isEmpty();
         if (!others.isEmpty() || more) {
             found.warn(
-                    Risk.HITS_OTHERS,
+                    RiskKind.HITS_OTHERS,
                     Code.STARTS_LATER,
                     "The pin also changes what other connections start next time: %s."
                             .formatted(
@@ -207,11 +207,11 @@ record ConnectionChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList fou
                                                             : Plurals.some(others) + ", and ")
                                                     + "those that Reseat hasn’t read, in any namespace"));
         }
-        Rights.Right right = Rights.Right.of(plan.steps().getFirst().wire());
+        Capabilities.Right right = Capabilities.Right.of(plan.steps().getFirst().wire());
         if (plan.origin().namespace().root()
                 && snapshot.rights().known().filter(r -> r.lacks(right)).isPresent()) {
             found.warn(
-                    Risk.NO_EFFECT,
+                    RiskKind.NO_EFFECT,
                     Code.LACKS_RIGHT,
                     "Your token lacks " + right + ", so this plan will stop there.");
         }
@@ -221,7 +221,7 @@ record ConnectionChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList fou
         List<PlannedConnection> blind = changing.stream().filter(c -> !c.verifies()).toList();
         if (!blind.isEmpty()) {
             found.warn(
-                    Risk.PARTIAL,
+                    RiskKind.PARTIAL,
                     Code.CONNECTIONS_UNTESTED,
                     "%s %s verify_connection=false, so the server takes the new version even if it can’t connect. Request credentials afterwards, and go back if that fails."
                             .formatted(names(blind), blind.size() == 1 ? "has" : "have"));
@@ -253,7 +253,7 @@ record ConnectionChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList fou
                 .flatMap(c -> new SharedFiles(c).overwrittenForConnections(plan).stream())
                 .forEach(text ->
                         found.warn(
-                                Risk.FAILS,
+                                RiskKind.FAILS,
                                 Code.SHARED_FILE,
                                 text + " Restore the file on every node first."));
     }
@@ -282,7 +282,7 @@ record ConnectionChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList fou
         ways.writeTo(found);
         if (!gone.isEmpty()) {
             found.warn(
-                    Risk.NO_WAY_BACK,
+                    RiskKind.NO_WAY_BACK,
                     Code.NO_WAY_BACK,
                     "You can’t go back to "
                             + Plurals.some(gone)

@@ -2,17 +2,15 @@ package dev.reseat.reload.plan;
 
 import dev.reseat.reload.Check.Code;
 import dev.reseat.reload.PlannedMount;
-import dev.reseat.reload.Plurals;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadTarget;
-import dev.reseat.reload.Risk;
-import dev.reseat.reload.rehearsal.PluginChange;
-import dev.reseat.reload.rehearsal.Unrehearsable;
-import dev.reseat.vault.Assessment;
-import dev.reseat.vault.Catalog;
-import dev.reseat.vault.ClusterSnapshot;
-import dev.reseat.vault.Mount;
-import dev.reseat.vault.PluginBuild;
+import dev.reseat.reload.RiskKind;
+import dev.reseat.text.Plurals;
+import dev.reseat.vault.plugins.Catalog;
+import dev.reseat.vault.plugins.Mount;
+import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -96,7 +94,7 @@ record EntryChecks(Assessment assessment, ReloadPlan plan, CheckList found) {
                         .toList();
         if (!mounts.isEmpty()) {
             found.warn(
-                    Risk.HITS_OTHERS,
+                    RiskKind.HITS_OTHERS,
                     Code.UNNAMED_MOUNTS,
                     "%s may be reloaded too. The server doesn’t name the plugin of mounts from before Vault 1.0."
                             .formatted(Plurals.some(mounts)));
@@ -108,10 +106,10 @@ record EntryChecks(Assessment assessment, ReloadPlan plan, CheckList found) {
         List<PluginChange> changes = PluginChange.of(plan);
         List<String> reasons =
                 changes.stream()
-                        .flatMap(c -> Unrehearsable.why(c, catalog, plan.traits()).stream())
+                        .flatMap(c -> RehearsalLimits.why(c, catalog, plan.traits()).stream())
                         .toList();
         if (plan.traits().rehearsable() && !changes.isEmpty()) {
-            Unrehearsable.unseen(
+            RehearsalLimits.unseen(
                             plan.traits(), assessment.snapshot().nodes().known().orElse(List.of()))
                     .or(() ->
                             reasons.stream()

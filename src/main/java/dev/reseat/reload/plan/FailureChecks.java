@@ -3,19 +3,19 @@ package dev.reseat.reload.plan;
 import dev.reseat.reload.Check;
 import dev.reseat.reload.Check.Code;
 import dev.reseat.reload.PlannedMount;
-import dev.reseat.reload.Plurals;
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadPlan;
-import dev.reseat.reload.Risk;
-import dev.reseat.vault.Assessment;
-import dev.reseat.vault.Assessment.Assessed;
-import dev.reseat.vault.FailedReload;
-import dev.reseat.vault.FailedReloads;
-import dev.reseat.vault.MountPath;
-import dev.reseat.vault.MountState;
-import dev.reseat.vault.Namespace;
-import dev.reseat.vault.PluginBuild;
-import dev.reseat.vault.PluginType;
+import dev.reseat.reload.RiskKind;
+import dev.reseat.text.Plurals;
+import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.plugins.PluginType;
+import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.Assessment.Assessed;
+import dev.reseat.vault.snapshot.FailedReload;
+import dev.reseat.vault.snapshot.FailedReloads;
+import dev.reseat.vault.snapshot.MountState;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -129,10 +129,10 @@ final class FailureChecks {
                         byBuild.computeIfAbsent(
                                         List.of(PluginKey.of(f), f.tried()), _ -> new ArrayList<>())
                                 .add(f));
-        byBuild.values().forEach(all -> found.warn(Risk.FAILED_BEFORE, check(all, time)));
+        byBuild.values().forEach(all -> found.warn(RiskKind.FAILED_BEFORE, check(all, time)));
         Optional.of(now.failures().unread())
                 .filter(why -> !why.isEmpty())
-                .ifPresent(why -> found.warn(Risk.UNSEEN, Code.HISTORY_UNREAD, why));
+                .ifPresent(why -> found.warn(RiskKind.UNSEEN, Code.HISTORY_UNREAD, why));
     }
 
     /// Tells the newest failure of one build.

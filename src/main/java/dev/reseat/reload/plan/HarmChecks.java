@@ -2,30 +2,30 @@ package dev.reseat.reload.plan;
 
 import dev.reseat.reload.Check;
 import dev.reseat.reload.Check.Code;
-import dev.reseat.reload.Expectation;
-import dev.reseat.reload.Findings;
+import dev.reseat.reload.ExpectedBuild;
+import dev.reseat.reload.FailoverCandidates;
 import dev.reseat.reload.PlannedMount;
-import dev.reseat.reload.Plurals;
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadTarget;
-import dev.reseat.reload.Risk;
-import dev.reseat.reload.SharedFiles;
+import dev.reseat.reload.RiskKind;
+import dev.reseat.reload.StartEvidence;
 import dev.reseat.reload.Step;
-import dev.reseat.reload.Successors;
-import dev.reseat.reload.WayBack;
-import dev.reseat.vault.Assessment;
-import dev.reseat.vault.Catalog;
-import dev.reseat.vault.ClusterSnapshot;
-import dev.reseat.vault.ExternalMounts;
-import dev.reseat.vault.MountPath;
-import dev.reseat.vault.NextStart;
-import dev.reseat.vault.Part;
-import dev.reseat.vault.Plugin;
-import dev.reseat.vault.PluginBuild;
-import dev.reseat.vault.Rights;
-import dev.reseat.vault.Rights.Right;
-import dev.reseat.vault.ServerTraits;
+import dev.reseat.reload.advice.SharedFiles;
+import dev.reseat.reload.advice.WayBack;
+import dev.reseat.text.Plurals;
+import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.plugins.Catalog;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.Plugin;
+import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.Capabilities;
+import dev.reseat.vault.snapshot.Capabilities.Right;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.ExternalMounts;
+import dev.reseat.vault.snapshot.NextStart;
+import dev.reseat.vault.traits.ServerTraits;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +34,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /// Checks what a reload may break on the way, and if there is a way back.
-record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, Findings findings) {
+record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, StartEvidence findings) {
     private ClusterSnapshot snapshot() {
         return assessment.snapshot();
     }
@@ -81,7 +81,7 @@ record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, Findi
         Set<String> shared = new TreeSet<>();
         for (PlannedMount m : plan.mounts()) {
             String version =
-                    m.expectation() instanceof Expectation.Changes(var to)
+                    m.expectation() instanceof ExpectedBuild.Changes(var to)
                             ? to.version()
                             : m.configuredVersion();
             catalog.flatMap(c -> c.row(m.path().type(), m.plugin(), version))
@@ -98,7 +98,7 @@ record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, Findi
                         }
                     });
         }
-        shared.forEach(text -> found.warn(Risk.FAILS, Code.SHARED_FILE, text));
+        shared.forEach(text -> found.warn(RiskKind.FAILS, Code.SHARED_FILE, text));
     }
 
     private void failures() {
@@ -122,7 +122,7 @@ record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, Findi
     private void standbyFails() {
         Set<String> starting = new TreeSet<>();
         for (PlannedMount m : plan.mounts()) {
-            if (m.expectation() instanceof Expectation.Changes(var to)) {
+            if (m.expectation() instanceof ExpectedBuild.Changes(var to)) {
                 starting.add(to.version().isEmpty() ? "the new " + m.plugin() : to.label());
             }
         }
@@ -144,7 +144,7 @@ record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, Findi
         if (!starting.isEmpty()
                 || !findings.missing().isEmpty()
                 || findings.checks().stream().anyMatch(Check::fails)) {
-            found.warn(Risk.NODE_RESTARTS, Code.STANDBY_MAY_RESTART, text);
+            found.warn(RiskKind.NODE_RESTARTS, Code.STANDBY_MAY_RESTART, text);
         } else {
             found.note(Code.STANDBY_MAY_RESTART, text);
         }
@@ -163,7 +163,7 @@ record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, Findi
                         .toList();
         if (!paths.isEmpty()) {
             found.warn(
-                    Risk.NO_EFFECT,
+                    RiskKind.NO_EFFECT,
                     Code.TAINTED,
                     "%s will stay down, because a disable or move hasn’t finished (route entry is tainted). No reload cures that, and this one stops there."
                             .formatted(Plurals.some(paths)));
@@ -175,7 +175,7 @@ record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, Findi
         if (!plan.traits().hazards().revivedCannotSave()) {
             return;
         }
-        String cure = new Successors(snapshot()).cure();
+        String cure = new FailoverCandidates(snapshot()).cure();
         TreeSet<String> stuck = new TreeSet<>();
         for (ExternalMounts.Row row : snapshot().external().rows()) {
             if ((row.cannotSave() || row.down().contains("backend is nil")) && planned(row)) {
@@ -184,7 +184,7 @@ record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, Findi
         }
         if (!stuck.isEmpty()) {
             found.warn(
-                    Risk.CANNOT_SAVE,
+                    RiskKind.CANNOT_SAVE,
                     Code.CANNOT_SAVE,
                     Plurals.some(stuck)
                             + (stuck.size() == 1 ? " was" : " were")
@@ -202,7 +202,7 @@ record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, Findi
                         .toList();
         if (!failed.isEmpty()) {
             found.warn(
-                    Risk.CANNOT_SAVE,
+                    RiskKind.CANNOT_SAVE,
                     Code.MAY_NOT_SAVE,
                     "The last reload of "
                             + Plurals.some(failed)
@@ -229,7 +229,7 @@ record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, Findi
         }
         if (!builtins.isEmpty()) {
             found.warn(
-                    Risk.SIDE_EFFECT,
+                    RiskKind.SIDE_EFFECT,
                     Code.BUILTINS_RESTART,
                     "These builtin plugins restart and rebuild their state: %s."
                             .formatted(Plurals.some(builtins)));
@@ -249,13 +249,13 @@ record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, Findi
         if (snapshot().secrets() instanceof Part.Partial<?>
                 || snapshot().auths() instanceof Part.Partial<?>) {
             found.warn(
-                    Risk.HITS_OTHERS,
+                    RiskKind.HITS_OTHERS,
                     Code.MOUNTS_PARTLY_READ,
                     "Your token sees only some mounts. By plugin name, the server reloads the others too.");
         }
         if (plan.mounts().size() > 1) {
             found.warn(
-                    Risk.PARTIAL,
+                    RiskKind.PARTIAL,
                     Code.STOPS_AT_FIRST_FAILURE,
                     "By plugin name, this server stops at the first mount that fails and skips the rest.");
         }
@@ -274,7 +274,7 @@ record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, Findi
         }
         if (!missing.isEmpty()) {
             found.warn(
-                    Risk.NO_EFFECT,
+                    RiskKind.NO_EFFECT,
                     Code.LACKS_RIGHT,
                     "Your token lacks "
                             + Plurals.some(missing.stream().map(Right::toString).toList())
@@ -288,8 +288,9 @@ record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, Findi
         boolean set = plan.choice().pinning() == ReloadChoice.Pinning.SET;
         return set || !mount.pinned().isEmpty()
                 ? new Right(
-                        set ? "delete" : "update", Rights.pin(mount.path().type(), mount.plugin()))
-                : new Right("update", Rights.tune(mount.path()));
+                        set ? "delete" : "update",
+                        Capabilities.pin(mount.path().type(), mount.plugin()))
+                : new Right("update", Capabilities.tune(mount.path()));
     }
 
     private boolean lacks(Right right) {
@@ -316,7 +317,7 @@ record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, Findi
             // Nobody wants to go back to a build that is down, has failed or is being given up.
             boolean down = assessment.mount(m.path()).filter(Assessment.Assessed::down).isPresent();
             if (before != null
-                    && m.expectation() instanceof Expectation.Changes(var to)
+                    && m.expectation() instanceof ExpectedBuild.Changes(var to)
                     && !plan.traits().failed(before)
                     && !down
                     && !returning.contains(m.path())
@@ -360,7 +361,7 @@ record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, Findi
     private void noWayBack(Set<String> builds, String why) {
         if (!builds.isEmpty()) {
             found.warn(
-                    Risk.NO_WAY_BACK,
+                    RiskKind.NO_WAY_BACK,
                     Code.NO_WAY_BACK,
                     "You can’t go back to " + Plurals.some(builds) + ": " + why + ".");
         }

@@ -1,19 +1,19 @@
 package dev.reseat.reload.plan;
 
 import dev.reseat.reload.Check.Code;
-import dev.reseat.reload.Plurals;
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadPlan;
-import dev.reseat.reload.Risk;
-import dev.reseat.vault.Assessment;
-import dev.reseat.vault.Assessment.Assessed;
-import dev.reseat.vault.ClusterSnapshot;
-import dev.reseat.vault.ExternalMounts;
-import dev.reseat.vault.Mount;
-import dev.reseat.vault.NextStart;
-import dev.reseat.vault.Part;
-import dev.reseat.vault.PluginType;
-import dev.reseat.vault.Versions;
+import dev.reseat.reload.RiskKind;
+import dev.reseat.text.Plurals;
+import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.plugins.Mount;
+import dev.reseat.vault.plugins.PluginType;
+import dev.reseat.vault.plugins.Versions;
+import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.Assessment.Assessed;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.ExternalMounts;
+import dev.reseat.vault.snapshot.NextStart;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -119,7 +119,7 @@ public final class LatestMounts {
                         .toList();
         if (version != null && !version.equals(Mount.LATEST) && !mounts.isEmpty()) {
             found.warn(
-                    Risk.SIDE_EFFECT,
+                    RiskKind.SIDE_EFFECT,
                     Code.REPLACES_LATEST,
                     "This replaces latest with %s on %s, which then won’t follow new versions."
                             .formatted(version, Plurals.some(mounts)));

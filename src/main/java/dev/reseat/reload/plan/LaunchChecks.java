@@ -2,17 +2,16 @@ package dev.reseat.reload.plan;
 
 import dev.reseat.reload.Check.Code;
 import dev.reseat.reload.PlannedConnection;
-import dev.reseat.reload.Plurals;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadTarget.CatalogEntry;
-import dev.reseat.reload.Risk;
-import dev.reseat.reload.rehearsal.PluginChange;
-import dev.reseat.vault.Assessment;
-import dev.reseat.vault.Catalog;
-import dev.reseat.vault.Launch;
-import dev.reseat.vault.Plugin;
-import dev.reseat.vault.PluginBuild;
-import dev.reseat.vault.PluginType;
+import dev.reseat.reload.RiskKind;
+import dev.reseat.text.Plurals;
+import dev.reseat.vault.plugins.Catalog;
+import dev.reseat.vault.plugins.LaunchSettings;
+import dev.reseat.vault.plugins.Plugin;
+import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.plugins.PluginType;
+import dev.reseat.vault.snapshot.Assessment;
 import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -25,30 +24,30 @@ record LaunchChecks(Assessment assessment, Catalog catalog, CheckList found) {
                 catalog.row(entry.type(), entry.name(), entry.build().version())
                         .filter(p -> !p.builtin());
         Optional<Plugin> model =
-                same.or(() -> Inheritance.inUse(assessment, entry.type(), entry.name()));
+                same.or(() -> InheritedSettings.inUse(assessment, entry.type(), entry.name()));
         if (model.isEmpty()) {
             return;
         }
         Plugin from = model.get();
         String to = same.isPresent() ? "this registration" : entry.build().label();
-        Launch next = new Launch(entry.arguments(), entry.image(), entry.runtime());
+        LaunchSettings next = new LaunchSettings(entry.arguments(), entry.image(), entry.runtime());
         catalog.launch(from)
                 .ifPresentOrElse(
                         now -> compare(from, now, to, next, !entry.command().isEmpty()),
                         () ->
                                 found.warn(
-                                        Risk.SIDE_EFFECT,
+                                        RiskKind.SIDE_EFFECT,
                                         Code.LAUNCH_UNREAD,
                                         "Reseat couldn’t read whether %s has arguments or runs in a container. The new entry has only what you enter."
                                                 .formatted(from.fullName())));
         if (same.isPresent()) {
             found.warn(
-                    Risk.NO_WAY_BACK,
+                    RiskKind.NO_WAY_BACK,
                     Code.VARIABLES_UNREAD,
                     "This erases the environment variables of %s, which the server doesn’t reveal. Enter all of them again."
                             .formatted(from.fullName()));
         } else if (entry.variables().isEmpty()) {
-            found.note(Code.VARIABLES_UNREAD, Inheritance.variables(from));
+            found.note(Code.VARIABLES_UNREAD, InheritedSettings.variables(from));
         }
     }
 
@@ -71,8 +70,8 @@ record LaunchChecks(Assessment assessment, Catalog catalog, CheckList found) {
                     catalog.row(change.type(), change.plugin(), change.from().version());
             Optional<Plugin> to =
                     catalog.row(change.type(), change.plugin(), change.to().version());
-            Optional<Launch> now = from.flatMap(catalog::launch);
-            Optional<Launch> next = to.flatMap(catalog::launch);
+            Optional<LaunchSettings> now = from.flatMap(catalog::launch);
+            Optional<LaunchSettings> next = to.flatMap(catalog::launch);
             if (now.isPresent() && next.isPresent()) {
                 compare(
                         from.orElseThrow(),
@@ -90,10 +89,11 @@ record LaunchChecks(Assessment assessment, Catalog catalog, CheckList found) {
     }
 
     /// @param command true if the next entry names a command
-    private void compare(Plugin from, Launch now, String to, Launch next, boolean command) {
+    private void compare(
+            Plugin from, LaunchSettings now, String to, LaunchSettings next, boolean command) {
         if (next.arguments() < now.arguments()) {
             found.warn(
-                    Risk.SIDE_EFFECT,
+                    RiskKind.SIDE_EFFECT,
                     Code.ARGUMENTS_DROPPED,
                     "%s has %s, but %s has %s."
                             .formatted(
@@ -119,7 +119,7 @@ record LaunchChecks(Assessment assessment, Catalog catalog, CheckList found) {
 
     private void lost(Plugin from, String what, String to) {
         found.warn(
-                Risk.SIDE_EFFECT,
+                RiskKind.SIDE_EFFECT,
                 Code.CONTAINER_DROPPED,
                 "%s %s, but %s doesn’t.".formatted(from.fullName(), what, to));
     }

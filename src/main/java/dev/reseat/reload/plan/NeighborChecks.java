@@ -1,15 +1,15 @@
 package dev.reseat.reload.plan;
 
 import dev.reseat.reload.Check.Code;
-import dev.reseat.reload.Expectation;
+import dev.reseat.reload.ExpectedBuild;
 import dev.reseat.reload.PlannedMount;
-import dev.reseat.reload.Plurals;
 import dev.reseat.reload.ReloadPlan;
-import dev.reseat.reload.Risk;
-import dev.reseat.vault.ClusterSnapshot;
-import dev.reseat.vault.ExternalMounts;
-import dev.reseat.vault.Part;
-import dev.reseat.vault.PluginBuild;
+import dev.reseat.reload.RiskKind;
+import dev.reseat.text.Plurals;
+import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.ExternalMounts;
 import java.util.List;
 import java.util.TreeSet;
 
@@ -26,7 +26,7 @@ record NeighborChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found
         }
         if (!plan.interrupted().isEmpty()) {
             found.warn(
-                    Risk.HITS_OTHERS,
+                    RiskKind.HITS_OTHERS,
                     Code.RESTARTS_NEIGHBORS,
                     Plurals.of(plan.interrupted().size(), "mount")
                             + " you didn’t select may restart too: "
@@ -45,14 +45,14 @@ record NeighborChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found
             PluginBuild before = m.before();
             if (before != null
                     && !before.withoutSum()
-                    && m.expectation() instanceof Expectation.Changes(var to)
+                    && m.expectation() instanceof ExpectedBuild.Changes(var to)
                     && to.version().equals(before.version())) {
                 again.add(m.plugin() + " " + before.label());
             }
         }
         if (!again.isEmpty()) {
             found.warn(
-                    Risk.HITS_OTHERS,
+                    RiskKind.HITS_OTHERS,
                     Code.REGISTERED_AGAIN,
                     Plurals.some(again)
                             + (again.size() == 1 ? " was" : " were")

@@ -1,15 +1,15 @@
 package dev.reseat.reload.plan;
 
 import dev.reseat.reload.PlannedNode;
-import dev.reseat.vault.ClusterSnapshot;
-import dev.reseat.vault.ExternalMounts;
-import dev.reseat.vault.Mount;
-import dev.reseat.vault.MountLocation;
-import dev.reseat.vault.NextStart;
-import dev.reseat.vault.NodeAddress;
-import dev.reseat.vault.NodeRole;
-import dev.reseat.vault.PluginBuild;
-import dev.reseat.vault.ServerTraits;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.plugins.Mount;
+import dev.reseat.vault.plugins.MountLocation;
+import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.ExternalMounts;
+import dev.reseat.vault.snapshot.NextStart;
+import dev.reseat.vault.snapshot.NodeRole;
+import dev.reseat.vault.traits.ServerTraits;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

@@ -1,21 +1,21 @@
 package dev.reseat.reload.plan;
 
 import dev.reseat.reload.Check.Code;
+import dev.reseat.reload.FailoverCandidates;
 import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.PlannedNode;
-import dev.reseat.reload.Plurals;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
-import dev.reseat.reload.Risk;
-import dev.reseat.reload.Successors;
-import dev.reseat.vault.ClusterSnapshot;
-import dev.reseat.vault.Node;
-import dev.reseat.vault.NodeRole;
-import dev.reseat.vault.Part;
-import dev.reseat.vault.Raft;
-import dev.reseat.vault.Rights;
-import dev.reseat.vault.ServerTraits.Standbys;
-import dev.reseat.vault.VaultFailure;
+import dev.reseat.reload.RiskKind;
+import dev.reseat.text.Plurals;
+import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.answer.VaultFailure;
+import dev.reseat.vault.snapshot.Capabilities;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.Node;
+import dev.reseat.vault.snapshot.NodeRole;
+import dev.reseat.vault.snapshot.Raft;
+import dev.reseat.vault.traits.ServerTraits.Standbys;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -42,7 +42,7 @@ record NodeChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) {
     void stepDown() {
         active();
         rightToStepDown();
-        if (!new Successors(snapshot).any()) {
+        if (!new FailoverCandidates(snapshot).any()) {
             found.stop(
                     Code.NO_SUCCESSOR, "No other node can take over. Restart the server instead.");
             return;
@@ -65,15 +65,15 @@ record NodeChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) {
                 snapshot.rights()
                         .known()
                         .filter(r ->
-                                r.lacks("update", Rights.STEP_DOWN)
-                                        || r.lacks("sudo", Rights.STEP_DOWN))
+                                r.lacks("update", Capabilities.STEP_DOWN)
+                                        || r.lacks("sudo", Capabilities.STEP_DOWN))
                         .isPresent();
         if (lacking) {
             found.warn(
-                    Risk.NO_EFFECT,
+                    RiskKind.NO_EFFECT,
                     Code.LACKS_RIGHT,
                     "Your token lacks update and sudo on %s, so the server will refuse."
-                            .formatted(Rights.STEP_DOWN));
+                            .formatted(Capabilities.STEP_DOWN));
         }
     }
 
@@ -95,7 +95,7 @@ record NodeChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) {
         }
         if (snapshot.nodes() instanceof Part.Unreadable<?>) {
             found.warn(
-                    Risk.HITS_OTHERS,
+                    RiskKind.HITS_OTHERS,
                     Code.NODES_UNREAD,
                     "The list of nodes can’t be read, so the request may not go to the active node.");
         } else {
@@ -129,7 +129,7 @@ record NodeChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) {
         String standby = named.orElse("the standby at " + first.asked());
         if (first.role() == NodeRole.STANDBY) {
             found.warn(
-                    Risk.PARTIAL,
+                    RiskKind.PARTIAL,
                     Code.REACHES_STANDBY,
                     List.of(first.name()),
                     "This reloads %s, not the active node: %s isn’t reachable from here, and standbys of this server reload themselves."
@@ -138,7 +138,7 @@ record NodeChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) {
                 && !plan.mounts().isEmpty()
                 && plan.choice().scope() == ReloadScope.LOCAL) {
             found.warn(
-                    Risk.PARTIAL,
+                    RiskKind.PARTIAL,
                     Code.REACHES_STANDBY,
                     List.of(active.name()),
                     "%s isn’t reachable from here, so the request goes to %s. If that is a performance standby, it reloads only itself."
@@ -176,7 +176,7 @@ record NodeChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) {
                 && plan.nodes().stream()
                         .anyMatch(n -> n.role() != NodeRole.ACTIVE && !n.needsRestart())) {
             found.warn(
-                    Risk.HITS_OTHERS,
+                    RiskKind.HITS_OTHERS,
                     Code.STANDBY_RELOADS_ACTIVE,
                     "On this version, a standby that starts another binary makes the active node reload too.");
         }
@@ -197,7 +197,7 @@ record NodeChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) {
         if (plan.steps().isEmpty()) {
             found.stop(Code.NEEDS_RESTART, names, text);
         } else {
-            found.warn(Risk.PARTIAL, Code.NEEDS_RESTART, names, text);
+            found.warn(RiskKind.PARTIAL, Code.NEEDS_RESTART, names, text);
         }
     }
 
@@ -209,13 +209,13 @@ record NodeChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) {
             new StandbyFiles(snapshot, found).forReload(plan);
         } else if (plan.traits().hazards().localSpreads() && plan.choice().version() != null) {
             found.warn(
-                    Risk.HITS_OTHERS,
+                    RiskKind.HITS_OTHERS,
                     Code.SETTING_SPREADS,
                     "On this version, setting a plugin version already starts it on the standbys, which may"
                             + " restart all their plugins.");
         } else if (plan.traits().hazards().localSpreads()) {
             found.warn(
-                    Risk.HITS_OTHERS,
+                    RiskKind.HITS_OTHERS,
                     Code.RELOAD_SPREADS,
                     "Only one node gets the request, but on this version the standbys reload too, or restart"
                             + " all their plugins.");
@@ -232,7 +232,7 @@ record NodeChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) {
             String text =
                     kept + (later ? " They start the new version at their next restart." : "");
             if (plan.traits().offersGlobal()) {
-                found.warn(Risk.PARTIAL, code, text);
+                found.warn(RiskKind.PARTIAL, code, text);
             } else {
                 found.note(code, text);
             }
@@ -252,7 +252,7 @@ record NodeChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) {
                 && plan.traits().othersRunPlugins()
                 && nodes().size() > 1) {
             found.warn(
-                    Risk.HITS_OTHERS,
+                    RiskKind.HITS_OTHERS,
                     Code.ASKED_ELSEWHERE,
                     active.get().name()
                             + " isn’t asked at its own address, so the request goes to "
@@ -266,7 +266,7 @@ record NodeChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) {
                 nodes().stream().map(Node::version).filter(v -> !v.isEmpty()).distinct().toList();
         if (versions.size() > 1) {
             found.warn(
-                    Risk.SIDE_EFFECT,
+                    RiskKind.SIDE_EFFECT,
                     Code.MIXED_SERVER_VERSIONS,
                     "Nodes run different versions: " + String.join(", ", versions) + ".");
         }
@@ -275,7 +275,7 @@ record NodeChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) {
                 && !plan.choice().nodeByNode()
                 && plan.mounts().stream().anyMatch(PlannedMount::changes)) {
             found.warn(
-                    Risk.PARTIAL,
+                    RiskKind.PARTIAL,
                     Code.STANDBYS_KEEP_VERSION,
                     "On this version, standbys pick up a changed plugin version only when they restart.");
         }

@@ -2,18 +2,18 @@ package dev.reseat.reload.plan;
 
 import dev.reseat.reload.Check.Code;
 import dev.reseat.reload.PlannedMount;
-import dev.reseat.reload.Plurals;
 import dev.reseat.reload.ReloadPlan;
-import dev.reseat.reload.Risk;
+import dev.reseat.reload.RiskKind;
 import dev.reseat.reload.Step;
-import dev.reseat.vault.Assessment;
-import dev.reseat.vault.Assessment.Assessed;
-import dev.reseat.vault.Catalog;
-import dev.reseat.vault.ExternalMounts;
-import dev.reseat.vault.MountLocation;
-import dev.reseat.vault.Namespace;
-import dev.reseat.vault.NextStart;
-import dev.reseat.vault.Part;
+import dev.reseat.text.Plurals;
+import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.plugins.Catalog;
+import dev.reseat.vault.plugins.MountLocation;
+import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.Assessment.Assessed;
+import dev.reseat.vault.snapshot.ExternalMounts;
+import dev.reseat.vault.snapshot.NextStart;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -67,7 +67,7 @@ record PinChecks(Assessment assessment, ReloadPlan plan, CheckList found) {
         }
         if (!others.isEmpty()) {
             found.warn(
-                    Risk.HITS_OTHERS,
+                    RiskKind.HITS_OTHERS,
                     Code.STARTS_LATER,
                     "The pin also changes what "
                             + Plurals.of(others.size(), "other mount")

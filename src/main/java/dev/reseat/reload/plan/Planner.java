@@ -1,8 +1,7 @@
 package dev.reseat.reload.plan;
 
 import dev.reseat.reload.Check;
-import dev.reseat.reload.Expectation;
-import dev.reseat.reload.Findings;
+import dev.reseat.reload.ExpectedBuild;
 import dev.reseat.reload.LeftOut;
 import dev.reseat.reload.PlannedConnection;
 import dev.reseat.reload.PlannedMount;
@@ -11,20 +10,21 @@ import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.RunId;
-import dev.reseat.vault.Assessment;
-import dev.reseat.vault.Assessment.Assessed;
-import dev.reseat.vault.Catalog;
-import dev.reseat.vault.ClusterSnapshot;
-import dev.reseat.vault.Mount;
-import dev.reseat.vault.MountPath;
-import dev.reseat.vault.NextStart;
-import dev.reseat.vault.NodeAddress;
-import dev.reseat.vault.Part;
-import dev.reseat.vault.PluginBuild;
-import dev.reseat.vault.ServerTraits;
+import dev.reseat.reload.StartEvidence;
 import dev.reseat.vault.TestRead;
-import dev.reseat.vault.TokenFacts;
-import dev.reseat.vault.Tunnel;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.address.Tunnel;
+import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.plugins.Catalog;
+import dev.reseat.vault.plugins.Mount;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.Assessment.Assessed;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.NextStart;
+import dev.reseat.vault.snapshot.TokenFacts;
+import dev.reseat.vault.traits.ServerTraits;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 public final class Planner {
     private final InstantSource clock;
     private final Function<MountPath, Optional<TestRead>> testReads;
-    private final Function<ReloadPlan, Findings> findings;
+    private final Function<ReloadPlan, StartEvidence> findings;
 
     /// Name and address of the connection.
     ///
@@ -69,14 +69,14 @@ public final class Planner {
     public Planner(
             InstantSource clock,
             Function<MountPath, Optional<TestRead>> testReads,
-            Function<ReloadPlan, Findings> findings) {
+            Function<ReloadPlan, StartEvidence> findings) {
         this.clock = clock;
         this.testReads = testReads;
         this.findings = findings;
     }
 
     public Planner(InstantSource clock, Function<MountPath, Optional<TestRead>> testReads) {
-        this(clock, testReads, _ -> Findings.NONE);
+        this(clock, testReads, _ -> StartEvidence.NONE);
     }
 
     /// Creates the plan. Never fails: problems become checks or left-out mounts of the plan.
@@ -121,7 +121,8 @@ public final class Planner {
             // One request by name has no canary.
             return plan(assessment, listing(wanted, chosen), connection);
         }
-        Steps.Cut cut = Steps.cut(mounts, canaries, choice, traits, nodes, snapshot.namespace());
+        StepSplitter.Cut cut =
+                StepSplitter.cut(mounts, canaries, choice, traits, nodes, snapshot.namespace());
         ConnectionPlanner databases = new ConnectionPlanner(snapshot);
         List<PlannedConnection> connections = databases.connections(choice.target(), cut.mounts());
         ReloadPlan bare =
@@ -159,7 +160,7 @@ public final class Planner {
                                         Check.Level.STOP,
                                         Check.Code.READ_ONLY,
                                         "This connection is read-only."))
-                        : new Checks(
+                        : new PlanChecks(
                                         assessment,
                                         located,
                                         clock.instant(),
@@ -195,7 +196,7 @@ public final class Planner {
                 mount.plugin(),
                 running,
                 mount.configuredVersion(),
-                Expectation.of(running, next),
+                ExpectedBuild.of(running, next),
                 mount.accessor(),
                 pinned,
                 mount.overridesPin(),

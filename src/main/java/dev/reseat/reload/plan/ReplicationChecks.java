@@ -3,11 +3,10 @@ package dev.reseat.reload.plan;
 import dev.reseat.reload.Check.Code;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
-import dev.reseat.reload.Risk;
-import dev.reseat.reload.rehearsal.PluginChange;
-import dev.reseat.vault.ClusterSnapshot;
-import dev.reseat.vault.Replication;
-import dev.reseat.vault.ServerTraits;
+import dev.reseat.reload.RiskKind;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.Replication;
+import dev.reseat.vault.traits.ServerTraits;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -36,7 +35,7 @@ record ReplicationChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList fo
         boolean changes = !PluginChange.of(plan).isEmpty();
         if (!reached.isEmpty()) {
             found.warn(
-                    Risk.HITS_OTHERS,
+                    RiskKind.HITS_OTHERS,
                     Code.REACHES_REPLICAS,
                     "By Vault’s documents, this also reloads the replicated clusters: %s. Reseat can’t check them.%s"
                             .formatted(

@@ -2,29 +2,29 @@ package dev.reseat.reload.plan;
 
 import dev.reseat.reload.Check;
 import dev.reseat.reload.Check.Code;
-import dev.reseat.reload.Expectation;
+import dev.reseat.reload.ExpectedBuild;
 import dev.reseat.reload.PlannedMount;
-import dev.reseat.reload.Plurals;
-import dev.reseat.reload.PodCommands;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadTarget;
-import dev.reseat.reload.Risk;
-import dev.reseat.vault.Catalog;
-import dev.reseat.vault.ClusterSnapshot;
-import dev.reseat.vault.DatabaseConnection;
-import dev.reseat.vault.Databases;
-import dev.reseat.vault.EntrySource;
-import dev.reseat.vault.Mount;
-import dev.reseat.vault.NextStart;
-import dev.reseat.vault.Node;
-import dev.reseat.vault.NodeAddress;
-import dev.reseat.vault.NodeRole;
-import dev.reseat.vault.Part;
-import dev.reseat.vault.Plugin;
+import dev.reseat.reload.RiskKind;
+import dev.reseat.reload.shell.PodCommands;
+import dev.reseat.text.Plurals;
 import dev.reseat.vault.PluginErrorGuide;
-import dev.reseat.vault.PluginType;
-import dev.reseat.vault.Raft;
-import dev.reseat.vault.ServerTraits;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.plugins.Catalog;
+import dev.reseat.vault.plugins.EntrySource;
+import dev.reseat.vault.plugins.Mount;
+import dev.reseat.vault.plugins.Plugin;
+import dev.reseat.vault.plugins.PluginType;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.DatabaseConnection;
+import dev.reseat.vault.snapshot.Databases;
+import dev.reseat.vault.snapshot.NextStart;
+import dev.reseat.vault.snapshot.Node;
+import dev.reseat.vault.snapshot.NodeRole;
+import dev.reseat.vault.snapshot.Raft;
+import dev.reseat.vault.traits.ServerTraits;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -89,7 +89,7 @@ final class StandbyFiles {
     private Set<Plugin> newPrograms(ReloadPlan plan) {
         Set<Plugin> programs = new LinkedHashSet<>();
         for (PlannedMount m : plan.mounts()) {
-            if (m.expectation() instanceof Expectation.Changes(var to) && !to.builtin()) {
+            if (m.expectation() instanceof ExpectedBuild.Changes(var to) && !to.builtin()) {
                 snapshot.catalog()
                         .known()
                         .flatMap(c -> c.row(m.path().type(), m.plugin(), to.version()))
@@ -227,14 +227,14 @@ final class StandbyFiles {
         }
         if (!gone.isEmpty()) {
             found.warn(
-                    Risk.NODE_RESTARTS,
+                    RiskKind.NODE_RESTARTS,
                     Code.SUCCESSOR_CANNOT_START,
                     "The next active node can’t start %s: the version isn’t in the catalog."
                             .formatted(Plurals.some(gone)));
         }
         if (!programs.isEmpty()) {
             found.warn(
-                    Risk.NODE_RESTARTS,
+                    RiskKind.NODE_RESTARTS,
                     new Check(
                             Check.Level.WARNING,
                             Code.SUCCESSOR_NEEDS_FILES,
@@ -275,7 +275,7 @@ final class StandbyFiles {
         }
         if (!names.isEmpty()) {
             found.warn(
-                    Risk.NODE_RESTARTS,
+                    RiskKind.NODE_RESTARTS,
                     new Check(
                             Check.Level.WARNING,
                             Code.SUCCESSOR_OPENS_CONNECTIONS,

@@ -2,13 +2,13 @@ package dev.reseat.reload.plan;
 
 import dev.reseat.reload.Check.Code;
 import dev.reseat.reload.PlannedNode;
-import dev.reseat.reload.Plurals;
 import dev.reseat.reload.ReloadPlan;
-import dev.reseat.reload.Risk;
-import dev.reseat.vault.ClusterSnapshot;
-import dev.reseat.vault.Node;
-import dev.reseat.vault.Part;
-import dev.reseat.vault.Raft;
+import dev.reseat.reload.RiskKind;
+import dev.reseat.text.Plurals;
+import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.Node;
+import dev.reseat.vault.snapshot.Raft;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -27,7 +27,7 @@ record UnseenChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) 
                             .formatted(plan.origin().unlisted()));
         } else if (snapshot.nodes() instanceof Part.Partial<List<Node>> p) {
             found.warn(
-                    Risk.UNSEEN,
+                    RiskKind.UNSEEN,
                     Code.NODES_PARTLY_READ,
                     "There may be more nodes that this plan doesn’t cover: %s."
                             .formatted(p.why().brief()));
@@ -91,6 +91,6 @@ record UnseenChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) 
     }
 
     private void add(List<String> nodes, String text) {
-        found.warn(Risk.UNSEEN, Code.UNSEEN_NODES, nodes, text);
+        found.warn(RiskKind.UNSEEN, Code.UNSEEN_NODES, nodes, text);
     }
 }

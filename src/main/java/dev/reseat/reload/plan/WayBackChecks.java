@@ -1,12 +1,12 @@
 package dev.reseat.reload.plan;
 
 import dev.reseat.reload.Check.Code;
-import dev.reseat.reload.Plurals;
 import dev.reseat.reload.ReloadPlan;
-import dev.reseat.reload.Risk;
-import dev.reseat.reload.SharedFiles;
-import dev.reseat.reload.SharedFiles.State;
-import dev.reseat.vault.Catalog;
+import dev.reseat.reload.RiskKind;
+import dev.reseat.reload.advice.SharedFiles;
+import dev.reseat.reload.advice.SharedFiles.State;
+import dev.reseat.text.Plurals;
+import dev.reseat.vault.plugins.Catalog;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Set;
@@ -20,7 +20,7 @@ final class WayBackChecks {
     static void unreadFiles(Catalog catalog, ReloadPlan plan, CheckList found) {
         new SharedFiles(catalog)
                 .unread(plan)
-                .forEach(text -> found.warn(Risk.FAILS, Code.WAY_BACK_UNCHECKED, text));
+                .forEach(text -> found.warn(RiskKind.FAILS, Code.WAY_BACK_UNCHECKED, text));
     }
 
     void add(String build, State file) {
@@ -34,7 +34,7 @@ final class WayBackChecks {
                 case OWN -> found.pass(Code.WAY_BACK, "You can go back to " + names + ".");
                 case SHARED ->
                         found.warn(
-                                Risk.NO_WAY_BACK,
+                                RiskKind.NO_WAY_BACK,
                                 Code.NO_WAY_BACK,
                                 "You can’t go back to "
                                         + names

@@ -1,2 +1,2 @@
-/// Plans reloads and checks the plans. Entry type: {@link dev.reseat.reload.plan.Planner}.
+/// Creates plans in [Planner], with the checks that the user reads before sending.
 package dev.reseat.reload.plan;

@@ -1,18 +1,20 @@
 package dev.reseat.reload.rehearsal;
 
 import dev.reseat.reload.PlannedNode;
+import dev.reseat.reload.plan.PluginChange;
+import dev.reseat.reload.plan.RehearsalLimits;
 import dev.reseat.reload.rehearsal.RehearsalResult.Awaited;
 import dev.reseat.reload.rehearsal.RehearsalResult.CannotTell;
 import dev.reseat.reload.rehearsal.RehearsalResult.Outcome;
 import dev.reseat.reload.rehearsal.RehearsalResult.Starts;
 import dev.reseat.reload.rehearsal.RehearsalResult.WouldFail;
-import dev.reseat.vault.Answer;
 import dev.reseat.vault.Cluster;
-import dev.reseat.vault.Part;
-import dev.reseat.vault.PluginBuild;
-import dev.reseat.vault.PluginProgram;
-import dev.reseat.vault.Probe;
-import dev.reseat.vault.VaultFailure;
+import dev.reseat.vault.answer.Answer;
+import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.answer.Probe;
+import dev.reseat.vault.answer.VaultFailure;
+import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.plugins.PluginProgram;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -100,7 +102,7 @@ final class BuildTrial {
     }
 
     private static Optional<String> obstacle(PluginBuild build, Part<PluginProgram> read) {
-        return read.known().flatMap(row -> Unrehearsable.why(build, row));
+        return read.known().flatMap(row -> RehearsalLimits.why(build, row));
     }
 
     private boolean alone() {
@@ -130,7 +132,7 @@ final class BuildTrial {
     }
 
     /// Creates the mount and lets each node start the new build there.
-    void run(ThrowAwayMount mount, ThrowAwayCommands commands) {
+    void run(TemporaryMount mount, TemporaryMountRequests commands) {
         PluginProgram before = firstProgram;
         PluginProgram after = program;
         if (before == null || after == null) {
@@ -155,7 +157,7 @@ final class BuildTrial {
         // A node that learns of the mount and its new version at once would start only the new one,
         // and restart if it fails.
         trouble =
-                ThrowAwayCommands.trouble(mounted)
+                TemporaryMountRequests.trouble(mounted)
                         .or(() -> commands.awaitStarted(reached))
                         .or(() ->
                                 commands.register(mount.tried(), after)
@@ -169,7 +171,7 @@ final class BuildTrial {
         }
     }
 
-    private Outcome tryAt(PlannedNode node, ThrowAwayMount mount, ThrowAwayCommands commands) {
+    private Outcome tryAt(PlannedNode node, TemporaryMount mount, TemporaryMountRequests commands) {
         Optional<String> trouble = commands.setTo(mount.tried(), node);
         if (trouble.isPresent()) {
             return new CannotTell(trouble.get());
@@ -181,7 +183,7 @@ final class BuildTrial {
         return outcome;
     }
 
-    private Outcome outcome(Answer answer, ThrowAwayCommands commands, PlannedNode node) {
+    private Outcome outcome(Answer answer, TemporaryMountRequests commands, PlannedNode node) {
         return switch (answer) {
             case Answer.Done _ ->
                     switch (commands.probe(node)) {
@@ -191,7 +193,8 @@ final class BuildTrial {
                         case Probe.Down d -> new WouldFail(d.words());
                         case Probe.CannotTell c -> new CannotTell(c.why());
                     };
-            case Answer.Failed _ -> new WouldFail(ThrowAwayCommands.trouble(answer).orElse(""));
+            case Answer.Failed _ ->
+                    new WouldFail(TemporaryMountRequests.trouble(answer).orElse(""));
             case Answer.Refused r -> new CannotTell(r.words());
             case Answer.Lost l -> new CannotTell(l.why());
         };

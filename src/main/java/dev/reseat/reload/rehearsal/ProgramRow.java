@@ -2,17 +2,19 @@ package dev.reseat.reload.rehearsal;
 
 import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.plan.PluginChange;
+import dev.reseat.reload.plan.RehearsalLimits;
 import dev.reseat.reload.rehearsal.RehearsalResult.Awaited;
 import dev.reseat.reload.rehearsal.RehearsalResult.CannotTell;
 import dev.reseat.reload.rehearsal.RehearsalResult.Missing;
 import dev.reseat.reload.rehearsal.RehearsalResult.Outcome;
 import dev.reseat.reload.rehearsal.RehearsalResult.Trial;
 import dev.reseat.vault.Cluster;
-import dev.reseat.vault.NodeAddress;
-import dev.reseat.vault.Part;
-import dev.reseat.vault.PluginBuild;
-import dev.reseat.vault.PluginProgram;
-import dev.reseat.vault.VaultFailure;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.answer.VaultFailure;
+import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.plugins.PluginProgram;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -58,7 +60,7 @@ public final class ProgramRow {
     static Outcome outcome(Part<PluginProgram> row, PluginBuild build) {
         return switch (row) {
             case Part.Known<PluginProgram> k when !k.value().image().isEmpty() ->
-                    new CannotTell(Unrehearsable.why(build, k.value()).orElseThrow());
+                    new CannotTell(RehearsalLimits.why(build, k.value()).orElseThrow());
             case Part.Known<PluginProgram> k when k.value().sha256().equals(build.sha256()) ->
                     new Awaited();
             case Part.Unreadable<PluginProgram>(VaultFailure.Rejected why)

@@ -1,20 +1,22 @@
 package dev.reseat.reload.rehearsal;
 
-import dev.reseat.reload.Journal;
-import dev.reseat.reload.JournalException;
 import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadPlan;
-import dev.reseat.reload.RunClock;
+import dev.reseat.reload.execute.RunClock;
+import dev.reseat.reload.journal.Journal;
+import dev.reseat.reload.journal.JournalException;
+import dev.reseat.reload.plan.PluginChange;
+import dev.reseat.reload.plan.RehearsalLimits;
 import dev.reseat.reload.rehearsal.RehearsalResult.Awaited;
 import dev.reseat.reload.rehearsal.RehearsalResult.CannotTell;
 import dev.reseat.reload.rehearsal.RehearsalResult.Outcome;
 import dev.reseat.reload.rehearsal.RehearsalResult.Trial;
 import dev.reseat.reload.rehearsal.RehearsalResult.WouldFail;
 import dev.reseat.vault.Cluster;
-import dev.reseat.vault.Node;
-import dev.reseat.vault.NodeAddress;
-import dev.reseat.vault.Part;
-import dev.reseat.vault.ServerTraits;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.snapshot.Node;
+import dev.reseat.vault.traits.ServerTraits;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +30,7 @@ public final class Rehearsal {
     private final Cluster cluster;
     private final NodeAddress address;
     private final RunClock clock;
-    private final ThrowAwayMounts mounts;
+    private final TemporaryMounts mounts;
     private final Records records;
     private RehearsalResult result = RehearsalResult.NONE;
 
@@ -45,7 +47,7 @@ public final class Rehearsal {
             Cluster cluster,
             NodeAddress address,
             RunClock clock,
-            ThrowAwayMounts mounts,
+            TemporaryMounts mounts,
             Records records) {
         this.records = records;
         this.cluster = cluster;
@@ -78,7 +80,7 @@ public final class Rehearsal {
             Predicate<PluginChange> hasVariables,
             Consumer<RehearsalResult> publish) {
         List<Node> listed = listed();
-        Optional<String> unseen = Unrehearsable.unseen(cluster.traits(), listed);
+        Optional<String> unseen = RehearsalLimits.unseen(cluster.traits(), listed);
         if (unseen.isPresent()) {
             return result.leaving("Nothing was tried, because " + unseen.get() + ".");
         }
@@ -101,7 +103,7 @@ public final class Rehearsal {
                             (node, outcome) -> {
                                 Outcome fair =
                                         outcome instanceof WouldFail(String words)
-                                                        && !TrialWords.aboutFile(words)
+                                                        && !TrialText.aboutFile(words)
                                                         && hasVariables.test(change)
                                                 ? new CannotTell(
                                                         "it didn’t start without its environment variables, which a rehearsal can’t pass on")
@@ -117,11 +119,11 @@ public final class Rehearsal {
         return result;
     }
 
-    private ThrowAwayMount mount(PluginChange change, BuildTrial trial) {
-        return new ThrowAwayMount(
-                ThrowAwayMount.newName(),
+    private TemporaryMount mount(PluginChange change, BuildTrial trial) {
+        return new TemporaryMount(
+                TemporaryMount.newName(),
                 address,
-                ThrowAwayMount.nameOf(cluster),
+                TemporaryMount.nameOf(cluster),
                 cluster.namespace(),
                 change.type(),
                 trial.firstVersion(),
@@ -130,7 +132,7 @@ public final class Rehearsal {
 
     private void tryOn(
             ReloadPlan plan, PluginChange change, BuildTrial trial, List<PlannedNode> nodes) {
-        ThrowAwayMount mount = mount(change, trial);
+        TemporaryMount mount = mount(change, trial);
         try {
             mounts.add(mount);
         } catch (IOException e) {
@@ -139,8 +141,8 @@ public final class Rehearsal {
             return;
         }
         try (RehearsalLog log = new RehearsalLog(records, clock, plan, change, mount, nodes)) {
-            ThrowAwayCommands commands =
-                    new ThrowAwayCommands(cluster, clock, mount, nodes, log::requested);
+            TemporaryMountRequests commands =
+                    new TemporaryMountRequests(cluster, clock, mount, nodes, log::requested);
             String left;
             try {
                 trial.run(mount, commands);
@@ -153,7 +155,7 @@ public final class Rehearsal {
                 log.tried(t.node(), t.outcome());
                 result = result.with(new Trial(change, t.node(), t.outcome(), log.run()));
             }
-            log.end(TrialWords.verdict(change, trials, cluster.traits(), left));
+            log.end(TrialText.verdict(change, trials, cluster.traits(), left));
         } catch (JournalException e) {
             mounts.remove(mount);
             LOG.log(System.Logger.Level.WARNING, "a rehearsal could not be recorded", e);
@@ -162,7 +164,7 @@ public final class Rehearsal {
     }
 
     /// Returns why something is left, as a sentence. Empty if nothing is.
-    private String remove(ThrowAwayMount mount, ThrowAwayCommands commands) {
+    private String remove(TemporaryMount mount, TemporaryMountRequests commands) {
         Optional<String> left = commands.remove();
         if (left.isEmpty()) {
             mounts.remove(mount);
@@ -175,7 +177,7 @@ public final class Rehearsal {
     /// Removes what earlier rehearsals left on this cluster, for example because Reseat crashed. The result says
     /// what is still there.
     public RehearsalResult removeLeftovers() {
-        List<ThrowAwayMount> left =
+        List<TemporaryMount> left =
                 mounts.all().stream()
                         .filter(m -> m.isOn(address, cluster))
                         .filter(m -> m.namespace().equals(cluster.namespace()))
@@ -183,7 +185,9 @@ public final class Rehearsal {
         List<PlannedNode> nodes = left.isEmpty() ? List.of() : nodes(listed());
         if (!nodes.isEmpty()) {
             left.forEach(m ->
-                    remove(m, new ThrowAwayCommands(cluster, clock, m, nodes, (_, _, _) -> {})));
+                    remove(
+                            m,
+                            new TemporaryMountRequests(cluster, clock, m, nodes, (_, _, _) -> {})));
         }
         return result;
     }

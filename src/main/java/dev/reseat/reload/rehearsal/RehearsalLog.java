@@ -1,31 +1,32 @@
 package dev.reseat.reload.rehearsal;
 
-import dev.reseat.reload.Journal;
-import dev.reseat.reload.JournalException;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.PlannedNode;
-import dev.reseat.reload.Recorder;
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
-import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
-import dev.reseat.reload.Rules;
-import dev.reseat.reload.RunClock;
 import dev.reseat.reload.RunId;
 import dev.reseat.reload.Verdict;
+import dev.reseat.reload.execute.EventRecorder;
+import dev.reseat.reload.execute.RunClock;
+import dev.reseat.reload.journal.Journal;
+import dev.reseat.reload.journal.JournalException;
+import dev.reseat.reload.plan.PluginChange;
 import dev.reseat.reload.rehearsal.RehearsalResult.Outcome;
-import dev.reseat.vault.Answer;
-import dev.reseat.vault.NodeAddress;
-import dev.reseat.vault.PlannedRequest;
+import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.reload.state.Rules;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.answer.Answer;
+import dev.reseat.vault.answer.PlannedRequest;
 import java.util.List;
 
 /// Records the trial of one build as a run of its own, because it changes the server.
 final class RehearsalLog implements AutoCloseable {
     private final ReloadPlan plan;
     private final Journal.RunLog log;
-    private final Recorder recorder;
+    private final EventRecorder recorder;
 
     /// Writes down what is about to be created.
     ///
@@ -36,7 +37,7 @@ final class RehearsalLog implements AutoCloseable {
             RunClock clock,
             ReloadPlan about,
             PluginChange change,
-            ThrowAwayMount mount,
+            TemporaryMount mount,
             List<PlannedNode> nodes)
             throws JournalException {
         ReloadPlan.Origin from = about.origin();
@@ -70,7 +71,7 @@ final class RehearsalLog implements AutoCloseable {
         this.log = records.begin(plan);
         // After a write error it goes on, because a full disk must not keep the mount from being
         // removed.
-        this.recorder = new Recorder(ReloadRun.of(plan), log, clock, _ -> {});
+        this.recorder = new EventRecorder(ReloadRun.of(plan), log, clock, _ -> {});
     }
 
     RunId run() {
@@ -84,7 +85,7 @@ final class RehearsalLog implements AutoCloseable {
 
     void tried(PlannedNode node, Outcome outcome) {
         int column = plan.nodes().indexOf(node);
-        TrialWords.probe(outcome)
+        TrialText.probe(outcome)
                 .ifPresent(
                         p -> recorder.record((n, at) -> new ReloadEvent.Tried(n, at, column, p)));
     }

@@ -2,6 +2,7 @@ package dev.reseat.reload.rehearsal;
 
 import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.RunId;
+import dev.reseat.reload.plan.PluginChange;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

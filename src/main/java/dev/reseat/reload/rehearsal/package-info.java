@@ -1,3 +1,2 @@
-/// Tries new plugin versions on every node before live mounts are touched. Entry type: {@link
-/// dev.reseat.reload.rehearsal.Rehearsal}.
+/// Tries a new plugin version on every node at a temporary mount, in [Rehearsal].
 package dev.reseat.reload.rehearsal;

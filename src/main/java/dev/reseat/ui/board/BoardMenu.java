@@ -4,7 +4,7 @@ import dev.reseat.ui.board.content.Element;
 import dev.reseat.ui.board.model.BoardSelection;
 import dev.reseat.ui.board.model.BoardState;
 import dev.reseat.ui.kit.PanelWidgets;
-import dev.reseat.ui.kit.TextClipboard;
+import dev.reseat.ui.kit.desktop.TextClipboard;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.MountFilter;
 import java.util.ArrayList;

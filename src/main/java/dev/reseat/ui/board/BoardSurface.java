@@ -11,7 +11,7 @@ import dev.reseat.ui.board.model.BoardModel;
 import dev.reseat.ui.board.model.BoardPlan;
 import dev.reseat.ui.board.model.BoardSettings;
 import dev.reseat.ui.board.model.BoardState;
-import dev.reseat.ui.board.model.CardRoom;
+import dev.reseat.ui.board.model.CardWidths;
 import dev.reseat.ui.board.model.Columns;
 import dev.reseat.ui.board.model.ScrollPosition;
 import dev.reseat.ui.board.paint.BoardPainter;
@@ -188,7 +188,7 @@ final class BoardSurface extends Region {
     protected void layoutChildren() {
         zoom();
         double unit = unit();
-        CardRoom room = new CardRoom(columns(), letters);
+        CardWidths room = new CardWidths(columns(), letters);
         if (!room.equals(board.room()) || board.scrolled().height() != getHeight() / unit) {
             board.resize(getHeight() / unit, room);
         }

@@ -2,12 +2,12 @@ package dev.reseat.ui.board;
 
 import dev.reseat.ui.board.content.BoardPicture;
 import dev.reseat.ui.board.model.BoardModel;
-import dev.reseat.ui.kit.CardStack;
 import dev.reseat.ui.kit.EmptyState;
 import dev.reseat.ui.kit.FilterField;
 import dev.reseat.ui.kit.Icon;
 import dev.reseat.ui.kit.Page;
 import dev.reseat.ui.kit.PanelWidgets;
+import dev.reseat.ui.kit.card.CardStack;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.MountFilter;
 import javafx.scene.layout.Priority;

@@ -1,7 +1,7 @@
 package dev.reseat.ui.board;
 
-import dev.reseat.ui.kit.FileQuestion;
-import dev.reseat.ui.kit.Png;
+import dev.reseat.ui.kit.desktop.FileQuestion;
+import dev.reseat.ui.kit.desktop.Png;
 import dev.reseat.ui.state.UiServices;
 import dev.reseat.ui.text.Messages;
 import java.time.ZoneOffset;

@@ -1,8 +1,8 @@
 package dev.reseat.ui.board;
 
 import dev.reseat.ui.board.model.BoardState;
-import dev.reseat.ui.kit.Action;
-import dev.reseat.ui.kit.Card;
+import dev.reseat.ui.kit.card.Action;
+import dev.reseat.ui.kit.card.Card;
 import dev.reseat.ui.state.RunView;
 import dev.reseat.ui.text.BadgeText;
 import dev.reseat.ui.text.CellStatus;
@@ -11,7 +11,7 @@ import dev.reseat.ui.text.NodeFact;
 import dev.reseat.ui.text.RunCount;
 import dev.reseat.ui.text.Tone;
 import dev.reseat.ui.text.VerdictBadge;
-import dev.reseat.vault.MountPath;
+import dev.reseat.vault.plugins.MountPath;
 import java.util.ArrayList;
 import java.util.List;
 

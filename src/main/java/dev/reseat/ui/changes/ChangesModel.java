@@ -10,10 +10,10 @@ import dev.reseat.ui.state.SnapshotAge;
 import dev.reseat.ui.state.Threads;
 import dev.reseat.ui.state.UiServices;
 import dev.reseat.ui.text.Messages;
-import dev.reseat.vault.Assessment;
-import dev.reseat.vault.ClusterSnapshot;
-import dev.reseat.vault.ExternalMounts;
-import dev.reseat.vault.Part;
+import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.ExternalMounts;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -87,7 +87,7 @@ public final class ChangesModel {
             }
             compared = earlier.map(e -> withNodesOf(e, picture.get())).or(() -> picture);
             if (earlier.isPresent()) {
-                List<Change> more = Comparison.of(earlier.get(), compared.get());
+                List<Change> more = SnapshotComparison.of(earlier.get(), compared.get());
                 update(l -> l.plus(more));
             }
             if (remembers) {

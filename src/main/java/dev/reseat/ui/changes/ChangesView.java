@@ -2,7 +2,7 @@ package dev.reseat.ui.changes;
 
 import dev.reseat.ui.kit.LineCell;
 import dev.reseat.ui.kit.PanelWidgets;
-import dev.reseat.ui.kit.Popover;
+import dev.reseat.ui.kit.popup.Popover;
 import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.ui.text.Messages;
 import java.util.List;

@@ -2,14 +2,14 @@ package dev.reseat.ui.changes;
 
 import dev.reseat.ui.kit.Icon;
 import dev.reseat.ui.state.DetailsTarget;
-import dev.reseat.vault.Catalog;
-import dev.reseat.vault.DatabaseConnection;
-import dev.reseat.vault.Mount;
-import dev.reseat.vault.Node;
-import dev.reseat.vault.NodeAddress;
-import dev.reseat.vault.Plugin;
-import dev.reseat.vault.PluginBuild;
-import dev.reseat.vault.Raft;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.plugins.Catalog;
+import dev.reseat.vault.plugins.Mount;
+import dev.reseat.vault.plugins.Plugin;
+import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.snapshot.DatabaseConnection;
+import dev.reseat.vault.snapshot.Node;
+import dev.reseat.vault.snapshot.Raft;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

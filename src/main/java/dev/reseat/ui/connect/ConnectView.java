@@ -1,11 +1,13 @@
 package dev.reseat.ui.connect;
 
+import dev.reseat.ui.connect.model.ConnectModel;
+import dev.reseat.ui.connect.model.ServerDescription;
 import dev.reseat.ui.kit.EnvironmentBadge;
-import dev.reseat.ui.kit.OpenLink;
 import dev.reseat.ui.kit.PairPane;
 import dev.reseat.ui.kit.PanelWidgets;
-import dev.reseat.ui.kit.TabStops;
 import dev.reseat.ui.kit.Visibility;
+import dev.reseat.ui.kit.desktop.OpenLink;
+import dev.reseat.ui.kit.popup.TabStops;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.vault.signin.EnvironmentDefaults;
 import dev.reseat.vault.signin.EnvironmentDefaults.Sourced;

@@ -1,12 +1,14 @@
 package dev.reseat.ui.connect;
 
 import dev.reseat.profile.SavedConnection;
-import dev.reseat.ui.kit.FileQuestion;
+import dev.reseat.ui.connect.model.ConnectModel;
+import dev.reseat.ui.connect.model.ConnectionTransfer;
 import dev.reseat.ui.kit.Icon;
 import dev.reseat.ui.kit.PairPane;
 import dev.reseat.ui.kit.PanelWidgets;
 import dev.reseat.ui.kit.SteadyCaret;
 import dev.reseat.ui.kit.Visibility;
+import dev.reseat.ui.kit.desktop.FileQuestion;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.Tone;
 import java.util.List;

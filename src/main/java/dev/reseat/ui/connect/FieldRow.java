@@ -1,5 +1,6 @@
 package dev.reseat.ui.connect;
 
+import dev.reseat.ui.connect.model.ConnectModel;
 import dev.reseat.ui.kit.PanelWidgets;
 import dev.reseat.ui.kit.SteadyCaret;
 import dev.reseat.ui.kit.WrappingPane;

@@ -1,10 +1,16 @@
 package dev.reseat.ui.connect;
 
 import dev.reseat.profile.SavedConnection;
-import dev.reseat.ui.kit.Card;
-import dev.reseat.ui.kit.CardStack;
+import dev.reseat.ui.connect.model.ConnectModel;
+import dev.reseat.ui.connect.model.ConnectionEditor;
+import dev.reseat.ui.connect.model.FormFix;
+import dev.reseat.ui.connect.model.Problem;
+import dev.reseat.ui.connect.model.ServerDescription;
+import dev.reseat.ui.connect.model.TlsForm;
 import dev.reseat.ui.kit.PanelWidgets;
 import dev.reseat.ui.kit.Visibility;
+import dev.reseat.ui.kit.card.Card;
+import dev.reseat.ui.kit.card.CardStack;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.Tone;
 import java.util.List;
@@ -29,7 +35,7 @@ import javafx.util.Duration;
 
 /// The form of the Connect screen. What few people need is folded below it, and what the server says comes last, so that
 /// nothing moves when it answers.
-final class FormView extends VBox {
+public final class FormView extends VBox {
     /// Debounce time before the server preview.
     private static final Duration QUIET = Duration.millis(450);
 
@@ -43,7 +49,7 @@ final class FormView extends VBox {
     /// The problem, unless it is shown below a field.
     private Optional<Problem> problem = Optional.empty();
 
-    FormView(ConnectModel model) {
+    public FormView(ConnectModel model) {
         this.model = model;
         this.route = new RouteFields(model, errors, this::focusFirst);
         this.fields = new SignInFields(model, errors);
@@ -125,7 +131,7 @@ final class FormView extends VBox {
     }
 
     /// Changes the form. Signs in again if that has failed before.
-    private void use(Remedy remedy) {
+    private void use(FormFix remedy) {
         boolean again = problem.isPresent();
         remedy.change().accept(model.form());
         if (again) {

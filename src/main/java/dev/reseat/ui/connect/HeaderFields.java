@@ -1,5 +1,7 @@
 package dev.reseat.ui.connect;
 
+import dev.reseat.ui.connect.model.ConnectModel;
+import dev.reseat.ui.connect.model.HeadersForm;
 import dev.reseat.ui.text.Messages;
 import java.util.HashMap;
 import java.util.Map;
@@ -11,11 +13,11 @@ import javafx.scene.control.TextFormatter;
 import javafx.scene.layout.VBox;
 
 /// The fields for extra headers: a name and a hidden value in each row.
-final class HeaderFields extends VBox {
+public final class HeaderFields extends VBox {
     private final ConnectModel model;
     private final Map<HeadersForm.Row, Node> rows = new HashMap<>();
 
-    HeaderFields(ConnectModel model) {
+    public HeaderFields(ConnectModel model) {
         this.model = model;
         setSpacing(8);
         HeadersForm headers = model.form().extras().headers();

@@ -1,12 +1,12 @@
 package dev.reseat.ui.connect;
 
-import dev.reseat.ui.kit.Action;
-import dev.reseat.ui.kit.Card;
-import dev.reseat.ui.kit.CardStack;
-import dev.reseat.ui.kit.Line;
-import dev.reseat.ui.kit.OpenLink;
-import dev.reseat.ui.kit.TextClipboard;
 import dev.reseat.ui.kit.Visibility;
+import dev.reseat.ui.kit.card.Action;
+import dev.reseat.ui.kit.card.Card;
+import dev.reseat.ui.kit.card.CardStack;
+import dev.reseat.ui.kit.card.TextLine;
+import dev.reseat.ui.kit.desktop.OpenLink;
+import dev.reseat.ui.kit.desktop.TextClipboard;
 import dev.reseat.ui.state.TunnelPrompts;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.Tone;
@@ -43,7 +43,7 @@ public final class HelperLinesView extends VBox {
                                 "helper-lines",
                                 links.isEmpty() ? Tone.NEUTRAL : Tone.ATTENTION,
                                 Messages.text("connect.helper.says", told.program()))
-                        .with(new Line(Line.Mark.CODE, text));
+                        .with(new TextLine(TextLine.Mark.CODE, text));
         if (!links.isEmpty()) {
             String link = links.getLast();
             Runnable open = () -> OpenLink.ask(this, link, () -> TextClipboard.copy(link));

@@ -1,5 +1,7 @@
 package dev.reseat.ui.connect;
 
+import dev.reseat.ui.connect.model.ConnectModel;
+import dev.reseat.ui.connect.model.Form;
 import dev.reseat.vault.signin.AuthMethod;
 import dev.reseat.vault.signin.AuthMount;
 import java.util.Arrays;

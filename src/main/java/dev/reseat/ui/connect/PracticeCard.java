@@ -1,9 +1,10 @@
 package dev.reseat.ui.connect;
 
-import dev.reseat.ui.kit.FileQuestion;
+import dev.reseat.ui.connect.model.ConnectModel;
 import dev.reseat.ui.kit.Fold;
 import dev.reseat.ui.kit.PanelWidgets;
 import dev.reseat.ui.kit.Visibility;
+import dev.reseat.ui.kit.desktop.FileQuestion;
 import dev.reseat.ui.state.Practice;
 import dev.reseat.ui.text.Messages;
 import java.util.List;

@@ -1,11 +1,12 @@
 package dev.reseat.ui.connect;
 
-import dev.reseat.ui.kit.OpenLink;
+import dev.reseat.ui.connect.model.SignInQuestions;
 import dev.reseat.ui.kit.PanelWidgets;
 import dev.reseat.ui.kit.SteadyCaret;
-import dev.reseat.ui.kit.TabStops;
-import dev.reseat.ui.kit.TextClipboard;
 import dev.reseat.ui.kit.Visibility;
+import dev.reseat.ui.kit.desktop.OpenLink;
+import dev.reseat.ui.kit.desktop.TextClipboard;
+import dev.reseat.ui.kit.popup.TabStops;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.vault.signin.SignInQuestion;
 import java.util.concurrent.CompletableFuture;
@@ -22,7 +23,7 @@ import javafx.scene.layout.VBox;
 final class QuestionCard extends VBox {
     private final Label what = PanelWidgets.words("", "strong");
 
-    QuestionCard(AskedUser asked) {
+    QuestionCard(SignInQuestions asked) {
         setId("connect-question");
         getStyleClass().add("card");
         setMinHeight(USE_PREF_SIZE);

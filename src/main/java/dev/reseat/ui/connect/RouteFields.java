@@ -1,13 +1,16 @@
 package dev.reseat.ui.connect;
 
 import dev.reseat.profile.SavedRoute;
+import dev.reseat.ui.connect.model.ConnectModel;
+import dev.reseat.ui.connect.model.PodSearch;
+import dev.reseat.ui.connect.model.RouteForm;
 import dev.reseat.ui.kit.Lazy;
 import dev.reseat.ui.kit.PanelWidgets;
 import dev.reseat.ui.kit.Segmented;
 import dev.reseat.ui.text.Messages;
-import dev.reseat.vault.ContextName;
-import dev.reseat.vault.ServerAddress;
-import dev.reseat.vault.Tunnel;
+import dev.reseat.vault.address.ContextName;
+import dev.reseat.vault.address.ServerAddress;
+import dev.reseat.vault.address.Tunnel;
 import dev.reseat.vault.signin.Environment;
 import java.util.List;
 import java.util.Optional;

@@ -1,5 +1,9 @@
 package dev.reseat.ui.connect;
 
+import dev.reseat.ui.connect.model.ConnectModel;
+import dev.reseat.ui.connect.model.Problem;
+import dev.reseat.ui.connect.model.ServerDescription;
+import dev.reseat.ui.connect.model.ServerPreview;
 import dev.reseat.ui.kit.PanelWidgets;
 import dev.reseat.ui.kit.Visibility;
 import dev.reseat.ui.text.Messages;

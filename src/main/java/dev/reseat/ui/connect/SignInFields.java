@@ -1,8 +1,11 @@
 package dev.reseat.ui.connect;
 
+import dev.reseat.ui.connect.model.ConnectModel;
+import dev.reseat.ui.connect.model.Form;
+import dev.reseat.ui.connect.model.LoginFields;
 import dev.reseat.ui.kit.PanelWidgets;
 import dev.reseat.ui.text.Messages;
-import dev.reseat.vault.TokenHelper;
+import dev.reseat.vault.address.TokenHelper;
 import dev.reseat.vault.signin.AuthMethod;
 import dev.reseat.vault.signin.AuthMount;
 import java.util.List;

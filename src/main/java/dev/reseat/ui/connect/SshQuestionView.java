@@ -1,10 +1,10 @@
 package dev.reseat.ui.connect;
 
 import dev.reseat.ui.kit.FittedScroll;
-import dev.reseat.ui.kit.Overlay;
 import dev.reseat.ui.kit.PanelWidgets;
 import dev.reseat.ui.kit.SteadyCaret;
 import dev.reseat.ui.kit.Visibility;
+import dev.reseat.ui.kit.popup.Overlay;
 import dev.reseat.ui.state.TunnelPrompts;
 import dev.reseat.ui.text.Messages;
 import java.util.Optional;

@@ -1,8 +1,10 @@
 package dev.reseat.ui.connect;
 
-import dev.reseat.ui.kit.FileQuestion;
+import dev.reseat.ui.connect.model.ConnectModel;
+import dev.reseat.ui.connect.model.TlsForm;
 import dev.reseat.ui.kit.PanelWidgets;
 import dev.reseat.ui.kit.Visibility;
+import dev.reseat.ui.kit.desktop.FileQuestion;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.vault.signin.AuthMethod;
 import java.util.List;

@@ -1,3 +1,2 @@
-/// The Connect screen: select a server, preview it and sign in, or start a practice cluster. Entry types: {@link
-/// dev.reseat.ui.connect.ConnectModel} and {@link dev.reseat.ui.connect.ConnectView}.
+/// Shows the Connect screen in [ConnectView]: saved connections, the form and the practice cluster.
 package dev.reseat.ui.connect;

@@ -1,22 +1,22 @@
 package dev.reseat.ui.details;
 
 import dev.reseat.reload.ReloadTarget;
-import dev.reseat.session.Choices;
-import dev.reseat.ui.kit.Action;
-import dev.reseat.ui.kit.Card;
-import dev.reseat.ui.kit.Fact;
-import dev.reseat.ui.kit.Line;
+import dev.reseat.session.ChoiceBuilder;
+import dev.reseat.ui.kit.card.Action;
+import dev.reseat.ui.kit.card.Card;
+import dev.reseat.ui.kit.card.Fact;
+import dev.reseat.ui.kit.card.TextLine;
 import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.ui.text.Messages;
-import dev.reseat.vault.Catalog;
-import dev.reseat.vault.ClusterSnapshot;
-import dev.reseat.vault.DatabaseConnection;
-import dev.reseat.vault.Databases;
-import dev.reseat.vault.MountPath;
-import dev.reseat.vault.Part;
-import dev.reseat.vault.Plugin;
-import dev.reseat.vault.PluginType;
-import dev.reseat.vault.VaultFailure;
+import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.answer.VaultFailure;
+import dev.reseat.vault.plugins.Catalog;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.Plugin;
+import dev.reseat.vault.plugins.PluginType;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.DatabaseConnection;
+import dev.reseat.vault.snapshot.Databases;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -122,7 +122,7 @@ record ConnectionFacts(
         }
         since.map(at -> Messages.text("details.connections.since", panel.time(at)))
                 .ifPresent(lines::add);
-        return card.with(lines.stream().map(Line::muted).toArray(Line[]::new))
+        return card.with(lines.stream().map(TextLine::muted).toArray(TextLine[]::new))
                 .with(
                         panel.some(
                                 "details-connections-more",
@@ -139,7 +139,7 @@ record ConnectionFacts(
                         .filter(p -> p.type() == row.type() && p.name().equals(row.name()))
                         .map(Catalog.Pin::version)
                         .findFirst();
-        ReloadTarget.Connections moved = Choices.move(row, connections, pin);
+        ReloadTarget.Connections moved = ChoiceBuilder.move(row, connections, pin);
         if (version.isEmpty() || moved.connections().isEmpty()) {
             return Optional.empty();
         }

@@ -1,12 +1,12 @@
 package dev.reseat.ui.details;
 
-import dev.reseat.reload.NextStep;
 import dev.reseat.reload.RunId;
+import dev.reseat.reload.advice.NextStep;
 import dev.reseat.ui.state.DetailsTarget;
-import dev.reseat.vault.Assessment.Assessed;
-import dev.reseat.vault.MountPath;
-import dev.reseat.vault.Node;
-import dev.reseat.vault.NodeReports;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.snapshot.Assessment.Assessed;
+import dev.reseat.vault.snapshot.Node;
+import dev.reseat.vault.snapshot.NodeReports;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,11 +1,11 @@
 package dev.reseat.ui.details;
 
-import dev.reseat.reload.NextStep;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.RunId;
+import dev.reseat.reload.advice.NextStep;
 import dev.reseat.ui.state.DetailsTarget;
-import dev.reseat.vault.MountPath;
-import dev.reseat.vault.NodeAddress;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.plugins.MountPath;
 import java.util.List;
 
 /// What the details need from the rest of the window. Each plan is shown in the Reload panel, and nothing is sent.

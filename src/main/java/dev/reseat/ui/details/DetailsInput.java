@@ -1,11 +1,11 @@
 package dev.reseat.ui.details;
 
 import dev.reseat.ui.state.DetailsTarget;
-import dev.reseat.vault.Assessment;
-import dev.reseat.vault.Node;
-import dev.reseat.vault.NodeAddress;
-import dev.reseat.vault.NodeReports;
-import dev.reseat.vault.Part;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.Node;
+import dev.reseat.vault.snapshot.NodeReports;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -18,10 +18,10 @@ record DetailsInput(
         DetailsTarget opened,
         Assessment assessment,
         NodeReports words,
-        Optional<Uptime.Said> started,
+        Optional<Uptime.Result> started,
         Instant now) {
-    Content content() {
-        Optional<? extends Content> content =
+    DetailsContent content() {
+        Optional<? extends DetailsContent> content =
                 switch (opened) {
                     case DetailsTarget.OfMount m ->
                             assessment
@@ -34,7 +34,7 @@ record DetailsInput(
     }
 
     /// Finds a node, or a raft member that is missing from the list of nodes.
-    private Optional<? extends Content> node(DetailsTarget.OfNode wanted) {
+    private Optional<? extends DetailsContent> node(DetailsTarget.OfNode wanted) {
         Optional<Node> node = node(assessment, wanted);
         if (node.isPresent() || assessment.snapshot().nodes() instanceof Part.Awaited<?>) {
             return node.map(n -> NodeFacts.of(assessment, n, started, now));

@@ -1,11 +1,11 @@
 package dev.reseat.ui.details;
 
-import dev.reseat.reload.NextStep;
 import dev.reseat.reload.RunId;
+import dev.reseat.reload.advice.NextStep;
 import dev.reseat.session.Connection;
-import dev.reseat.ui.kit.Action;
-import dev.reseat.ui.kit.Card;
-import dev.reseat.ui.kit.TextClipboard;
+import dev.reseat.ui.kit.card.Action;
+import dev.reseat.ui.kit.card.Card;
+import dev.reseat.ui.kit.desktop.TextClipboard;
 import dev.reseat.ui.state.CurrentSnapshot;
 import dev.reseat.ui.state.DetailsHistory;
 import dev.reseat.ui.state.DetailsTarget;
@@ -15,13 +15,13 @@ import dev.reseat.ui.state.Notifications;
 import dev.reseat.ui.state.Selection;
 import dev.reseat.ui.state.UiServices;
 import dev.reseat.ui.text.Messages;
-import dev.reseat.vault.Assessment;
-import dev.reseat.vault.Assessment.Assessed;
-import dev.reseat.vault.ClusterSnapshot;
-import dev.reseat.vault.MountPath;
-import dev.reseat.vault.Node;
-import dev.reseat.vault.NodeReports;
-import dev.reseat.vault.PluginBuild;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.Assessment.Assessed;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.Node;
+import dev.reseat.vault.snapshot.NodeReports;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -66,7 +66,7 @@ public final class DetailsModel implements DetailsActions {
     private @Nullable DetailsHost host;
     private Instant askedAt = Instant.EPOCH;
 
-    record Shown(DetailsTarget opened, Content content) {
+    record Shown(DetailsTarget opened, DetailsContent content) {
         String name() {
             return content.title(opened);
         }

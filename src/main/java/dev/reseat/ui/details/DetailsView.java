@@ -1,13 +1,13 @@
 package dev.reseat.ui.details;
 
 import dev.reseat.ui.kit.Badge;
-import dev.reseat.ui.kit.Card;
-import dev.reseat.ui.kit.CardStack;
-import dev.reseat.ui.kit.CardView;
 import dev.reseat.ui.kit.Icon;
 import dev.reseat.ui.kit.PanelWidgets;
-import dev.reseat.ui.kit.TabStops;
 import dev.reseat.ui.kit.Visibility;
+import dev.reseat.ui.kit.card.Card;
+import dev.reseat.ui.kit.card.CardStack;
+import dev.reseat.ui.kit.card.CardView;
+import dev.reseat.ui.kit.popup.TabStops;
 import dev.reseat.ui.text.Messages;
 import java.util.List;
 import java.util.Objects;
@@ -87,7 +87,7 @@ public final class DetailsView extends VBox {
         model.shownProperty()
                 .get()
                 .ifPresent(s -> {
-                    Content content = s.content();
+                    DetailsContent content = s.content();
                     boolean another = !s.name().equals(title.getText());
                     boolean followed = another && (holdsFocus(cards) || holdsFocus(own));
                     if (another) {
@@ -112,7 +112,7 @@ public final class DetailsView extends VBox {
     }
 
     /// Counts the cards that come before the input field.
-    private static int above(Content content, List<Card> all) {
+    private static int above(DetailsContent content, List<Card> all) {
         List<String> below =
                 content instanceof MountFacts
                         ? List.of("details-sharing", "details-facts", "details-past")

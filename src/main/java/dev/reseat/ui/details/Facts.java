@@ -1,6 +1,6 @@
 package dev.reseat.ui.details;
 
-import dev.reseat.ui.kit.Fact;
+import dev.reseat.ui.kit.card.Fact;
 import dev.reseat.ui.text.Messages;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,15 +1,15 @@
 package dev.reseat.ui.details;
 
-import dev.reseat.ui.kit.Card;
-import dev.reseat.ui.kit.Fact;
-import dev.reseat.ui.kit.Line;
+import dev.reseat.ui.kit.card.Card;
+import dev.reseat.ui.kit.card.Fact;
+import dev.reseat.ui.kit.card.TextLine;
 import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.ui.text.BadgeText;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.Tone;
-import dev.reseat.vault.ClusterSnapshot;
-import dev.reseat.vault.NodeAddress;
-import dev.reseat.vault.Raft;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.Raft;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -19,7 +19,8 @@ import java.util.Optional;
 ///
 /// @param name its raft id
 /// @param why why it isn't a node, and the source of these facts
-record MemberFacts(String name, BadgeText mark, List<Fact> facts, String why) implements Content {
+record MemberFacts(String name, BadgeText mark, List<Fact> facts, String why)
+        implements DetailsContent {
     static Optional<MemberFacts> of(ClusterSnapshot snapshot, NodeAddress address) {
         return snapshot.raft()
                 .known()
@@ -96,7 +97,7 @@ record MemberFacts(String name, BadgeText mark, List<Fact> facts, String why) im
     public List<Card> cards(Panel panel) {
         return List.of(
                 Card.headline("details-why", Tone.NEUTRAL, Messages.text("details.member.question"))
-                        .with(Line.plain(why)),
+                        .with(TextLine.plain(why)),
                 Card.section("details-facts", Messages.text("details.member")).with(facts));
     }
 }

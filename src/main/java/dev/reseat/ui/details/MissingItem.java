@@ -1,20 +1,20 @@
 package dev.reseat.ui.details;
 
-import dev.reseat.ui.kit.Card;
-import dev.reseat.ui.kit.Line;
+import dev.reseat.ui.kit.card.Card;
+import dev.reseat.ui.kit.card.TextLine;
 import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.ui.text.BadgeText;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.Tone;
-import dev.reseat.vault.ClusterSnapshot;
-import dev.reseat.vault.Part;
+import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
 import java.util.List;
 import java.util.Optional;
 
 /// The content for an item that isn't in the snapshot: awaited, unreadable or gone.
 ///
 /// @param sentence why, and what the user can do
-record MissingItem(BadgeText mark, String title, String sentence) implements Content {
+record MissingItem(BadgeText mark, String title, String sentence) implements DetailsContent {
     static MissingItem of(DetailsTarget opened, ClusterSnapshot snapshot) {
         List<Part<?>> parts = where(opened, snapshot);
         if (parts.stream().anyMatch(p -> p instanceof Part.Awaited<?>)) {
@@ -58,7 +58,8 @@ record MissingItem(BadgeText mark, String title, String sentence) implements Con
     @Override
     public List<Card> cards(Panel panel) {
         return List.of(
-                Card.headline("details-absent", Tone.NEUTRAL, title).with(Line.muted(sentence)));
+                Card.headline("details-absent", Tone.NEUTRAL, title)
+                        .with(TextLine.muted(sentence)));
     }
 
     /// Explains why a part is unreadable or incomplete; empty if it is complete or awaited.

@@ -1,27 +1,27 @@
 package dev.reseat.ui.details;
 
-import dev.reseat.reload.NextStep;
-import dev.reseat.ui.kit.Action;
-import dev.reseat.ui.kit.Card;
-import dev.reseat.ui.kit.Fact;
-import dev.reseat.ui.kit.Line;
+import dev.reseat.reload.advice.NextStep;
+import dev.reseat.ui.kit.card.Action;
+import dev.reseat.ui.kit.card.Card;
+import dev.reseat.ui.kit.card.Fact;
+import dev.reseat.ui.kit.card.TextLine;
 import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.ui.text.BadgeText;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.MountBadge;
 import dev.reseat.ui.text.Tone;
-import dev.reseat.vault.Assessment;
-import dev.reseat.vault.Assessment.Assessed;
-import dev.reseat.vault.Mount;
-import dev.reseat.vault.MountPath;
-import dev.reseat.vault.MountState;
-import dev.reseat.vault.NextStart;
-import dev.reseat.vault.NodeReports;
-import dev.reseat.vault.PluginBuild;
-import dev.reseat.vault.ServerTraits;
-import dev.reseat.vault.Topic;
+import dev.reseat.vault.RawJsonTopic;
+import dev.reseat.vault.plugins.Mount;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.reasons.Reason;
 import dev.reseat.vault.reasons.Reasoning;
+import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.Assessment.Assessed;
+import dev.reseat.vault.snapshot.MountState;
+import dev.reseat.vault.snapshot.NextStart;
+import dev.reseat.vault.snapshot.NodeReports;
+import dev.reseat.vault.traits.ServerTraits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -52,7 +52,7 @@ record MountFacts(
         Optional<String> upgrade,
         boolean first,
         ServerTraits traits)
-        implements Content {
+        implements DetailsContent {
     static MountFacts of(Assessment assessment, Assessed assessed, NodeReports words) {
         boolean ignored =
                 assessed.mount().alwaysBuiltin() && !assessed.mount().configuredVersion().isEmpty();
@@ -133,7 +133,7 @@ record MountFacts(
         cards.add(
                 Card.section("details-sharing", Messages.text("details.sharing"))
                         .with(
-                                Line.muted(
+                                TextLine.muted(
                                         sharing.isEmpty()
                                                 ? ""
                                                 : Messages.text("details.sharing.why")))
@@ -159,8 +159,8 @@ record MountFacts(
         Card card =
                 Card.headline("details-why", Tone.NEUTRAL, reasoning.question())
                         .with(
-                                Line.plain(reasoning.answer()),
-                                new Line(Line.Mark.QUOTE, reasoning.quote()));
+                                TextLine.plain(reasoning.answer()),
+                                new TextLine(TextLine.Mark.QUOTE, reasoning.quote()));
         // where single nodes can be healed, the version works elsewhere
         boolean heals = heal.isPresent();
         Action.Kind kind = first && !heals ? Action.Kind.RECOMMENDED : Action.Kind.PLAIN;
@@ -197,9 +197,10 @@ record MountFacts(
                         .filter(s -> !s.isEmpty())
                         .collect(Collectors.joining(", "));
         String id = "details-checked";
-        Card card = Card.section(id, Messages.text("details.checked")).with(Line.muted(summary));
+        Card card =
+                Card.section(id, Messages.text("details.checked")).with(TextLine.muted(summary));
         return others.isEmpty() || panel.open().test(id)
-                ? card.with(others.stream().map(MountFacts::line).toArray(Line[]::new))
+                ? card.with(others.stream().map(MountFacts::line).toArray(TextLine[]::new))
                 : card.with(panel.unfold(id, Messages.text("details.nodes.show")));
     }
 
@@ -213,12 +214,12 @@ record MountFacts(
         return number == 0 ? "" : Messages.text(key, number);
     }
 
-    private static Line line(Reason reason) {
-        return new Line(
+    private static TextLine line(Reason reason) {
+        return new TextLine(
                 switch (reason.kind()) {
-                    case PASSES -> Line.Mark.GOOD;
-                    case EXPLAINS -> Line.Mark.WARNING;
-                    case UNSEEN -> Line.Mark.UNKNOWN;
+                    case PASSES -> TextLine.Mark.GOOD;
+                    case EXPLAINS -> TextLine.Mark.WARNING;
+                    case UNSEEN -> TextLine.Mark.UNKNOWN;
                 },
                 reason.sentence());
     }
@@ -252,7 +253,7 @@ record MountFacts(
     }
 
     @Override
-    public List<Topic> topics() {
-        return List.of(new Topic.OfMount(path()));
+    public List<RawJsonTopic> topics() {
+        return List.of(new RawJsonTopic.OfMount(path()));
     }
 }

@@ -1,30 +1,30 @@
 package dev.reseat.ui.details;
 
-import dev.reseat.reload.Journal;
-import dev.reseat.reload.JournalException;
-import dev.reseat.reload.ReportFormat;
 import dev.reseat.reload.RunId;
-import dev.reseat.reload.Touched;
+import dev.reseat.reload.journal.Journal;
+import dev.reseat.reload.journal.JournalException;
+import dev.reseat.reload.journal.ReportFormat;
+import dev.reseat.reload.journal.TouchedItem;
 import dev.reseat.session.Connection;
-import dev.reseat.ui.kit.Action;
-import dev.reseat.ui.kit.Card;
-import dev.reseat.ui.kit.Fact;
-import dev.reseat.ui.kit.Line;
-import dev.reseat.ui.kit.TextClipboard;
+import dev.reseat.ui.kit.card.Action;
+import dev.reseat.ui.kit.card.Card;
+import dev.reseat.ui.kit.card.Fact;
+import dev.reseat.ui.kit.card.TextLine;
+import dev.reseat.ui.kit.desktop.TextClipboard;
 import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.ui.state.UiServices;
 import dev.reseat.ui.text.BadgeText;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.VerdictBadge;
-import dev.reseat.vault.MountPath;
-import dev.reseat.vault.NodeAddress;
-import dev.reseat.vault.PluginBuild;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.PluginBuild;
 import java.util.List;
 import java.util.Optional;
 
 /// Past reloads that touched the shown item. Read in the background when another item is opened or the journal changes, but not
 /// for new snapshots. FX thread only.
-final class MountHistory extends BackgroundQuery<MountHistory.Told> {
+final class MountHistory extends BackgroundQuery<MountHistory.Result> {
     /// Limits the list to what is useful here. The Evidence screen has the rest.
     static final int MOST = 20;
 
@@ -38,16 +38,16 @@ final class MountHistory extends BackgroundQuery<MountHistory.Told> {
     /// @param read false before the first read
     /// @param trouble why the journal can't be read, as a sentence; empty if it can
     /// @param ranWell builds with which a mount worked, the newest first
-    record Told(
-            Optional<Touched> what,
+    record Result(
+            Optional<TouchedItem> what,
             boolean read,
             List<Journal.Summary> runs,
             String trouble,
             List<PluginBuild> ranWell) {
-        static final Told NOTHING = unread(Optional.empty());
+        static final Result NOTHING = unread(Optional.empty());
 
-        static Told unread(Optional<Touched> what) {
-            return new Told(what, false, List.of(), "", List.of());
+        static Result unread(Optional<TouchedItem> what) {
+            return new Result(what, false, List.of(), "", List.of());
         }
 
         /// Returns an empty card if the cluster doesn't name the item, because then the journal can't be searched for it.
@@ -58,7 +58,7 @@ final class MountHistory extends BackgroundQuery<MountHistory.Told> {
             }
             if (runs.isEmpty()) {
                 String none = Messages.text(read ? "details.past.none" : "past.reading");
-                return card.with(Line.muted(trouble.isEmpty() ? none : trouble));
+                return card.with(TextLine.muted(trouble.isEmpty() ? none : trouble));
             }
             return card.with(panel.some("details-past-more", runs, 4, run -> row(panel, run)));
         }
@@ -82,38 +82,39 @@ final class MountHistory extends BackgroundQuery<MountHistory.Told> {
     }
 
     MountHistory(UiServices host) {
-        super(host, Told.NOTHING);
+        super(host, Result.NOTHING);
     }
 
     /// Returns the journal query for an item on the connected cluster.
     ///
     /// @param node the address of the open node; empty if the cluster has none there
-    static Optional<Touched> query(
+    static Optional<TouchedItem> query(
             DetailsTarget opened, Connection on, Optional<NodeAddress> node) {
         String address = on.address().value();
-        Optional<Touched> item =
+        Optional<TouchedItem> item =
                 switch (opened) {
                     case DetailsTarget.OfMount m ->
-                            Optional.of(Touched.mount(address, on.cluster().namespace(), m.path()));
+                            Optional.of(
+                                    TouchedItem.mount(address, on.cluster().namespace(), m.path()));
                     case DetailsTarget.OfPlugin p ->
-                            Optional.of(Touched.plugin(address, p.type(), p.name()));
-                    case DetailsTarget.OfNode _ -> node.map(n -> Touched.node(address, n));
+                            Optional.of(TouchedItem.plugin(address, p.type(), p.name()));
+                    case DetailsTarget.OfNode _ -> node.map(n -> TouchedItem.node(address, n));
                 };
         return item.map(each -> each.in(on.where().context()));
     }
 
-    private Told read(Touched what) {
+    private Result read(TouchedItem what) {
         try {
             List<Journal.Summary> runs = host.past().touching(what, MOST);
-            return new Told(Optional.of(what), true, runs, "", ranWell(what, runs));
+            return new Result(Optional.of(what), true, runs, "", ranWell(what, runs));
         } catch (JournalException e) {
             LOG.log(System.Logger.Level.WARNING, "the journal could not be asked", e);
             String trouble = Messages.text("past.trouble", String.valueOf(e.getMessage()));
-            return new Told(Optional.of(what), true, List.of(), trouble, List.of());
+            return new Result(Optional.of(what), true, List.of(), trouble, List.of());
         }
     }
 
-    private List<PluginBuild> ranWell(Touched what, List<Journal.Summary> runs) {
+    private List<PluginBuild> ranWell(TouchedItem what, List<Journal.Summary> runs) {
         return what.kind().equals("mount")
                 ? host.past()
                         .runs(runs.subList(0, Math.min(WHOLE, runs.size())))
@@ -124,9 +125,9 @@ final class MountHistory extends BackgroundQuery<MountHistory.Told> {
     }
 
     /// Shows the runs of an item, reading them if it is another one. An empty item clears the list.
-    void show(Optional<Touched> what) {
+    void show(Optional<TouchedItem> what) {
         if (!what.equals(get().what())) {
-            set(Told.unread(what));
+            set(Result.unread(what));
             again();
         } else if (!get().trouble().isEmpty()) {
             // try again, because the journal may be readable by now
@@ -136,7 +137,7 @@ final class MountHistory extends BackgroundQuery<MountHistory.Told> {
 
     /// Reads the runs again. The old ones stay until then.
     void again() {
-        Told before = get();
+        Result before = get();
         before.what().ifPresent(what -> ask(() -> read(what), a -> a.first().orElse(before)));
     }
 

@@ -1,26 +1,26 @@
 package dev.reseat.ui.details;
 
-import dev.reseat.reload.NextStep;
-import dev.reseat.ui.kit.Action;
-import dev.reseat.ui.kit.Card;
-import dev.reseat.ui.kit.Fact;
-import dev.reseat.ui.kit.Line;
+import dev.reseat.reload.advice.NextStep;
+import dev.reseat.ui.kit.card.Action;
+import dev.reseat.ui.kit.card.Card;
+import dev.reseat.ui.kit.card.Fact;
+import dev.reseat.ui.kit.card.TextLine;
 import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.ui.text.BadgeText;
 import dev.reseat.ui.text.Durations;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.NodeBadge;
 import dev.reseat.ui.text.Tone;
-import dev.reseat.vault.Assessment;
-import dev.reseat.vault.Assessment.Assessed;
-import dev.reseat.vault.ClusterSnapshot;
-import dev.reseat.vault.MountState;
-import dev.reseat.vault.Node;
-import dev.reseat.vault.NodeReport;
-import dev.reseat.vault.Raft;
-import dev.reseat.vault.ServerTraits.Standbys;
-import dev.reseat.vault.Topic;
-import dev.reseat.vault.VaultFailure;
+import dev.reseat.vault.RawJsonTopic;
+import dev.reseat.vault.answer.VaultFailure;
+import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.Assessment.Assessed;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.MountState;
+import dev.reseat.vault.snapshot.Node;
+import dev.reseat.vault.snapshot.NodeReport;
+import dev.reseat.vault.snapshot.Raft;
+import dev.reseat.vault.traits.ServerTraits.Standbys;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -38,9 +38,9 @@ record NodeFacts(
         String word,
         List<Assessed> bad,
         Optional<NextStep> heal)
-        implements Content {
+        implements DetailsContent {
     static NodeFacts of(
-            Assessment assessment, Node node, Optional<Uptime.Said> anyNode, Instant now) {
+            Assessment assessment, Node node, Optional<Uptime.Result> anyNode, Instant now) {
         List<Fact> started =
                 anyNode.filter(s -> s.node().equals(node.asked()))
                         .map(s -> s.facts(now))
@@ -127,7 +127,7 @@ record NodeFacts(
         return List.of(
                 trouble(panel),
                 Card.section("details-facts", Messages.text("details.node"))
-                        .with(Line.muted(word))
+                        .with(TextLine.muted(word))
                         .with(facts));
     }
 
@@ -139,12 +139,14 @@ record NodeFacts(
         Card card =
                 Card.headline("details-why", Tone.NEUTRAL, own.isEmpty() ? mounts : own)
                         .with(
-                                Line.plain(
+                                TextLine.plain(
                                         why.isPresent() || mark.tone() == Tone.NEUTRAL
                                                 ? mark.why()
                                                 : ""),
-                                new Line(Line.Mark.QUOTE, why.map(VaultFailure::words).orElse("")),
-                                Line.plain(own.isEmpty() ? "" : mounts))
+                                new TextLine(
+                                        TextLine.Mark.QUOTE,
+                                        why.map(VaultFailure::words).orElse("")),
+                                TextLine.plain(own.isEmpty() ? "" : mounts))
                         .with(panel.some("details-mounts-more", bad, 6, panel::mount));
         if (heal.isPresent()) {
             card = card.with(panel.heal(heal.get(), Action.Kind.RECOMMENDED));
@@ -158,7 +160,7 @@ record NodeFacts(
                             () -> panel.model().host().accept(node.apiAddress())));
         }
         if (node.unrouted() && !mark.bad()) {
-            return card.with(Line.muted(Messages.text("details.route.ways")))
+            return card.with(TextLine.muted(Messages.text("details.route.ways")))
                     .with(
                             Action.recommended(
                                     "details-route-tunnel",
@@ -194,7 +196,7 @@ record NodeFacts(
     }
 
     @Override
-    public List<Topic> topics() {
-        return List.of(new Topic.OfNode(node));
+    public List<RawJsonTopic> topics() {
+        return List.of(new RawJsonTopic.OfNode(node));
     }
 }

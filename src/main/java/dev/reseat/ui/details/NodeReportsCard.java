@@ -1,16 +1,16 @@
 package dev.reseat.ui.details;
 
-import dev.reseat.ui.kit.Action;
-import dev.reseat.ui.kit.Card;
-import dev.reseat.ui.kit.Fact;
-import dev.reseat.ui.kit.Line;
+import dev.reseat.ui.kit.card.Action;
+import dev.reseat.ui.kit.card.Card;
+import dev.reseat.ui.kit.card.Fact;
+import dev.reseat.ui.kit.card.TextLine;
 import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.Tone;
-import dev.reseat.vault.NextStart;
-import dev.reseat.vault.NodeReport;
-import dev.reseat.vault.NodeReport.Said;
-import dev.reseat.vault.PluginBuild;
+import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.snapshot.NextStart;
+import dev.reseat.vault.snapshot.NodeReport;
+import dev.reseat.vault.snapshot.NodeReport.Said;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -57,13 +57,13 @@ final class NodeReportsCard {
         List<NodeReport> all = mount.words().all();
         Card card =
                 Card.section(LIST, Messages.text("details.nodes"))
-                        .with(Line.muted(mount.unlisted()))
+                        .with(TextLine.muted(mount.unlisted()))
                         .with(rows(all));
         if (all.isEmpty()) {
             return card;
         }
         boolean waits = !asking && all.stream().anyMatch(w -> w.said() instanceof Said.Awaited);
-        return card.with(Line.muted(waits ? Messages.text("details.nodes.counted") : ""))
+        return card.with(TextLine.muted(waits ? Messages.text("details.nodes.counted") : ""))
                 .with(
                         Action.link(
                                 "details-nodes-again",

@@ -4,14 +4,14 @@ import dev.reseat.session.Connection;
 import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.ui.state.UiServices;
 import dev.reseat.vault.Cluster;
-import dev.reseat.vault.ClusterSnapshot;
-import dev.reseat.vault.MountPath;
-import dev.reseat.vault.Node;
-import dev.reseat.vault.NodeAddress;
-import dev.reseat.vault.NodeReport;
-import dev.reseat.vault.NodeReport.Said;
-import dev.reseat.vault.NodeReports;
-import dev.reseat.vault.TokenFacts;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.Node;
+import dev.reseat.vault.snapshot.NodeReport;
+import dev.reseat.vault.snapshot.NodeReport.Said;
+import dev.reseat.vault.snapshot.NodeReports;
+import dev.reseat.vault.snapshot.TokenFacts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -21,7 +21,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /// The nodes' reports on the shown mount. Requested when the mount is opened, after each refresh and on request. FX thread only.
-final class NodeReportsModel extends BackgroundQuery<Optional<NodeReportsModel.Heard>> {
+final class NodeReportsModel extends BackgroundQuery<Optional<NodeReportsModel.Result>> {
     private static final Duration SOON = Duration.ofSeconds(5);
 
     private Optional<MountPath> about = Optional.empty();
@@ -31,7 +31,7 @@ final class NodeReportsModel extends BackgroundQuery<Optional<NodeReportsModel.H
     ///
     /// @param words one per node
     /// @param asking true if more will follow
-    record Heard(MountPath mount, NodeReports words, boolean asking) {}
+    record Result(MountPath mount, NodeReports words, boolean asking) {}
 
     NodeReportsModel(UiServices host) {
         super(host, Optional.empty());
@@ -40,7 +40,7 @@ final class NodeReportsModel extends BackgroundQuery<Optional<NodeReportsModel.H
     /// The reports so far, if the item is the mount that they are about.
     NodeReports of(DetailsTarget opened) {
         return get().filter(h -> opened.equals(new DetailsTarget.OfMount(h.mount())))
-                .map(Heard::words)
+                .map(Result::words)
                 .orElse(NodeReports.NONE);
     }
 
@@ -67,7 +67,7 @@ final class NodeReportsModel extends BackgroundQuery<Optional<NodeReportsModel.H
             about = Optional.of(mount);
             snapshotOf = snapshot.begunAt();
             if (counted) {
-                set(Optional.of(new Heard(mount, known(mount, snapshot), false)));
+                set(Optional.of(new Result(mount, known(mount, snapshot), false)));
             } else {
                 request(mount, snapshot, connection.get(), another);
             }
@@ -87,7 +87,7 @@ final class NodeReportsModel extends BackgroundQuery<Optional<NodeReportsModel.H
         ask(
                 calmly,
                 known.stream().map(w -> question(w, mount, on.cluster())).toList(),
-                a -> Optional.of(new Heard(mount, words(known, a.all()), a.going())));
+                a -> Optional.of(new Result(mount, words(known, a.all()), a.going())));
     }
 
     private Supplier<Said> question(NodeReport known, MountPath mount, Cluster cluster) {
@@ -110,7 +110,7 @@ final class NodeReportsModel extends BackgroundQuery<Optional<NodeReportsModel.H
     }
 
     boolean busy() {
-        return get().filter(Heard::asking).isPresent();
+        return get().filter(Result::asking).isPresent();
     }
 
     /// Returns one report per node: an earlier one if there is any, a reason if the node can't report, otherwise *awaited*.

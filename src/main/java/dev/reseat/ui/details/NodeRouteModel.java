@@ -1,20 +1,20 @@
 package dev.reseat.ui.details;
 
-import dev.reseat.profile.Remembered;
+import dev.reseat.profile.TextStore;
 import dev.reseat.session.Connection;
-import dev.reseat.ui.kit.Line;
+import dev.reseat.ui.kit.card.TextLine;
 import dev.reseat.ui.text.Messages;
-import dev.reseat.vault.Node;
-import dev.reseat.vault.NodeAddress;
-import dev.reseat.vault.Tunnel;
-import dev.reseat.vault.VaultFailure;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.address.Tunnel;
+import dev.reseat.vault.answer.VaultFailure;
+import dev.reseat.vault.snapshot.Node;
 import java.util.Optional;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 
 /// The address that the user gives the shown node by hand. FX thread only.
 final class NodeRouteModel {
-    private final Remembered store;
+    private final TextStore store;
     private final Runnable changed;
     private final ReadOnlyObjectWrapper<Optional<Shown>> shown =
             new ReadOnlyObjectWrapper<>(Optional.empty());
@@ -28,25 +28,25 @@ final class NodeRouteModel {
         }
 
         /// The result of the saved address, once the nodes have been read with it.
-        Line result() {
+        TextLine result() {
             if (!refused.isEmpty()) {
-                return new Line(Line.Mark.BAD, refused);
+                return new TextLine(TextLine.Mark.BAD, refused);
             }
             if (given.isEmpty()) {
-                return Line.plain("");
+                return TextLine.plain("");
             }
             VaultFailure why = node.trouble();
             if (why != null && why.tried().address().value().equals(given)) {
-                return new Line(Line.Mark.BAD, why.what());
+                return new TextLine(TextLine.Mark.BAD, why.what());
             }
             return why == null && node.asked().value().equals(given)
-                    ? new Line(Line.Mark.GOOD, Messages.text("details.route.works"))
-                    : Line.muted(Messages.text("details.nodes.asking"));
+                    ? new TextLine(TextLine.Mark.GOOD, Messages.text("details.route.works"))
+                    : TextLine.muted(Messages.text("details.nodes.asking"));
         }
     }
 
     /// @param changed reads the nodes again
-    NodeRouteModel(Remembered store, Runnable changed) {
+    NodeRouteModel(TextStore store, Runnable changed) {
         this.store = store;
         this.changed = changed;
     }

@@ -1,10 +1,10 @@
 package dev.reseat.ui.details;
 
-import dev.reseat.ui.kit.Card;
-import dev.reseat.ui.kit.CardView;
-import dev.reseat.ui.kit.Line;
 import dev.reseat.ui.kit.SteadyCaret;
 import dev.reseat.ui.kit.Visibility;
+import dev.reseat.ui.kit.card.Card;
+import dev.reseat.ui.kit.card.CardView;
+import dev.reseat.ui.kit.card.TextLine;
 import dev.reseat.ui.text.Messages;
 import java.util.Optional;
 import javafx.scene.control.Button;
@@ -38,7 +38,7 @@ final class NodeRoutePart extends VBox {
         CardView about = new CardView("details-route");
         about.show(
                 Card.section("details-route", Messages.text("details.route"))
-                        .with(Line.muted(Messages.text("details.route.why"))));
+                        .with(TextLine.muted(Messages.text("details.route.why"))));
         getChildren().setAll(about, line, result);
         model.property().subscribe(this::show);
     }
@@ -49,7 +49,7 @@ final class NodeRoutePart extends VBox {
             if (last.filter(l -> l.sameNode(shown) && l.given().equals(shown.given())).isEmpty()) {
                 address.setText(shown.given());
             }
-            Line said = shown.result();
+            TextLine said = shown.result();
             result.show(Card.section("details-route-said", "").with(said));
             Visibility.show(result, !said.text().isEmpty());
         });

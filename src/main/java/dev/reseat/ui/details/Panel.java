@@ -2,19 +2,19 @@ package dev.reseat.ui.details;
 
 import static java.util.stream.Collectors.joining;
 
-import dev.reseat.reload.NextStep;
 import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadTarget;
-import dev.reseat.ui.kit.Action;
-import dev.reseat.ui.kit.Fact;
+import dev.reseat.reload.advice.NextStep;
+import dev.reseat.ui.kit.card.Action;
+import dev.reseat.ui.kit.card.Fact;
 import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.MountBadge;
-import dev.reseat.vault.Assessment.Assessed;
-import dev.reseat.vault.MountPath;
-import dev.reseat.vault.NextStart;
-import dev.reseat.vault.NodeReports;
-import dev.reseat.vault.Plugin;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.Plugin;
+import dev.reseat.vault.snapshot.Assessment.Assessed;
+import dev.reseat.vault.snapshot.NextStart;
+import dev.reseat.vault.snapshot.NodeReports;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;

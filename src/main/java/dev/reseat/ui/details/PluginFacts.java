@@ -3,29 +3,29 @@ package dev.reseat.ui.details;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toSet;
 
-import dev.reseat.reload.NextStep;
-import dev.reseat.reload.Plurals;
-import dev.reseat.ui.kit.Action;
-import dev.reseat.ui.kit.Card;
-import dev.reseat.ui.kit.Fact;
-import dev.reseat.ui.kit.Line;
+import dev.reseat.reload.advice.NextStep;
+import dev.reseat.text.Plurals;
+import dev.reseat.ui.kit.card.Action;
+import dev.reseat.ui.kit.card.Card;
+import dev.reseat.ui.kit.card.Fact;
+import dev.reseat.ui.kit.card.TextLine;
 import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.ui.text.BadgeText;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.MountBadge;
 import dev.reseat.ui.text.Tone;
-import dev.reseat.vault.Assessment;
-import dev.reseat.vault.Assessment.Assessed;
-import dev.reseat.vault.Catalog;
-import dev.reseat.vault.Mount;
-import dev.reseat.vault.MountLocation;
-import dev.reseat.vault.MountPath;
-import dev.reseat.vault.NextStart;
-import dev.reseat.vault.Plugin;
-import dev.reseat.vault.PluginType;
-import dev.reseat.vault.PluginUsers;
-import dev.reseat.vault.PluginUsers.Users;
-import dev.reseat.vault.Topic;
+import dev.reseat.vault.RawJsonTopic;
+import dev.reseat.vault.plugins.Catalog;
+import dev.reseat.vault.plugins.Mount;
+import dev.reseat.vault.plugins.MountLocation;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.Plugin;
+import dev.reseat.vault.plugins.PluginType;
+import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.Assessment.Assessed;
+import dev.reseat.vault.snapshot.NextStart;
+import dev.reseat.vault.snapshot.PluginUsers;
+import dev.reseat.vault.snapshot.PluginUsers.Users;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -53,7 +53,7 @@ record PluginFacts(
         Optional<NextStep> heal,
         boolean first,
         boolean versioned)
-        implements Content {
+        implements DetailsContent {
     /// An entry of the catalog.
     ///
     /// @param running those of its mounts that are in this namespace
@@ -194,8 +194,8 @@ record PluginFacts(
         return mounts.stream().filter(a -> !keys.contains(a.key()));
     }
 
-    private static Line names(String key, List<String> names) {
-        return Line.muted(names.isEmpty() ? "" : Messages.text(key, Plurals.some(names)));
+    private static TextLine names(String key, List<String> names) {
+        return TextLine.muted(names.isEmpty() ? "" : Messages.text(key, Plurals.some(names)));
     }
 
     private Card trouble(Panel panel) {
@@ -213,7 +213,7 @@ record PluginFacts(
                                 : "";
         Card card =
                 Card.headline("details-why", Tone.NEUTRAL, title)
-                        .with(Line.plain(catalog), Line.plain(missing));
+                        .with(TextLine.plain(catalog), TextLine.plain(missing));
         Action.Kind kind = first ? Action.Kind.RECOMMENDED : Action.Kind.PLAIN;
         return urgent.isEmpty()
                 ? card
@@ -261,8 +261,8 @@ record PluginFacts(
         facts.addAll(mounts(panel, id + "-more", version.running()));
         return Card.framed(id, Tone.NEUTRAL, name)
                 .with(
-                        Line.muted(about),
-                        Line.muted(
+                        TextLine.muted(about),
+                        TextLine.muted(
                                 unused && users.unknown().isEmpty()
                                         ? Messages.text("details.plugin.unused")
                                         : ""),
@@ -275,20 +275,20 @@ record PluginFacts(
                                         ? List.of()
                                         : users.setTo()),
                         users.perhaps().isEmpty() && !users.unknown().isEmpty()
-                                ? Line.muted(
+                                ? TextLine.muted(
                                         Messages.text("details.plugin.unknown", users.unknown()))
                                 : names(
                                         "details.plugin.perhaps",
                                         users.perhaps().stream()
                                                 .map(MountLocation::fullPath)
                                                 .toList()),
-                        Line.muted(
+                        TextLine.muted(
                                 ignored ? Messages.text("details.plugin.ignored", row.name()) : ""),
-                        Line.muted(
+                        TextLine.muted(
                                 row.build().withoutSum() && versioned
                                         ? Messages.text("details.plugin.noSha256")
                                         : ""),
-                        Line.muted(
+                        TextLine.muted(
                                 unused && version.declared()
                                         ? Messages.text("details.plugin.declared.remove")
                                         : ""))
@@ -327,7 +327,9 @@ record PluginFacts(
     }
 
     @Override
-    public List<Topic> topics() {
-        return versions.stream().map(v -> (Topic) new Topic.OfPlugin(v.row())).toList();
+    public List<RawJsonTopic> topics() {
+        return versions.stream()
+                .map(v -> (RawJsonTopic) new RawJsonTopic.OfPlugin(v.row()))
+                .toList();
     }
 }

@@ -1,6 +1,6 @@
 package dev.reseat.ui.details;
 
-import dev.reseat.vault.MountPath;
+import dev.reseat.vault.plugins.MountPath;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.layout.VBox;
 

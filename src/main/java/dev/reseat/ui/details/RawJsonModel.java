@@ -3,36 +3,36 @@ package dev.reseat.ui.details;
 import dev.reseat.session.Connection;
 import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.ui.state.UiServices;
-import dev.reseat.vault.RawJson;
-import dev.reseat.vault.Topic;
+import dev.reseat.vault.RawJsonTopic;
+import dev.reseat.vault.answer.RawJson;
 import java.util.List;
 import java.util.Optional;
 
 /// The server's JSON about the shown item, read on request. FX thread only.
-final class RawJsonModel extends BackgroundQuery<RawJsonModel.Told> {
+final class RawJsonModel extends BackgroundQuery<RawJsonModel.Result> {
 
     /// The server's answers.
     ///
     /// @param of the item; empty before the first request
-    record Told(Optional<DetailsTarget> of, List<RawJson> answers, boolean going) {
-        static final Told NOTHING = new Told(Optional.empty(), List.of(), false);
+    record Result(Optional<DetailsTarget> of, List<RawJson> answers, boolean going) {
+        static final Result NOTHING = new Result(Optional.empty(), List.of(), false);
     }
 
     RawJsonModel(UiServices host) {
-        super(host, Told.NOTHING);
+        super(host, Result.NOTHING);
     }
 
-    void read(DetailsTarget of, List<Topic> topics, Optional<Connection> on) {
+    void read(DetailsTarget of, List<RawJsonTopic> topics, Optional<Connection> on) {
         if (on.isEmpty() || topics.isEmpty()) {
             return;
         }
-        Told last = get();
+        Result last = get();
         List<RawJson> before = last.of().equals(Optional.of(of)) ? last.answers() : List.of();
         ask(
                 () ->
                         topics.stream()
                                 .flatMap(t -> on.get().cluster().verbatim(t).stream())
                                 .toList(),
-                a -> new Told(Optional.of(of), a.first().orElse(before), a.going()));
+                a -> new Result(Optional.of(of), a.first().orElse(before), a.going()));
     }
 }

@@ -1,14 +1,14 @@
 package dev.reseat.ui.details;
 
-import dev.reseat.ui.kit.Action;
-import dev.reseat.ui.kit.Card;
-import dev.reseat.ui.kit.CardView;
 import dev.reseat.ui.kit.CopyButtons;
 import dev.reseat.ui.kit.Icon;
-import dev.reseat.ui.kit.Line;
 import dev.reseat.ui.kit.PanelWidgets;
 import dev.reseat.ui.kit.SteadyCaret;
 import dev.reseat.ui.kit.Visibility;
+import dev.reseat.ui.kit.card.Action;
+import dev.reseat.ui.kit.card.Card;
+import dev.reseat.ui.kit.card.CardView;
+import dev.reseat.ui.kit.card.TextLine;
 import dev.reseat.ui.text.Messages;
 import java.util.List;
 import javafx.scene.control.Button;
@@ -96,7 +96,7 @@ final class RawPart extends VBox {
                         : Messages.text("details.raw.places", finder.number(), finder.count()));
     }
 
-    private void show(RawJsonModel.Told told) {
+    private void show(RawJsonModel.Result told) {
         boolean here = told.of().isPresent();
         boolean waits = told.going() && told.answers().isEmpty();
         RawText raw = here && !waits ? RawText.of(told.answers()) : new RawText("", List.of());
@@ -107,7 +107,7 @@ final class RawPart extends VBox {
                                 : here ? "details.nodes.again" : "details.raw.ask");
         card.show(
                 Card.section("details-raw", Messages.text("details.raw"))
-                        .with(raw.said().stream().map(Line::muted).toArray(Line[]::new))
+                        .with(raw.said().stream().map(TextLine::muted).toArray(TextLine[]::new))
                         .with(Action.link("details-raw-ask", ask, model::askRaw)));
         Visibility.show(tools, !raw.json().isEmpty());
         Visibility.show(text, !raw.json().isEmpty());

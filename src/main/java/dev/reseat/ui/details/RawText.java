@@ -1,8 +1,8 @@
 package dev.reseat.ui.details;
 
 import dev.reseat.ui.text.Messages;
-import dev.reseat.vault.Part;
-import dev.reseat.vault.RawJson;
+import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.answer.RawJson;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;

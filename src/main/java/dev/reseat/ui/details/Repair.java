@@ -1,10 +1,10 @@
 package dev.reseat.ui.details;
 
-import dev.reseat.reload.NextStep;
 import dev.reseat.reload.PlannedNode;
-import dev.reseat.vault.Assessment;
-import dev.reseat.vault.Assessment.Assessed;
-import dev.reseat.vault.MountPath;
+import dev.reseat.reload.advice.NextStep;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.Assessment.Assessed;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;

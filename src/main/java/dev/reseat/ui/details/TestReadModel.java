@@ -1,16 +1,16 @@
 package dev.reseat.ui.details;
 
 import dev.reseat.session.Connection;
-import dev.reseat.session.KeptTestReads;
+import dev.reseat.session.SavedTestReads;
 import dev.reseat.ui.state.UiServices;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.Tone;
-import dev.reseat.vault.ClusterSnapshot;
-import dev.reseat.vault.MountPath;
-import dev.reseat.vault.Node;
-import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.TestRead;
-import dev.reseat.vault.TestResult;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.answer.TestResult;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.Node;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,7 +19,7 @@ import java.util.function.Function;
 
 /// The read that tests the shown mount. Tries it on request, and saves one that works. FX thread only.
 final class TestReadModel extends BackgroundQuery<TestReadModel.Shown> {
-    private final KeptTestReads reads;
+    private final SavedTestReads reads;
     private final Function<MountPath, List<MountPath>> others;
 
     /// What was typed last. A late answer about something else is not saved.
@@ -44,7 +44,7 @@ final class TestReadModel extends BackgroundQuery<TestReadModel.Shown> {
     TestReadModel(UiServices host, Function<MountPath, List<MountPath>> others) {
         super(host, Shown.NOTHING);
         this.others = others;
-        reads = new KeptTestReads(host.remembered());
+        reads = new SavedTestReads(host.remembered());
     }
 
     /// Shows another mount. Keeps the result of the last attempt if it is the same one.

@@ -1,10 +1,10 @@
 package dev.reseat.ui.details;
 
-import dev.reseat.ui.kit.Card;
-import dev.reseat.ui.kit.CardView;
-import dev.reseat.ui.kit.Line;
 import dev.reseat.ui.kit.SteadyCaret;
 import dev.reseat.ui.kit.Visibility;
+import dev.reseat.ui.kit.card.Card;
+import dev.reseat.ui.kit.card.CardView;
+import dev.reseat.ui.kit.card.TextLine;
 import dev.reseat.ui.text.Messages;
 import java.util.Optional;
 import javafx.scene.control.Button;
@@ -44,7 +44,7 @@ final class TestReadPart extends VBox {
         line.getStyleClass().add("details-line");
         about.show(
                 Card.section(id, Messages.text("details.test"))
-                        .with(Line.muted(Messages.text(why))));
+                        .with(TextLine.muted(Messages.text(why))));
         getChildren().setAll(about, line, result);
         model.property().subscribe(this::show);
     }
@@ -56,13 +56,13 @@ final class TestReadPart extends VBox {
             path.setPromptText(of.map(s -> s.mount() + "…").orElse(""));
         }
         attempt.setText(Messages.text(shown.trying() ? "details.test.trying" : "details.test.try"));
-        Line.Mark mark =
+        TextLine.Mark mark =
                 switch (shown.tone()) {
-                    case SUCCESS -> Line.Mark.GOOD;
-                    case DANGER -> Line.Mark.BAD;
-                    default -> Line.Mark.PLAIN;
+                    case SUCCESS -> TextLine.Mark.GOOD;
+                    case DANGER -> TextLine.Mark.BAD;
+                    default -> TextLine.Mark.PLAIN;
                 };
-        result.show(Card.section(id + "-said", "").with(new Line(mark, shown.said())));
+        result.show(Card.section(id + "-said", "").with(new TextLine(mark, shown.said())));
         Visibility.show(result, !shown.said().isEmpty());
     }
 }

@@ -1,17 +1,17 @@
 package dev.reseat.ui.details;
 
 import dev.reseat.session.Connection;
-import dev.reseat.ui.kit.Fact;
+import dev.reseat.ui.kit.card.Fact;
 import dev.reseat.ui.state.UiServices;
 import dev.reseat.ui.text.Durations;
 import dev.reseat.ui.text.Messages;
-import dev.reseat.vault.ClusterSnapshot;
-import dev.reseat.vault.Node;
-import dev.reseat.vault.NodeAddress;
-import dev.reseat.vault.Part;
-import dev.reseat.vault.SealStatus;
-import dev.reseat.vault.TokenFacts;
-import dev.reseat.vault.VaultFailure;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.answer.SealStatus;
+import dev.reseat.vault.answer.VaultFailure;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.Node;
+import dev.reseat.vault.snapshot.TokenFacts;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -21,7 +21,7 @@ import java.util.function.Supplier;
 
 /// The start time of the shown node's process. Requested once when the node is opened, and on request. A refresh doesn't request
 /// it, because the answer is long and adds a line to the audit log. FX thread only.
-final class Uptime extends BackgroundQuery<Optional<Uptime.Said>> {
+final class Uptime extends BackgroundQuery<Optional<Uptime.Result>> {
     private Optional<NodeAddress> about = Optional.empty();
 
     /// After this time, the age of the answer is shown, because the node may have restarted since.
@@ -30,7 +30,7 @@ final class Uptime extends BackgroundQuery<Optional<Uptime.Said>> {
     /// A node's answer.
     ///
     /// @param start its start time, or why it didn't report it
-    record Said(NodeAddress node, Part<Instant> start, Instant at) {
+    record Result(NodeAddress node, Part<Instant> start, Instant at) {
         /// Returns start time and uptime as of the answer, or why the node didn't report them.
         List<Fact> facts(Instant now) {
             return start instanceof Part.Unreadable<Instant> u
@@ -119,9 +119,9 @@ final class Uptime extends BackgroundQuery<Optional<Uptime.Said>> {
 
     private void request(NodeAddress node, Connection on, boolean calmly) {
         about = Optional.of(node);
-        Optional<Said> before = get();
-        Supplier<Said> question =
-                () -> new Said(node, on.cluster().readStart(node), host.clock().instant());
+        Optional<Result> before = get();
+        Supplier<Result> question =
+                () -> new Result(node, on.cluster().readStart(node), host.clock().instant());
         ask(calmly, List.of(question), a -> a.first().or(() -> before));
     }
 

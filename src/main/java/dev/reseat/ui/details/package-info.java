@@ -1,3 +1,2 @@
-/// The details of a mount, plugin or node, shown beside every screen. Entry types: {@link dev.reseat.ui.details.DetailsModel} and
-/// {@link dev.reseat.ui.details.DetailsView}.
+/// Shows the details of a mount, plugin or node beside every screen.
 package dev.reseat.ui.details;

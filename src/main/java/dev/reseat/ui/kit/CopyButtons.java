@@ -1,5 +1,6 @@
 package dev.reseat.ui.kit;
 
+import dev.reseat.ui.kit.desktop.TextClipboard;
 import java.util.function.Supplier;
 import javafx.scene.control.Button;
 import org.jspecify.annotations.Nullable;

@@ -13,11 +13,11 @@ import javafx.scene.shape.Rectangle;
 public final class NodeBar extends Pane {
     private static final List<CellStatus> ORDER =
             List.of(
-                    CellStatus.PROVED,
-                    CellStatus.DONE,
+                    CellStatus.VERIFIED,
+                    CellStatus.UNVERIFIED,
                     CellStatus.FAILED,
                     CellStatus.DOWN,
-                    CellStatus.NOT_SEEN,
+                    CellStatus.UNKNOWN,
                     CellStatus.RELOADING);
 
     private final Rectangle outline = new Rectangle();

@@ -35,14 +35,14 @@ public final class PairPane extends WrappingPane {
     /// Lets the second text begin after a column, so that texts below each other are aligned.
     ///
     /// @param prose true if the second text may take several lines in its column
-    static PairPane columns(Labeled left, Region right, boolean prose) {
+    public static PairPane columns(Labeled left, Region right, boolean prose) {
         return new PairPane(left, right, true, prose);
     }
 
     /// Aligns the second text with those of other rows: all beside the first texts, or all below.
     ///
     /// @param rows including this one
-    void align(List<PairPane> rows) {
+    public void align(List<PairPane> rows) {
         peers = rows;
         aligned = true;
         requestLayout();

@@ -1,2 +1,2 @@
-/// Widgets that several screens use. Imports `ui.text` and no screen.
+/// Provides the widgets, themes and fonts that several screens use.
 package dev.reseat.ui.kit;

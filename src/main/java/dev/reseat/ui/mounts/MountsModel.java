@@ -3,21 +3,21 @@ package dev.reseat.ui.mounts;
 import dev.reseat.ui.state.CurrentSnapshot;
 import dev.reseat.ui.state.ShownMounts;
 import dev.reseat.ui.state.UiServices;
-import dev.reseat.ui.table.Cells;
 import dev.reseat.ui.table.Column;
 import dev.reseat.ui.table.ColumnFilters;
 import dev.reseat.ui.table.Facet;
+import dev.reseat.ui.table.TableCells;
 import dev.reseat.ui.table.TableModel;
 import dev.reseat.ui.table.View;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.MountFilter;
 import dev.reseat.ui.text.Notice;
-import dev.reseat.vault.Assessment;
-import dev.reseat.vault.Assessment.Assessed;
-import dev.reseat.vault.ClusterSnapshot;
-import dev.reseat.vault.DatabaseConnection;
-import dev.reseat.vault.Databases;
-import dev.reseat.vault.MountPath;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.Assessment.Assessed;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.DatabaseConnection;
+import dev.reseat.vault.snapshot.Databases;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -72,10 +72,10 @@ public final class MountsModel {
                         .field("running_plugin_version")
                         .written(MountRow::runningVersion),
                 Column.version("next", "mounts.next", 96, MountRow::next)
-                        .cells(Cells.code(MountRow::next, MountRow::nextTone))
+                        .cells(TableCells.code(MountRow::next, MountRow::nextTone))
                         .uncut(),
                 Column.words("state", "mounts.state", 142, MountRow::state)
-                        .cells(Cells.badge(MountRow::mark))
+                        .cells(TableCells.badge(MountRow::mark))
                         .filtered(MountRow::stateKind, Comparator.naturalOrder())
                         .worded(STATES)
                         .written(MountRow::stateWord),

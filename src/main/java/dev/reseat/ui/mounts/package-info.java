@@ -1,2 +1,2 @@
-/// The Mounts screen: every mount with its running build and the build of its next start.
+/// Defines the rows and columns of the Mounts screen.
 package dev.reseat.ui.mounts;

@@ -1,10 +1,10 @@
 package dev.reseat.ui.namespaces;
 
 import dev.reseat.ui.text.Messages;
-import dev.reseat.vault.Namespace;
-import dev.reseat.vault.NamespaceTree;
-import dev.reseat.vault.NamespaceTree.Child;
-import dev.reseat.vault.NamespaceTree.Closed;
+import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.snapshot.NamespaceTree;
+import dev.reseat.vault.snapshot.NamespaceTree.Child;
+import dev.reseat.vault.snapshot.NamespaceTree.Closed;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;

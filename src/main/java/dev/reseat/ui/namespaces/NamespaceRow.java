@@ -1,6 +1,6 @@
 package dev.reseat.ui.namespaces;
 
-import dev.reseat.vault.Namespace;
+import dev.reseat.vault.address.Namespace;
 
 /// A line in the list of namespaces.
 ///

@@ -1,13 +1,13 @@
 package dev.reseat.ui.namespaces;
 
-import dev.reseat.ui.kit.Action;
-import dev.reseat.ui.kit.Card;
-import dev.reseat.ui.kit.CardStack;
 import dev.reseat.ui.kit.Icon;
 import dev.reseat.ui.kit.LineCell;
 import dev.reseat.ui.kit.PanelWidgets;
-import dev.reseat.ui.kit.SearchPopover;
 import dev.reseat.ui.kit.Visibility;
+import dev.reseat.ui.kit.card.Action;
+import dev.reseat.ui.kit.card.Card;
+import dev.reseat.ui.kit.card.CardStack;
+import dev.reseat.ui.kit.popup.SearchPopover;
 import dev.reseat.ui.state.OtherNamespace;
 import dev.reseat.ui.state.Selection;
 import dev.reseat.ui.text.Messages;

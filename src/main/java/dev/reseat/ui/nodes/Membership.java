@@ -1,9 +1,9 @@
 package dev.reseat.ui.nodes;
 
 import dev.reseat.ui.text.Messages;
-import dev.reseat.vault.Node;
-import dev.reseat.vault.Part;
-import dev.reseat.vault.Raft;
+import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.snapshot.Node;
+import dev.reseat.vault.snapshot.Raft;
 import java.util.OptionalLong;
 
 /// The role of a node in its cluster's raft storage.

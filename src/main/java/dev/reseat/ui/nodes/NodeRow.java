@@ -7,8 +7,8 @@ import dev.reseat.ui.text.CommonAddress;
 import dev.reseat.ui.text.Durations;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.NodeBadge;
-import dev.reseat.vault.Assessment;
-import dev.reseat.vault.Node;
+import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.Node;
 import java.time.Instant;
 
 /// A row of the Nodes table.

@@ -2,20 +2,20 @@ package dev.reseat.ui.nodes;
 
 import dev.reseat.ui.state.CurrentSnapshot;
 import dev.reseat.ui.state.UiServices;
-import dev.reseat.ui.table.Cells;
 import dev.reseat.ui.table.Column;
 import dev.reseat.ui.table.ColumnFilters;
 import dev.reseat.ui.table.Facet;
+import dev.reseat.ui.table.TableCells;
 import dev.reseat.ui.table.TableModel;
 import dev.reseat.ui.table.View;
 import dev.reseat.ui.text.CommonAddress;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.NodeBadge;
-import dev.reseat.vault.Assessment;
-import dev.reseat.vault.Node;
-import dev.reseat.vault.NodeRole;
-import dev.reseat.vault.Part;
-import dev.reseat.vault.SealStatus;
+import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.answer.SealStatus;
+import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.Node;
+import dev.reseat.vault.snapshot.NodeRole;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Arrays;
@@ -70,7 +70,9 @@ public final class NodesModel {
                         .filtered()
                         .worded(ids(NodeRole.values(), NodeRole::label)),
                 Column.words("seen", "nodes.seen", 116, (NodeRow r) -> r.seen().word())
-                        .cells(Cells.badge(r -> Optional.of(NodeBadge.brief(r.node(), r.seen()))))
+                        .cells(
+                                TableCells.badge(
+                                        r -> Optional.of(NodeBadge.brief(r.node(), r.seen()))))
                         .uncut(r -> NodeBadge.brief(r.node(), r.seen()).word())
                         .filtered()
                         .worded(STATES)
@@ -89,7 +91,7 @@ public final class NodesModel {
                 Column.words("raft", "nodes.raft", 138, (NodeRow r) -> r.raft().text())
                         .ordered(r -> r.raft().behind(), Comparator.<Long>naturalOrder()),
                 Column.code("address", "nodes.address", 90, NodeRow::address)
-                        .cells(Cells.code(NodeRow::place))
+                        .cells(TableCells.code(NodeRow::place))
                         .uncut(NodeRow::place)
                         .field("api_address")
                         .written(r -> r.node().published().value()));

@@ -1,2 +1,2 @@
-/// The Nodes screen: the nodes of the cluster and their state.
+/// Defines the rows and columns of the Nodes screen.
 package dev.reseat.ui.nodes;

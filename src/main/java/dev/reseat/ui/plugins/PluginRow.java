@@ -6,10 +6,10 @@ import dev.reseat.ui.text.BadgeText;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.MountTrouble;
 import dev.reseat.ui.text.Tone;
-import dev.reseat.vault.MountPath;
-import dev.reseat.vault.Plugin;
-import dev.reseat.vault.PluginType;
-import dev.reseat.vault.PluginUsers.Users;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.Plugin;
+import dev.reseat.vault.plugins.PluginType;
+import dev.reseat.vault.snapshot.PluginUsers.Users;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// @param reloadable the reloadable mounts of this type and name, of any version
 /// @param used true if a mount or connection uses a version of it, or may do so
 /// @param declared true if it comes from the server's configuration
-record PluginRow(
+public record PluginRow(
         Plugin plugin,
         Users users,
         MountTrouble trouble,

@@ -3,26 +3,26 @@ package dev.reseat.ui.plugins;
 import dev.reseat.ui.state.CurrentSnapshot;
 import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.ui.state.UiServices;
-import dev.reseat.ui.table.Cells;
 import dev.reseat.ui.table.Column;
 import dev.reseat.ui.table.ColumnFilters;
 import dev.reseat.ui.table.Facet;
+import dev.reseat.ui.table.TableCells;
 import dev.reseat.ui.table.TableModel;
 import dev.reseat.ui.table.View;
 import dev.reseat.ui.text.BadgeText;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.MountTrouble;
-import dev.reseat.vault.Assessment;
-import dev.reseat.vault.Assessment.Assessed;
-import dev.reseat.vault.Catalog;
-import dev.reseat.vault.ClusterSnapshot;
-import dev.reseat.vault.Mount;
-import dev.reseat.vault.MountPath;
-import dev.reseat.vault.Part;
-import dev.reseat.vault.Plugin;
-import dev.reseat.vault.PluginType;
-import dev.reseat.vault.PluginUsers;
-import dev.reseat.vault.PluginUsers.Users;
+import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.plugins.Catalog;
+import dev.reseat.vault.plugins.Mount;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.Plugin;
+import dev.reseat.vault.plugins.PluginType;
+import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.Assessment.Assessed;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.PluginUsers;
+import dev.reseat.vault.snapshot.PluginUsers.Users;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -60,13 +60,13 @@ public final class PluginsModel {
                         .uncut(),
                 Column.version("version", "plugins.version", 146, PluginRow::version).uncut(),
                 Column.words("kind", "plugins.kind", 78, PluginRow::kind)
-                        .cells(Cells.badge(PluginRow::kindMark))
+                        .cells(TableCells.badge(PluginRow::kindMark))
                         .filtered()
                         .worded(KINDS)
                         .field("builtin")
                         .written(r -> r.plugin().builtin()),
                 Column.words("mounts", "plugins.mounts", 112, PluginRow::mounts)
-                        .cells(Cells.words(PluginRow::mounts, PluginRow::mountsTone))
+                        .cells(TableCells.words(PluginRow::mounts, PluginRow::mountsTone))
                         .uncut()
                         .ordered(
                                 r -> Objects.requireNonNullElse(r.running(), -1),
@@ -77,7 +77,7 @@ public final class PluginsModel {
                                 "plugins.pin",
                                 80,
                                 (PluginRow r) -> r.pinMark().map(BadgeText::word).orElse(""))
-                        .cells(Cells.badge(PluginRow::pinMark))
+                        .cells(TableCells.badge(PluginRow::pinMark))
                         .hidden()
                         .filtered()
                         .worded(PINNED)
@@ -87,7 +87,7 @@ public final class PluginsModel {
                                 "plugins.deprecation",
                                 110,
                                 (PluginRow r) -> r.plugin().deprecation())
-                        .cells(Cells.badge(PluginRow::deprecationMark))
+                        .cells(TableCells.badge(PluginRow::deprecationMark))
                         .filtered()
                         .field("deprecation_status"),
                 Column.quiet(

@@ -1,2 +1,2 @@
-/// The Plugins screen: the catalog rows, and how many mounts run each.
+/// Defines the rows and columns of the Plugins screen.
 package dev.reseat.ui.plugins;

@@ -2,13 +2,13 @@ package dev.reseat.ui.practice;
 
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.session.Connection;
-import dev.reseat.ui.kit.FileQuestion;
+import dev.reseat.ui.kit.desktop.FileQuestion;
 import dev.reseat.ui.state.CurrentSnapshot;
 import dev.reseat.ui.state.Practice;
 import dev.reseat.ui.state.PracticeStart;
 import dev.reseat.ui.state.UiServices;
 import dev.reseat.ui.text.Messages;
-import dev.reseat.vault.Assessment;
+import dev.reseat.vault.snapshot.Assessment;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package dev.reseat.ui.practice;
 
-import dev.reseat.ui.kit.FileQuestion;
 import dev.reseat.ui.kit.FittedScroll;
 import dev.reseat.ui.kit.Fold;
-import dev.reseat.ui.kit.Overlay;
 import dev.reseat.ui.kit.PanelWidgets;
+import dev.reseat.ui.kit.desktop.FileQuestion;
+import dev.reseat.ui.kit.popup.Overlay;
 import dev.reseat.ui.practice.CopyModel.Asked;
 import dev.reseat.ui.state.Practice;
 import dev.reseat.ui.state.Practice.Entry;

@@ -1,3 +1,2 @@
-/// The dialog that starts the copy of a cluster to practise on. Entry types: {@link dev.reseat.ui.practice.CopyModel} and {@link
-/// dev.reseat.ui.practice.CopyView}.
+/// Shows the dialog that starts the copy of a cluster to practice on.
 package dev.reseat.ui.practice;

@@ -1,7 +1,7 @@
 package dev.reseat.ui.refresh;
 
-import dev.reseat.vault.ClusterSnapshot;
-import dev.reseat.vault.VaultFailure;
+import dev.reseat.vault.answer.VaultFailure;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -23,7 +23,7 @@ public final class LiveModel {
     private final ReadOnlyObjectWrapper<LiveState> state =
             new ReadOnlyObjectWrapper<>(new LiveState.Paused());
     private RefreshSchedule tempo = RefreshSchedule.FRESH;
-    private Attention attention = Attention.LOOKED_AT;
+    private WindowVisibility attention = WindowVisibility.LOOKED_AT;
     private boolean connected;
     private boolean paused;
     private boolean reloading;
@@ -129,7 +129,7 @@ public final class LiveModel {
         tick();
     }
 
-    public void attend(Attention now) {
+    public void attend(WindowVisibility now) {
         attention = now;
         show();
     }

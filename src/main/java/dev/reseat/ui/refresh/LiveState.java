@@ -1,6 +1,6 @@
 package dev.reseat.ui.refresh;
 
-import dev.reseat.vault.VaultFailure;
+import dev.reseat.vault.answer.VaultFailure;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

@@ -4,7 +4,7 @@ import dev.reseat.ui.text.BadgeText;
 import dev.reseat.ui.text.Durations;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.Tone;
-import dev.reseat.vault.VaultFailure;
+import dev.reseat.vault.answer.VaultFailure;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package dev.reseat.ui.refresh;
 
-import dev.reseat.vault.ClusterSnapshot;
-import dev.reseat.vault.Part;
-import dev.reseat.vault.VaultFailure;
+import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.answer.VaultFailure;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

@@ -49,7 +49,7 @@ public record RefreshSchedule(
     /// Returns what is due now, if anything. After a connection failure, only nodes and token are read until that works again.
     ///
     /// @param held true during a reload, for which lists would wait
-    public Optional<RefreshScope> due(Instant now, Attention attention, boolean held) {
+    public Optional<RefreshScope> due(Instant now, WindowVisibility attention, boolean held) {
         if (!held && line == 0 && (owed || passed(all, allEvery(attention), now))) {
             return Optional.of(RefreshScope.EVERYTHING);
         }
@@ -59,17 +59,17 @@ public record RefreshSchedule(
     }
 
     /// Returns when the parts that failed are read again.
-    public Instant next(Instant now, Attention attention) {
+    public Instant next(Instant now, WindowVisibility attention) {
         Duration wait = line > 0 ? nodesEvery(attention) : allEvery(attention);
         return (line > 0 ? nodes : all).map(r -> r.endedAt().plus(wait)).orElse(now);
     }
 
-    public Duration nodesEvery(Attention attention) {
+    public Duration nodesEvery(WindowVisibility attention) {
         // A read that only waited for an answer was no load.
         return every(NODES, line > 0 ? Optional.empty() : nodes, REST_NODES, line, attention);
     }
 
-    public Duration allEvery(Attention attention) {
+    public Duration allEvery(WindowVisibility attention) {
         return every(ALL, all, REST_ALL, lists, attention);
     }
 
@@ -78,7 +78,7 @@ public record RefreshSchedule(
             Optional<RefreshResult> last,
             int rest,
             int failures,
-            Attention attention) {
+            WindowVisibility attention) {
         Duration rested = last.map(r -> r.took().multipliedBy(rest)).orElse(usual);
         Duration base = longer(usual, rested);
         Duration doubled =

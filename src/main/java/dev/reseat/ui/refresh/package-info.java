@@ -1,3 +1,2 @@
-/// Connection and refresh: what is read, when, and how the window reports it. Entry types: {@link dev.reseat.ui.refresh.LiveConnection}
-/// and {@link dev.reseat.ui.refresh.LiveModel}.
+/// Holds the window's connection, and decides what is read again and when.
 package dev.reseat.ui.refresh;

@@ -7,6 +7,14 @@ import dev.reseat.ui.kit.EmptyState;
 import dev.reseat.ui.kit.Icon;
 import dev.reseat.ui.kit.PanelWidgets;
 import dev.reseat.ui.kit.Visibility;
+import dev.reseat.ui.reload.model.OpenedRun;
+import dev.reseat.ui.reload.model.PanelHost;
+import dev.reseat.ui.reload.model.ReloadModel;
+import dev.reseat.ui.reload.model.ReloadState;
+import dev.reseat.ui.reload.model.RunSituation;
+import dev.reseat.ui.reload.plan.PlanSummary;
+import dev.reseat.ui.reload.plan.PlanView;
+import dev.reseat.ui.reload.run.RunPage;
 import dev.reseat.ui.state.RunView;
 import dev.reseat.ui.text.BadgeText;
 import dev.reseat.ui.text.CellStatus;
@@ -124,7 +132,7 @@ public final class ReloadPanelView extends VBox {
     }
 
     private void show(RunSituation run) {
-        title.setText(PlanWords.run(run.run().plan()));
+        title.setText(PlanSummary.run(run.run().plan()));
         BadgeText mark = run.past() || run.view().over() ? VerdictBadge.of(run.run()) : RUNNING;
         badge.show(mark.word(), mark.tone());
         Visibility.show(badge, true);
@@ -133,7 +141,7 @@ public final class ReloadPanelView extends VBox {
     }
 
     private void show(ReloadPlan shown, String trouble, boolean busy) {
-        title.setText(PlanWords.title(shown));
+        title.setText(PlanSummary.title(shown));
         Visibility.show(badge, false);
         if (busy && isFocusWithin()) {
             // the button will be disabled, and a second Enter must do nothing

@@ -1,3 +1,2 @@
-/// Shows a reload from selection to verdict. It decides nothing: plans and approvals go to the window's
-/// [dev.reseat.session.Session]. Begin with [dev.reseat.ui.reload.ReloadModel].
+/// Shows the Reload panel, which leads from the plan to the result.
 package dev.reseat.ui.reload;

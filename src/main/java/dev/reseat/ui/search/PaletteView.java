@@ -2,7 +2,7 @@ package dev.reseat.ui.search;
 
 import dev.reseat.ui.kit.LineCell;
 import dev.reseat.ui.kit.PanelWidgets;
-import dev.reseat.ui.kit.SearchPopover;
+import dev.reseat.ui.kit.popup.SearchPopover;
 import dev.reseat.ui.search.PaletteModel.Found;
 import dev.reseat.ui.search.PaletteRow.Entry;
 import dev.reseat.ui.search.PaletteRow.Heading;

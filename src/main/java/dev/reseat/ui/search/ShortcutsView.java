@@ -1,8 +1,8 @@
 package dev.reseat.ui.search;
 
-import dev.reseat.ui.kit.OpenLink;
 import dev.reseat.ui.kit.PanelWidgets;
-import dev.reseat.ui.kit.Popover;
+import dev.reseat.ui.kit.desktop.OpenLink;
+import dev.reseat.ui.kit.popup.Popover;
 import dev.reseat.ui.text.Messages;
 import java.util.LinkedHashMap;
 import java.util.List;

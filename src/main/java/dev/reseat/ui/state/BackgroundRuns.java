@@ -1,7 +1,7 @@
 package dev.reseat.ui.state;
 
 import dev.reseat.reload.RunId;
-import dev.reseat.session.LeftRun;
+import dev.reseat.session.DetachedRun;
 import java.util.ArrayList;
 import java.util.List;
 import javafx.beans.property.ReadOnlyObjectProperty;
@@ -11,11 +11,12 @@ import javafx.beans.property.ReadOnlyStringWrapper;
 
 /// Reloads whose window was closed or disconnected. Every window shows them until somebody has read their end. FX thread only.
 public final class BackgroundRuns {
-    private final ReadOnlyObjectWrapper<List<LeftRun>> all = new ReadOnlyObjectWrapper<>(List.of());
+    private final ReadOnlyObjectWrapper<List<DetachedRun>> all =
+            new ReadOnlyObjectWrapper<>(List.of());
 
     private final ReadOnlyStringWrapper unreadable = new ReadOnlyStringWrapper("");
 
-    public void show(LeftRun now) {
+    public void show(DetachedRun now) {
         change(now.run().plan().id(), List.of(now));
     }
 
@@ -23,8 +24,8 @@ public final class BackgroundRuns {
         change(run, List.of());
     }
 
-    private void change(RunId run, List<LeftRun> now) {
-        List<LeftRun> changed = new ArrayList<>(all.get());
+    private void change(RunId run, List<DetachedRun> now) {
+        List<DetachedRun> changed = new ArrayList<>(all.get());
         changed.removeIf(g -> g.run().plan().id().equals(run));
         changed.addAll(now);
         all.set(List.copyOf(changed));
@@ -39,7 +40,7 @@ public final class BackgroundRuns {
         return unreadable.getReadOnlyProperty();
     }
 
-    public ReadOnlyObjectProperty<List<LeftRun>> allProperty() {
+    public ReadOnlyObjectProperty<List<DetachedRun>> allProperty() {
         return all.getReadOnlyProperty();
     }
 }

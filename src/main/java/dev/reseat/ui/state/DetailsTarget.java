@@ -1,8 +1,8 @@
 package dev.reseat.ui.state;
 
-import dev.reseat.vault.MountPath;
-import dev.reseat.vault.NodeAddress;
-import dev.reseat.vault.PluginType;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.PluginType;
 
 /// An item that the details can show.
 public sealed interface DetailsTarget {

@@ -1,7 +1,7 @@
 package dev.reseat.ui.state;
 
 import dev.reseat.profile.ClusterIdentity;
-import dev.reseat.vault.ClusterSnapshot;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
 import java.util.Optional;
 
 /// Stores mounts and catalog of each cluster and namespace, so that the next connection can tell what has changed since. Holds no

@@ -2,7 +2,7 @@ package dev.reseat.ui.state;
 
 import dev.reseat.profile.SavedConnection;
 import dev.reseat.ui.text.Notice;
-import dev.reseat.vault.NodeAddress;
+import dev.reseat.vault.address.NodeAddress;
 import java.util.Optional;
 import javafx.collections.FXCollections;
 import javafx.collections.ObservableMap;

@@ -1,7 +1,7 @@
 package dev.reseat.ui.state;
 
-import dev.reseat.vault.MountPath;
-import dev.reseat.vault.Namespace;
+import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.plugins.MountPath;
 import java.util.Optional;
 
 /// A namespace to switch to.

@@ -2,9 +2,9 @@ package dev.reseat.ui.state;
 
 import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadPlan;
-import dev.reseat.reload.ReloadRun;
-import dev.reseat.vault.MountPath;
-import dev.reseat.vault.NodeAddress;
+import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.plugins.MountPath;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

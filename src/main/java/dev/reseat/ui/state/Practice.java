@@ -1,9 +1,9 @@
 package dev.reseat.ui.state;
 
-import dev.reseat.vault.Assessment;
-import dev.reseat.vault.NodeAddress;
-import dev.reseat.vault.ServerAddress;
-import dev.reseat.vault.Token;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.address.ServerAddress;
+import dev.reseat.vault.address.Token;
+import dev.reseat.vault.snapshot.Assessment;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

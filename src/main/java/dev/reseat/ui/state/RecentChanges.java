@@ -7,7 +7,7 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 
 /// Items that changed recently, so that each screen can highlight them. FX thread only.
 ///
-/// Each item is stored by its identity: a [dev.reseat.vault.MountPath], a [dev.reseat.vault.NodeAddress] or the key of a catalog
+/// Each item is stored by its identity: a [dev.reseat.vault.plugins.MountPath], a [dev.reseat.vault.address.NodeAddress] or the key of a catalog
 /// row. The [DetailsTarget] that opens it is stored too.
 public final class RecentChanges {
     private final ReadOnlyObjectWrapper<Set<Object>> identities =

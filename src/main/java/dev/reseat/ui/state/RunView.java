@@ -1,15 +1,15 @@
 package dev.reseat.ui.state;
 
-import dev.reseat.reload.Damage;
-import dev.reseat.reload.Progress;
 import dev.reseat.reload.ReloadEvent;
-import dev.reseat.reload.ReloadRun;
+import dev.reseat.reload.state.Damage;
+import dev.reseat.reload.state.Progress;
+import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.ui.text.CellStatus;
 import dev.reseat.ui.text.StatusCounts;
-import dev.reseat.vault.ClusterSnapshot;
-import dev.reseat.vault.MountLocation;
-import dev.reseat.vault.MountState;
-import dev.reseat.vault.Namespace;
+import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.plugins.MountLocation;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.MountState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;

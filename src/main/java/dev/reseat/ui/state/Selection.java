@@ -1,7 +1,7 @@
 package dev.reseat.ui.state;
 
-import dev.reseat.vault.Assessment;
-import dev.reseat.vault.MountPath;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.snapshot.Assessment;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;

@@ -1,7 +1,7 @@
 package dev.reseat.ui.state;
 
-import dev.reseat.vault.ClusterSnapshot;
-import dev.reseat.vault.Part;
+import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

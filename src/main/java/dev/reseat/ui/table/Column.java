@@ -1,7 +1,7 @@
 package dev.reseat.ui.table;
 
 import dev.reseat.ui.text.Messages;
-import dev.reseat.vault.Versions;
+import dev.reseat.vault.plugins.Versions;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -32,10 +32,12 @@ public record Column<R>(
         @Nullable Key<R, String> choice,
         FixedWords words,
         @Nullable Function<R, String> whole) {
+    /// The appearance of a column's cells.
+    ///
     /// @param width in pixels at the default text size; the last column takes the remaining space
     /// @param copied true if copies and files have it even while it is hidden
     /// @param exported its title in copies and files
-    record Look<R>(
+    public record Look<R>(
             Supplier<TableCell<R, R>> cells,
             double width,
             boolean shown,
@@ -61,7 +63,7 @@ public record Column<R>(
                 id,
                 Messages.text(key),
                 text,
-                new Look<>(Cells.words(text), width, true, false, Messages.text(key)),
+                new Look<>(TableCells.words(text), width, true, false, Messages.text(key)),
                 new Key<>(text, Comparator.naturalOrder()),
                 id,
                 nothingWhereBlank(text),
@@ -73,13 +75,13 @@ public record Column<R>(
     /// Like [#words], but in the monospaced font for paths, versions and hashes.
     public static <R> Column<R> code(
             String id, String key, double width, Function<R, String> text) {
-        return words(id, key, width, text).cells(Cells.code(text));
+        return words(id, key, width, text).cells(TableCells.code(text));
     }
 
     /// Like [#code], but in a subtle color.
     public static <R> Column<R> quiet(
             String id, String key, double width, Function<R, String> text) {
-        return words(id, key, width, text).cells(Cells.quiet(text));
+        return words(id, key, width, text).cells(TableCells.quiet(text));
     }
 
     /// Creates a column that sorts and filters by version.

@@ -52,11 +52,11 @@ public record ColumnFilters(Map<String, Set<String>> words) {
         return words.isEmpty();
     }
 
-    String text(String column) {
+    public String text(String column) {
         return of(column).stream().map(ColumnFilters::said).collect(Collectors.joining(", "));
     }
 
-    static String said(String word) {
+    public static String said(String word) {
         return word.isBlank() ? Messages.text("table.filter.nothing") : word;
     }
 }

@@ -50,7 +50,7 @@ public final class ColumnLayouts {
         return own != null && own.width() != layout.width();
     }
 
-    boolean offers(String id) {
+    public boolean offers(String id) {
         return !withheld.contains(id);
     }
 

@@ -31,7 +31,7 @@ public record Facet<R>(
     }
 
     /// Returns true if it has a button.
-    boolean offered(int count, boolean chosen) {
+    public boolean offered(int count, boolean chosen) {
         return chosen || place == Place.BUTTON || (place == Place.BUTTON_IF_ANY && count > 0);
     }
 }

@@ -2,7 +2,7 @@ package dev.reseat.ui.table;
 
 import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.ui.state.OtherNamespace;
-import dev.reseat.vault.MountPath;
+import dev.reseat.vault.plugins.MountPath;
 import java.util.List;
 import java.util.Optional;
 

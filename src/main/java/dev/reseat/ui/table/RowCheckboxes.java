@@ -1,7 +1,7 @@
 package dev.reseat.ui.table;
 
 import dev.reseat.ui.state.Selection;
-import dev.reseat.vault.MountPath;
+import dev.reseat.vault.plugins.MountPath;
 import java.util.List;
 import javafx.beans.Observable;
 
@@ -41,7 +41,7 @@ public final class RowCheckboxes<R extends Row> {
         selection.clear();
     }
 
-    Observable changes() {
+    public Observable changes() {
         return selection.mountsProperty();
     }
 }

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// The last column takes the remaining space. If that is too little to read, or cuts texts that must stay whole, it keeps its own
 /// width and the table scrolls horizontally.
-final class TableColumns<R extends Row> {
+public final class TableColumns<R extends Row> {
     /// Height of a row at the default text size, in pixels. The stylesheet makes rows grow with the text.
     private static final double USUAL_ROW = 30.16;
 
@@ -46,17 +46,17 @@ final class TableColumns<R extends Row> {
     private final Callback<TableView.ResizeFeatures, Boolean> wider = this::resize;
 
     private final Fitting fitting = new Fitting();
-    private final ObservableValue<Map<String, TellingLetters>> letters;
+    private final ObservableValue<Map<String, DistinctLetters>> letters;
     private boolean tall;
     private double scale = 1;
     private boolean applying;
     private boolean scaled;
 
     /// @param letters see [TableQuery]
-    TableColumns(
+    public TableColumns(
             TableView<R> table,
             ColumnLayouts layouts,
-            ObservableValue<Map<String, TellingLetters>> letters) {
+            ObservableValue<Map<String, DistinctLetters>> letters) {
         this.table = table;
         this.layouts = layouts;
         this.letters = letters;
@@ -86,12 +86,12 @@ final class TableColumns<R extends Row> {
     }
 
     /// Adds a column that always stays first and can't be changed.
-    void addFixed(TableColumn<R, R> column) {
+    public void addFixed(TableColumn<R, R> column) {
         fixed.add(column);
     }
 
     /// Adds a column that can be moved, resized and hidden.
-    void add(String id, TableColumn<R, R> column) {
+    public void add(String id, TableColumn<R, R> column) {
         columns.put(id, column);
         // a double click on the edge resizes a column without calling the resize policy
         column.widthProperty()
@@ -104,7 +104,7 @@ final class TableColumns<R extends Row> {
 
     /// Applies a new text size or table width. This waits for the next layout, because columns must not change while styles are applied. A theme
     /// change also sets the toolkit's own font for a moment.
-    void beforeLayout() {
+    public void beforeLayout() {
         if (scaled) {
             scaled = false;
             apply();
@@ -112,17 +112,17 @@ final class TableColumns<R extends Row> {
     }
 
     /// Updates the table's columns. Call this once after adding them.
-    void apply() {
+    public void apply() {
         if (applying) {
             return;
         }
         applying = true;
         List<TableColumn<R, ?>> order = new ArrayList<>(fixed);
         // a second line for all rows only if it isn't for a few
-        boolean narrow = tooNarrow(TellingLetters::all);
-        boolean second = narrow && tooNarrow(TellingLetters::most);
-        ToIntFunction<TellingLetters> seen =
-                narrow && !second ? asMuchAsFits() : TellingLetters::all;
+        boolean narrow = tooNarrow(DistinctLetters::all);
+        boolean second = narrow && tooNarrow(DistinctLetters::most);
+        ToIntFunction<DistinctLetters> seen =
+                narrow && !second ? asMuchAsFits() : DistinctLetters::all;
         for (ColumnLayout layout : layouts.columnsProperty().get()) {
             TableColumn<R, R> column = columns.get(layout.id());
             if (column != null) {
@@ -146,34 +146,35 @@ final class TableColumns<R extends Row> {
 
     /// Returns the width with room for a column's texts. One that the user has chosen stays.
     private double width(
-            ColumnLayout layout, ToIntFunction<TellingLetters> seen, boolean twoLines) {
-        TellingLetters texts = letters.getValue().get(layout.id());
+            ColumnLayout layout, ToIntFunction<DistinctLetters> seen, boolean twoLines) {
+        DistinctLetters texts = letters.getValue().get(layout.id());
         return texts == null || layouts.resized(layout)
                 ? layout.width()
-                : TextRoom.width(layout.width(), seen.applyAsInt(texts), twoLines);
+                : ColumnWidth.width(layout.width(), seen.applyAsInt(texts), twoLines);
     }
 
     /// Shows as much of a few long texts as there is room for.
-    private ToIntFunction<TellingLetters> asMuchAsFits() {
-        int letters = TellingLetters.LONG;
+    private ToIntFunction<DistinctLetters> asMuchAsFits() {
+        int letters = DistinctLetters.LONG;
         while (letters > 0 && needed(within(letters)) > table.getWidth()) {
             letters--;
         }
         return within(letters);
     }
 
-    private static ToIntFunction<TellingLetters> within(int letters) {
+    private static ToIntFunction<DistinctLetters> within(int letters) {
         return texts -> Math.clamp(letters, texts.most(), texts.all());
     }
 
     /// Returns true if long texts make the columns too wide for the table.
-    private boolean tooNarrow(ToIntFunction<TellingLetters> seen) {
+    private boolean tooNarrow(ToIntFunction<DistinctLetters> seen) {
         return table.getWidth() > 0
                 && needed(seen) > table.getWidth()
-                && shown().anyMatch(l -> TextRoom.needsTwoLines(l.width(), width(l, seen, false)));
+                && shown().anyMatch(
+                                l -> ColumnWidth.needsTwoLines(l.width(), width(l, seen, false)));
     }
 
-    private double needed(ToIntFunction<TellingLetters> seen) {
+    private double needed(ToIntFunction<DistinctLetters> seen) {
         return SCROLL_BAR
                 + fixed.stream().mapToDouble(TableColumn::getPrefWidth).sum()
                 + shown().mapToDouble(l -> width(l, seen, false) * scale).sum();
@@ -200,7 +201,7 @@ final class TableColumns<R extends Row> {
         }
     }
 
-    static @Nullable String id(TableColumn<?, ?> column) {
+    public static @Nullable String id(TableColumn<?, ?> column) {
         return column.getUserData() instanceof Column<?> c ? c.id() : null;
     }
 

@@ -40,7 +40,7 @@ public final class TableData<R extends Row> {
             new ReadOnlyObjectWrapper<>(List.of());
     private final ReadOnlyObjectWrapper<List<FilterOption>> offered =
             new ReadOnlyObjectWrapper<>(List.of());
-    private final ReadOnlyObjectWrapper<Map<String, TellingLetters>> letters =
+    private final ReadOnlyObjectWrapper<Map<String, DistinctLetters>> letters =
             new ReadOnlyObjectWrapper<>(Map.of());
     private List<R> shown = List.of();
 
@@ -114,7 +114,7 @@ public final class TableData<R extends Row> {
     }
 
     /// Sets the checked values of a column's filter. An empty set removes the filter.
-    void filter(String column, Set<String> words) {
+    public void filter(String column, Set<String> words) {
         columnFilters.set(columnFilters.get().with(column, words));
     }
 
@@ -138,13 +138,13 @@ public final class TableData<R extends Row> {
     }
 
     /// Returns the number of a facet; 0 if there is no such facet.
-    int count(String facetId) {
+    public int count(String facetId) {
         int place = facets.stream().map(Facet::id).toList().indexOf(facetId);
         return place < 0 ? 0 : counts.get().get(place);
     }
 
     /// Counts rows as the number of the first facet does, which omits those that are only details of another.
-    int counted(List<R> some) {
+    public int counted(List<R> some) {
         return (int) some.stream().filter(facets.getFirst().counts()).count();
     }
 
@@ -203,7 +203,7 @@ public final class TableData<R extends Row> {
     }
 
     /// See [TableQuery].
-    ReadOnlyObjectProperty<Map<String, TellingLetters>> lettersProperty() {
+    public ReadOnlyObjectProperty<Map<String, DistinctLetters>> lettersProperty() {
         return letters.getReadOnlyProperty();
     }
 

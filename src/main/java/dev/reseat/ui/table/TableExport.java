@@ -1,6 +1,6 @@
 package dev.reseat.ui.table;
 
-import dev.reseat.ui.kit.FileQuestion;
+import dev.reseat.ui.kit.desktop.FileQuestion;
 import dev.reseat.ui.state.UiServices;
 import dev.reseat.ui.text.Messages;
 import java.util.List;
@@ -19,7 +19,7 @@ public final class TableExport<R extends Row> {
     }
 
     public void copy(
-            List<Column<R>> columns, List<R> rows, CopyForm form, Consumer<String> clipboard) {
+            List<Column<R>> columns, List<R> rows, ExportFormat form, Consumer<String> clipboard) {
         host.notifications()
                 .sayAfter(
                         () -> {
@@ -30,7 +30,8 @@ public final class TableExport<R extends Row> {
                         FAILED);
     }
 
-    public void save(List<Column<R>> columns, List<R> rows, CopyForm form, FileQuestion.Answer to) {
+    public void save(
+            List<Column<R>> columns, List<R> rows, ExportFormat form, FileQuestion.Answer to) {
         host.notifications()
                 .sayAfter(
                         () -> {
@@ -44,7 +45,7 @@ public final class TableExport<R extends Row> {
     }
 
     /// Suggests a file name, such as `mounts-2026-11-24.csv`.
-    public String proposed(CopyForm form) {
+    public String proposed(ExportFormat form) {
         return name
                 + "-"
                 + host.clock().instant().atZone(host.clock().getZone()).toLocalDate()

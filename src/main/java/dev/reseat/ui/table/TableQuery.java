@@ -28,7 +28,7 @@ record TableQuery<R extends Row>(
     ///
     /// @param texts what the cells of each row say, in lower case
     /// @param letters by the id of each column that makes room for its texts
-    record Content<R>(List<R> rows, List<String> texts, Map<String, TellingLetters> letters) {
+    record Content<R>(List<R> rows, List<String> texts, Map<String, DistinctLetters> letters) {
         static <R> Content<R> of(List<R> rows, List<Column<R>> columns) {
             return new Content<>(
                     rows,
@@ -46,8 +46,8 @@ record TableQuery<R extends Row>(
                     .toLowerCase(Locale.ROOT);
         }
 
-        private static <R> TellingLetters letters(List<R> rows, Column<R> column) {
-            return TellingLetters.of(
+        private static <R> DistinctLetters letters(List<R> rows, Column<R> column) {
+            return DistinctLetters.of(
                     rows.stream().map(Objects.requireNonNull(column.whole())).toList());
         }
     }
@@ -57,7 +57,7 @@ record TableQuery<R extends Row>(
             List<R> rows,
             List<Integer> counts,
             List<FilterOption> offered,
-            Map<String, TellingLetters> letters) {}
+            Map<String, DistinctLetters> letters) {}
 
     TableQuery<R> about(Content<R> other) {
         return new TableQuery<>(other, typed, facet, columnFilters, sorting, asked);

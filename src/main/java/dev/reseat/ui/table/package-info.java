@@ -1,3 +1,2 @@
-/// The table that all screens use, with sorting, filters, check boxes, saved views and export. Entry types: {@link
-/// dev.reseat.ui.table.TableModel} and {@link dev.reseat.ui.table.TablePage}.
+/// Sorts, filters and exports the rows of any table, in [TableModel].
 package dev.reseat.ui.table;

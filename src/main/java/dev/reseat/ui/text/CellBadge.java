@@ -1,10 +1,10 @@
 package dev.reseat.ui.text;
 
-import dev.reseat.reload.Cell;
-import dev.reseat.reload.CellState;
-import dev.reseat.reload.Expectation;
-import dev.reseat.reload.Plurals;
-import dev.reseat.reload.ReloadRun;
+import dev.reseat.reload.ExpectedBuild;
+import dev.reseat.reload.state.Cell;
+import dev.reseat.reload.state.CellState;
+import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.text.Plurals;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -17,11 +17,11 @@ public final class CellBadge {
         CellStatus status = CellStatus.of(run, mount, node);
         Cell cell = run.cells().at(mount, node);
         boolean same =
-                run.plan().mounts().get(mount).expectation() instanceof Expectation.SameBinary;
+                run.plan().mounts().get(mount).expectation() instanceof ExpectedBuild.SameBinary;
         String word =
-                cell.state() instanceof CellState.Proved p
+                cell.state() instanceof CellState.Verified p
                         ? Messages.text("reload.cell.proved", p.now().label())
-                        : status == CellStatus.DONE && same
+                        : status == CellStatus.UNVERIFIED && same
                                 ? Messages.text("reload.cell.same")
                                 : status.word();
         return new BadgeText(word, status.tone(), why(run, cell));
@@ -39,7 +39,7 @@ public final class CellBadge {
                     ? worst.word()
                     : Messages.text("run.onNodes", cells.good(), cells.all());
         }
-        String word = worst == CellStatus.DONE ? Messages.text("run.notShown") : worst.word();
+        String word = worst == CellStatus.UNVERIFIED ? Messages.text("run.notShown") : worst.word();
         List<String> nodes =
                 IntStream.range(0, cells.all())
                         .filter(n -> CellStatus.of(run, mount, n) == worst)
@@ -58,11 +58,11 @@ public final class CellBadge {
                     run.verdict().isPresent()
                             ? Messages.text("reload.cell.ended.why")
                             : cell.trouble();
-            case CellState.Proved _ -> Messages.text("reload.cell.proved.why");
-            case CellState.DoneWithoutProof d -> d.why();
+            case CellState.Verified _ -> Messages.text("reload.cell.proved.why");
+            case CellState.Unverified d -> d.why();
             case CellState.Failed f -> f.words();
             case CellState.Down d -> d.words();
-            case CellState.NotSeen n -> n.why();
+            case CellState.Unknown n -> n.why();
         };
     }
 }

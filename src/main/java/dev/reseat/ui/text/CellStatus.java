@@ -1,20 +1,20 @@
 package dev.reseat.ui.text;
 
-import dev.reseat.reload.CellState;
-import dev.reseat.reload.ReloadRun;
+import dev.reseat.reload.state.CellState;
+import dev.reseat.reload.state.ReloadRun;
 
 /// The state of a cell, mount or node in a reload, with its word and color. The board draws later constants on top.
 public enum CellStatus {
     /// Its request was never sent.
-    NOT_TOUCHED("reload.cell.notTouched", Tone.NEUTRAL),
+    NOT_RELOADED("reload.cell.notTouched", Tone.NEUTRAL),
     /// Its request has not been sent yet.
     WAITING("reload.cell.waiting", Tone.NEUTRAL),
     /// The node's own report proves the reload.
-    PROVED("board.stage.proved", Tone.SUCCESS),
+    VERIFIED("board.stage.proved", Tone.SUCCESS),
     /// Done, but without proof.
-    DONE("reload.cell.done", Tone.SUCCESS_OUTLINE),
+    UNVERIFIED("reload.cell.done", Tone.SUCCESS_OUTLINE),
     /// The result is unknown.
-    NOT_SEEN("reload.cell.notSeen", Tone.UNKNOWN),
+    UNKNOWN("reload.cell.notSeen", Tone.UNKNOWN),
     /// Its request is in progress, or its effect isn't visible yet.
     RELOADING("reload.cell.reloading", Tone.ACCENT),
     /// The reload had no effect.
@@ -34,13 +34,13 @@ public enum CellStatus {
     static CellStatus of(ReloadRun run, CellState state) {
         boolean over = run.verdict().isPresent();
         return switch (state) {
-            case CellState.Waiting _ -> over || run.stopped().isPresent() ? NOT_TOUCHED : WAITING;
-            case CellState.Reloading _ -> over ? NOT_SEEN : RELOADING;
-            case CellState.Proved _ -> PROVED;
-            case CellState.DoneWithoutProof _ -> DONE;
+            case CellState.Waiting _ -> over || run.stopped().isPresent() ? NOT_RELOADED : WAITING;
+            case CellState.Reloading _ -> over ? UNKNOWN : RELOADING;
+            case CellState.Verified _ -> VERIFIED;
+            case CellState.Unverified _ -> UNVERIFIED;
             case CellState.Failed _ -> FAILED;
             case CellState.Down _ -> DOWN;
-            case CellState.NotSeen _ -> NOT_SEEN;
+            case CellState.Unknown _ -> UNKNOWN;
         };
     }
 
@@ -59,11 +59,11 @@ public enum CellStatus {
 
     /// Returns true if its request has been sent.
     public boolean begun() {
-        return this != WAITING && this != NOT_TOUCHED;
+        return this != WAITING && this != NOT_RELOADED;
     }
 
     public boolean done() {
-        return this == PROVED || this == DONE;
+        return this == VERIFIED || this == UNVERIFIED;
     }
 
     public boolean bad() {

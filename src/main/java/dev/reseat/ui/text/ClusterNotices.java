@@ -1,11 +1,11 @@
 package dev.reseat.ui.text;
 
-import dev.reseat.vault.Assessment;
-import dev.reseat.vault.ClusterSnapshot;
-import dev.reseat.vault.Databases;
-import dev.reseat.vault.FailedReload;
-import dev.reseat.vault.Part;
-import dev.reseat.vault.Raft;
+import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.Databases;
+import dev.reseat.vault.snapshot.FailedReload;
+import dev.reseat.vault.snapshot.Raft;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

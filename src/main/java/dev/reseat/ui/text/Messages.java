@@ -8,7 +8,7 @@ import java.util.ResourceBundle;
 /// can find missing and unused ones.
 public final class Messages {
     private static final ResourceBundle BUNDLE =
-            ResourceBundle.getBundle("dev.reseat.ui.kit.messages", Locale.ROOT);
+            ResourceBundle.getBundle("dev.reseat.ui.text.messages", Locale.ROOT);
 
     private static final boolean MAC =
             System.getProperty("os.name", "").toLowerCase(Locale.ROOT).startsWith("mac");

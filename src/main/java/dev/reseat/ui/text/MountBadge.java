@@ -1,6 +1,6 @@
 package dev.reseat.ui.text;
 
-import dev.reseat.vault.MountState;
+import dev.reseat.vault.snapshot.MountState;
 import java.util.Optional;
 
 /// Word, color and reason for the state of a mount. No other class decides them.

@@ -1,7 +1,7 @@
 package dev.reseat.ui.text;
 
-import dev.reseat.vault.Assessment.Assessed;
-import dev.reseat.vault.MountState;
+import dev.reseat.vault.snapshot.Assessment.Assessed;
+import dev.reseat.vault.snapshot.MountState;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.stream.Collectors;

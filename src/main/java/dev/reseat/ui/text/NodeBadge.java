@@ -1,10 +1,10 @@
 package dev.reseat.ui.text;
 
-import dev.reseat.vault.Assessment;
-import dev.reseat.vault.ClusterSnapshot;
-import dev.reseat.vault.Node;
-import dev.reseat.vault.NodeMounts;
-import dev.reseat.vault.VaultFailure;
+import dev.reseat.vault.answer.VaultFailure;
+import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.Node;
+import dev.reseat.vault.snapshot.NodeMounts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -3,12 +3,12 @@ package dev.reseat.ui.text;
 import static dev.reseat.ui.text.CellStatus.DOWN;
 import static dev.reseat.ui.text.CellStatus.RELOADING;
 
-import dev.reseat.reload.ConnectionResults;
-import dev.reseat.reload.Damage;
 import dev.reseat.reload.ReloadEvent;
-import dev.reseat.reload.ReloadRun;
-import dev.reseat.reload.Unconfirmed;
-import dev.reseat.vault.MountPath;
+import dev.reseat.reload.state.ConnectionResults;
+import dev.reseat.reload.state.Damage;
+import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.reload.state.UnconfirmedNodes;
+import dev.reseat.vault.plugins.MountPath;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -34,7 +34,7 @@ public record NodeFact(int number, String name, String word, Tone tone, StatusCo
         boolean doubts =
                 run.verdict().isPresent()
                         && run.checkedAgain().filter(ReloadEvent.CheckedAgain::allWell).isEmpty();
-        List<String> unconfirmed = doubts ? Unconfirmed.nodes(run) : List.of();
+        List<String> unconfirmed = doubts ? UnconfirmedNodes.nodes(run) : List.of();
         List<ConnectionResults.AtNode> connections =
                 run.verdict().isPresent() ? ConnectionResults.of(run).down() : List.of();
         return IntStream.range(0, run.nodes().size())
@@ -81,9 +81,9 @@ public record NodeFact(int number, String name, String word, Tone tone, StatusCo
     public int rank() {
         return switch (counts.together()) {
             case DOWN, FAILED -> 0;
-            case NOT_SEEN -> 1;
+            case UNKNOWN -> 1;
             case RELOADING -> 2;
-            case WAITING, NOT_TOUCHED, DONE, PROVED -> tone == Tone.ATTENTION ? 1 : 3;
+            case WAITING, NOT_RELOADED, UNVERIFIED, VERIFIED -> tone == Tone.ATTENTION ? 1 : 3;
         };
     }
 
@@ -102,9 +102,9 @@ public record NodeFact(int number, String name, String word, Tone tone, StatusCo
     private String kind() {
         return switch (counts.together()) {
             case DOWN, FAILED -> Messages.text("run.withFailures");
-            case WAITING, NOT_TOUCHED -> Messages.text("run.unfinished");
-            case NOT_SEEN -> CellStatus.NOT_SEEN.word();
-            case RELOADING, DONE, PROVED -> word;
+            case WAITING, NOT_RELOADED -> Messages.text("run.unfinished");
+            case UNKNOWN -> CellStatus.UNKNOWN.word();
+            case RELOADING, UNVERIFIED, VERIFIED -> word;
         };
     }
 

@@ -1,7 +1,7 @@
 package dev.reseat.ui.text;
 
-import dev.reseat.vault.ClusterSnapshot;
-import dev.reseat.vault.Part;
+import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,8 +1,8 @@
 package dev.reseat.ui.text;
 
-import dev.reseat.reload.Cells;
-import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.RunName;
+import dev.reseat.reload.state.Cells;
+import dev.reseat.reload.state.ReloadRun;
 
 /// Progress of a run. Counts nodes if one request covers several of them or they take turns, otherwise mounts.
 ///

@@ -1,17 +1,17 @@
 package dev.reseat.ui.text;
 
-import static dev.reseat.ui.text.CellStatus.DONE;
 import static dev.reseat.ui.text.CellStatus.DOWN;
 import static dev.reseat.ui.text.CellStatus.FAILED;
-import static dev.reseat.ui.text.CellStatus.NOT_SEEN;
-import static dev.reseat.ui.text.CellStatus.NOT_TOUCHED;
-import static dev.reseat.ui.text.CellStatus.PROVED;
+import static dev.reseat.ui.text.CellStatus.NOT_RELOADED;
 import static dev.reseat.ui.text.CellStatus.RELOADING;
+import static dev.reseat.ui.text.CellStatus.UNKNOWN;
+import static dev.reseat.ui.text.CellStatus.UNVERIFIED;
+import static dev.reseat.ui.text.CellStatus.VERIFIED;
 import static dev.reseat.ui.text.CellStatus.WAITING;
 
-import dev.reseat.reload.CellState;
-import dev.reseat.reload.Cells;
-import dev.reseat.reload.ReloadRun;
+import dev.reseat.reload.state.CellState;
+import dev.reseat.reload.state.Cells;
+import dev.reseat.reload.state.ReloadRun;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -24,11 +24,11 @@ public final class StatusCounts {
         return new StatusCounts()
                 .add(CellStatus.of(run, new CellState.Waiting()), c.waiting())
                 .add(CellStatus.of(run, new CellState.Reloading()), c.reloading())
-                .add(PROVED, c.proved())
-                .add(DONE, c.done())
+                .add(VERIFIED, c.proved())
+                .add(UNVERIFIED, c.done())
                 .add(FAILED, c.failed())
                 .add(DOWN, c.down())
-                .add(NOT_SEEN, c.unseen());
+                .add(UNKNOWN, c.unseen());
     }
 
     /// Counts the cells of a mount. Before its request is sent, all are waiting.
@@ -53,15 +53,15 @@ public final class StatusCounts {
     }
 
     int good() {
-        return count(PROVED) + count(DONE);
+        return count(VERIFIED) + count(UNVERIFIED);
     }
 
     /// Returns the summary state. Failures take precedence, and nothing counts as done until everything is.
     public CellStatus together() {
-        return Stream.of(DOWN, FAILED, RELOADING, NOT_SEEN, WAITING, NOT_TOUCHED, DONE)
+        return Stream.of(DOWN, FAILED, RELOADING, UNKNOWN, WAITING, NOT_RELOADED, UNVERIFIED)
                 .filter(s -> count(s) > 0)
                 .findFirst()
-                .orElse(PROVED);
+                .orElse(VERIFIED);
     }
 
     /// Returns one word if all have the same state. Otherwise counts those that failed or are unknown, or else the finished ones.
@@ -71,7 +71,7 @@ public final class StatusCounts {
         if (these == all()) {
             return status.word();
         }
-        if (status.bad() || status == NOT_SEEN) {
+        if (status.bad() || status == UNKNOWN) {
             return Messages.text("board.stage.some", these, status.word());
         }
         String key = status == RELOADING ? "board.stage.reloading" : "board.stage.done";
@@ -82,6 +82,6 @@ public final class StatusCounts {
     ///
     /// @param key message key, which depends on what is counted
     public String sentence(String key) {
-        return Messages.text(key, count(PROVED), count(DONE), all());
+        return Messages.text(key, count(VERIFIED), count(UNVERIFIED), all());
     }
 }

@@ -1,12 +1,12 @@
 package dev.reseat.ui.text;
 
-import dev.reseat.vault.AllNamespaces;
-import dev.reseat.vault.AllNamespaces.NamespaceMounts;
-import dev.reseat.vault.Namespace;
-import dev.reseat.vault.NamespaceTree;
-import dev.reseat.vault.NamespaceTree.Closed;
-import dev.reseat.vault.Part;
-import dev.reseat.vault.VaultFailure;
+import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.answer.VaultFailure;
+import dev.reseat.vault.snapshot.AllNamespaces;
+import dev.reseat.vault.snapshot.AllNamespaces.NamespaceMounts;
+import dev.reseat.vault.snapshot.NamespaceTree;
+import dev.reseat.vault.snapshot.NamespaceTree.Closed;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;

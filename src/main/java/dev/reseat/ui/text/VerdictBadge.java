@@ -1,10 +1,10 @@
 package dev.reseat.ui.text;
 
-import dev.reseat.reload.Damage;
-import dev.reseat.reload.Journal;
 import dev.reseat.reload.ReloadEvent;
-import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.Verdict;
+import dev.reseat.reload.journal.Journal;
+import dev.reseat.reload.state.Damage;
+import dev.reseat.reload.state.ReloadRun;
 import java.util.Arrays;
 
 /// Colors of the nine verdicts. No other class decides them.

@@ -1,3 +1,2 @@
-/// Texts and badges. {@link dev.reseat.ui.text.Messages} holds all texts. Each kind of state has one badge class, such as {@link
-/// dev.reseat.ui.text.MountBadge} and {@link dev.reseat.ui.text.CellBadge}. Imports no widget and no screen.
+/// Provides the window's texts from `messages.properties`, and the word and color of each state.
 package dev.reseat.ui.text;

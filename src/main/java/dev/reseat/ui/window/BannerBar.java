@@ -1,8 +1,8 @@
 package dev.reseat.ui.window;
 
-import dev.reseat.ui.kit.Action;
-import dev.reseat.ui.kit.Card;
-import dev.reseat.ui.kit.CardStack;
+import dev.reseat.ui.kit.card.Action;
+import dev.reseat.ui.kit.card.Card;
+import dev.reseat.ui.kit.card.CardStack;
 import dev.reseat.ui.text.Messages;
 import java.util.List;
 import java.util.stream.Stream;

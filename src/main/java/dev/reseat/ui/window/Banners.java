@@ -1,18 +1,18 @@
 package dev.reseat.ui.window;
 
-import dev.reseat.reload.Journal;
-import dev.reseat.reload.Plurals;
 import dev.reseat.reload.ReloadPlan;
-import dev.reseat.reload.ReloadRun;
 import dev.reseat.reload.RunId;
 import dev.reseat.reload.RunName;
-import dev.reseat.reload.StepState;
+import dev.reseat.reload.journal.Journal;
+import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.reload.state.StepState;
 import dev.reseat.session.Connection;
-import dev.reseat.session.LeftRun;
-import dev.reseat.ui.kit.Action;
-import dev.reseat.ui.kit.Card;
-import dev.reseat.ui.kit.Line;
-import dev.reseat.ui.reload.RunFacts;
+import dev.reseat.session.DetachedRun;
+import dev.reseat.text.Plurals;
+import dev.reseat.ui.kit.card.Action;
+import dev.reseat.ui.kit.card.Card;
+import dev.reseat.ui.kit.card.TextLine;
+import dev.reseat.ui.reload.model.RunSummary;
 import dev.reseat.ui.state.BackgroundRuns;
 import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.ui.text.BadgeText;
@@ -24,9 +24,9 @@ import dev.reseat.ui.text.Notice;
 import dev.reseat.ui.text.RunCount;
 import dev.reseat.ui.text.Tone;
 import dev.reseat.ui.text.VerdictBadge;
-import dev.reseat.vault.Assessment;
-import dev.reseat.vault.Node;
-import dev.reseat.vault.NodeAddress;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.Node;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -136,7 +136,9 @@ final class Banners {
                                                 nodes.size(),
                                                 Plurals.some(
                                                         nodes.stream().map(Node::name).toList())))
-                                .with(Line.plain(Messages.text("shell.routes.about", nodes.size())))
+                                .with(
+                                        TextLine.plain(
+                                                Messages.text("shell.routes.about", nodes.size())))
                                 .with(
                                         Action.plain(
                                                 "shell-routes-open",
@@ -222,7 +224,7 @@ final class Banners {
                                         () -> background.showUnreadable(""))));
     }
 
-    private Card left(LeftRun going) {
+    private Card left(DetachedRun going) {
         ReloadRun run = going.run();
         if (going.over()) {
             return ended(run);
@@ -244,7 +246,7 @@ final class Banners {
         ReloadPlan.Origin at = plan.origin();
         Optional<Connection> connection = model.connectionProperty().get();
         BadgeText end = VerdictBadge.of(run);
-        String begun = RunFacts.second(at.madeAt(), model.services().clock().getZone());
+        String begun = RunSummary.second(at.madeAt(), model.services().clock().getZone());
         boolean elsewhere = connection.filter(c -> c.reaches(plan)).isEmpty();
         Card card =
                 Card.banner(
@@ -252,11 +254,11 @@ final class Banners {
                                 end.tone(),
                                 Messages.text("left.ended", at.connection(), end.word()))
                         .with(
-                                Line.plain(end.why()),
-                                Line.plain(Messages.text("left.what", RunName.of(plan), begun)),
-                                Line.plain(
+                                TextLine.plain(end.why()),
+                                TextLine.plain(Messages.text("left.what", RunName.of(plan), begun)),
+                                TextLine.plain(
                                         elsewhere && !plan.rehearses()
-                                                ? RunFacts.elsewhere(Journal.Where.of(plan))
+                                                ? RunSummary.elsewhere(Journal.Where.of(plan))
                                                 : ""));
         Runnable read = () -> background.remove(plan.id());
         Action close = Action.close("run-left-close", read);
@@ -272,12 +274,13 @@ final class Banners {
     }
 
     private static Card card(String id, Notice notice) {
-        return Card.banner(id, notice.tone(), notice.sentence()).with(Line.plain(notice.advice()));
+        return Card.banner(id, notice.tone(), notice.sentence())
+                .with(TextLine.plain(notice.advice()));
     }
 
     private Card token() {
         return Card.banner("shell-token", Tone.DANGER, Messages.text("shell.token.ended"))
-                .with(Line.plain(Messages.text("shell.token.ended.about")))
+                .with(TextLine.plain(Messages.text("shell.token.ended.about")))
                 .with(
                         Action.recommended(
                                 "shell-sign-in-again",
@@ -306,7 +309,7 @@ final class Banners {
                         QUESTION,
                         unencrypted ? Tone.ATTENTION : Tone.NEUTRAL,
                         Messages.text("shell.addresses", open.size(), names))
-                .with(Line.plain(risk))
+                .with(TextLine.plain(risk))
                 .with(
                         Action.plain(
                                 SEND,

@@ -3,7 +3,7 @@ package dev.reseat.ui.window;
 import dev.reseat.session.Connection;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.vault.Cluster;
-import dev.reseat.vault.TokenHelper;
+import dev.reseat.vault.address.TokenHelper;
 import java.io.IOException;
 import java.util.Optional;
 

@@ -1,6 +1,6 @@
 package dev.reseat.ui.window;
 
-import dev.reseat.session.Due;
+import dev.reseat.session.DueReloads;
 import dev.reseat.session.Scope;
 import dev.reseat.ui.kit.Icon;
 import dev.reseat.ui.kit.Theme;
@@ -9,8 +9,8 @@ import dev.reseat.ui.search.Command;
 import dev.reseat.ui.search.Command.Doing;
 import dev.reseat.ui.search.Shortcut;
 import dev.reseat.ui.text.Messages;
-import dev.reseat.vault.MountPath;
-import dev.reseat.vault.Namespace;
+import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.plugins.MountPath;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -173,7 +173,7 @@ final class Commands {
 
     private List<MountPath> due() {
         return model.snapshots().shownProperty().get().stream()
-                .flatMap(a -> Due.mounts(a).stream())
+                .flatMap(a -> DueReloads.mounts(a).stream())
                 .toList();
     }
 

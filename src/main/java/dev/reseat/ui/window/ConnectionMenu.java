@@ -1,8 +1,8 @@
 package dev.reseat.ui.window;
 
 import dev.reseat.profile.SavedConnection;
-import dev.reseat.ui.kit.OpenLink;
 import dev.reseat.ui.kit.PanelWidgets;
+import dev.reseat.ui.kit.desktop.OpenLink;
 import dev.reseat.ui.state.OpenConnection;
 import dev.reseat.ui.text.Messages;
 import java.util.ArrayList;

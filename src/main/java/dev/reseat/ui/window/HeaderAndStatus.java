@@ -7,7 +7,7 @@ import dev.reseat.ui.refresh.LiveState;
 import dev.reseat.ui.refresh.LiveText;
 import dev.reseat.ui.state.CurrentSnapshot;
 import dev.reseat.ui.state.SnapshotAge;
-import dev.reseat.vault.Assessment;
+import dev.reseat.vault.snapshot.Assessment;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;

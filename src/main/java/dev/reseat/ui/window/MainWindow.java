@@ -6,10 +6,10 @@ import dev.reseat.ui.connect.ConnectView;
 import dev.reseat.ui.connect.HelperLinesView;
 import dev.reseat.ui.connect.SshQuestionView;
 import dev.reseat.ui.kit.EnvironmentBadge;
-import dev.reseat.ui.kit.FileDialogs;
 import dev.reseat.ui.kit.Lazy;
-import dev.reseat.ui.kit.OpenLink;
-import dev.reseat.ui.refresh.Attention;
+import dev.reseat.ui.kit.desktop.FileDialogs;
+import dev.reseat.ui.kit.desktop.OpenLink;
+import dev.reseat.ui.refresh.WindowVisibility;
 import dev.reseat.ui.search.Command;
 import java.util.List;
 import java.util.Optional;
@@ -76,7 +76,7 @@ public final class MainWindow extends BorderPane {
                 .flatMap(showing -> model.connectionProperty().map(c -> showing && c.isPresent()))
                 .orElse(false)
                 .subscribe(this::tickWhile);
-        Attention.follow(this, model.live()::attend);
+        WindowVisibility.follow(this, model.live()::attend);
     }
 
     private void fitHeight() {

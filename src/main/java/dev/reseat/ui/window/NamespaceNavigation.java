@@ -10,7 +10,7 @@ import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.ui.state.OtherNamespace;
 import dev.reseat.ui.state.UiServices;
 import dev.reseat.ui.text.Messages;
-import dev.reseat.vault.Namespace;
+import dev.reseat.vault.address.Namespace;
 import java.util.List;
 
 /// The current namespace, and switching to another one. FX thread only.

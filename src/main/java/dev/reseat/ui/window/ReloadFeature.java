@@ -7,17 +7,17 @@ import dev.reseat.ui.kit.Lazy;
 import dev.reseat.ui.kit.Page;
 import dev.reseat.ui.practice.CopyModel;
 import dev.reseat.ui.practice.CopyView;
-import dev.reseat.ui.reload.ConfirmRehearsalView;
-import dev.reseat.ui.reload.ConfirmView;
-import dev.reseat.ui.reload.ReloadModel;
 import dev.reseat.ui.reload.ReloadPanelView;
-import dev.reseat.ui.reload.ReloadState;
-import dev.reseat.ui.reload.WindowSession;
-import dev.reseat.ui.reload.history.EvidenceView;
-import dev.reseat.ui.reload.history.PastModel;
-import dev.reseat.ui.reload.history.PastWords;
+import dev.reseat.ui.reload.history.HistoryModel;
+import dev.reseat.ui.reload.history.HistoryText;
+import dev.reseat.ui.reload.history.ResultsView;
 import dev.reseat.ui.reload.leave.LeaveModel;
 import dev.reseat.ui.reload.leave.LeaveView;
+import dev.reseat.ui.reload.model.ReloadModel;
+import dev.reseat.ui.reload.model.ReloadState;
+import dev.reseat.ui.reload.model.WindowSession;
+import dev.reseat.ui.reload.plan.ConfirmRehearsalView;
+import dev.reseat.ui.reload.plan.ConfirmView;
 import dev.reseat.ui.reload.version.NewVersionModel;
 import dev.reseat.ui.reload.version.NewVersionView;
 import dev.reseat.ui.search.SearchItem;
@@ -34,11 +34,11 @@ import javafx.scene.Node;
 public final class ReloadFeature {
     private final ReloadModel reload;
     private final LeaveModel leave;
-    private final PastModel past;
+    private final HistoryModel past;
     private final NewVersionModel newVersion;
     private final CopyModel copies;
     private final Lazy<ReloadPanelView> panel;
-    private final Lazy<EvidenceView> evidence;
+    private final Lazy<ResultsView> evidence;
     private Optional<Workspace> workspace = Optional.empty();
     private boolean planAwaited;
 
@@ -50,7 +50,7 @@ public final class ReloadFeature {
         WindowSession session = new WindowSession(connection, shell.snapshots(), host, runs);
         this.reload = new ReloadModel(shell.choice(), session, host);
         this.past =
-                new PastModel(
+                new HistoryModel(
                         host,
                         connection,
                         () -> reload.stateProperty().get().run().map(r -> r.run().plan().id()),
@@ -61,7 +61,7 @@ public final class ReloadFeature {
         this.copies = shell.copies();
         copies.takePlanFrom(reload::toPractise);
         this.panel = new Lazy<>(() -> panel(shell));
-        this.evidence = new Lazy<>(() -> new EvidenceView(reload, past, zone));
+        this.evidence = new Lazy<>(() -> new ResultsView(reload, past, zone));
         recall(shell);
         shell.details().whenTestReadChanges(reload::plan);
         reload.stateProperty().addListener((_, before, now) -> follow(shell, before, now));
@@ -107,7 +107,7 @@ public final class ReloadFeature {
         boolean ended = before.underWay() && now instanceof ReloadState.Ended;
         // the board itself shows the run
         if (begun && shell.placeProperty().get() != Screen.BOARD) {
-            shell.go(Screen.EVIDENCE);
+            shell.go(Screen.RESULTS);
         }
         if (begun || ended) {
             // its page must not stay behind that of a past run
@@ -131,7 +131,7 @@ public final class ReloadFeature {
 
     private void showPast(WindowModel shell) {
         workspace.ifPresent(Workspace::giveRoom);
-        shell.go(Screen.EVIDENCE);
+        shell.go(Screen.RESULTS);
         evidence.get().focusContent();
     }
 
@@ -140,7 +140,7 @@ public final class ReloadFeature {
         shell.palette().whenBegun(past::look);
         shell.placeProperty()
                 .subscribe(place -> {
-                    if (place == Screen.EVIDENCE) {
+                    if (place == Screen.RESULTS) {
                         past.look();
                     }
                 });
@@ -155,7 +155,7 @@ public final class ReloadFeature {
                 .addListener((_, _, snapshot) -> {
                     if (snapshot.isPresent()
                             && (shell.opening().openedProperty().get().isPresent()
-                                    || shell.placeProperty().get() == Screen.EVIDENCE)) {
+                                    || shell.placeProperty().get() == Screen.RESULTS)) {
                         readJournal(shell);
                     }
                 });
@@ -166,8 +166,8 @@ public final class ReloadFeature {
         shell.details().journalHasChanged();
     }
 
-    private List<SearchItem> things(PastModel.Told told) {
-        PastWords words = past.words();
+    private List<SearchItem> things(HistoryModel.Result told) {
+        HistoryText words = past.words();
         return told.runs().stream()
                 .map(r ->
                         new SearchItem(
@@ -183,7 +183,7 @@ public final class ReloadFeature {
                 reload,
                 past,
                 new ShellPanelHost(shell, newVersion),
-                shell.placeProperty().map(place -> place != Screen.EVIDENCE));
+                shell.placeProperty().map(place -> place != Screen.RESULTS));
     }
 
     /// Shows a run on the board if it is on the connected cluster and namespace.
@@ -220,7 +220,7 @@ public final class ReloadFeature {
         return newVersion;
     }
 
-    PastModel past() {
+    HistoryModel past() {
         return past;
     }
 

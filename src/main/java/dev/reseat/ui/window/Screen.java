@@ -8,7 +8,7 @@ public enum Screen {
     MOUNTS("mounts", "mounts.title", Icon.MOUNTS),
     PLUGINS("plugins", "plugins.title", Icon.PLUGINS),
     NODES("nodes", "nodes.title", Icon.NODES),
-    EVIDENCE("evidence", "reload.evidence", Icon.CHECK);
+    RESULTS("evidence", "reload.evidence", Icon.CHECK);
 
     private final String id;
     private final String title;

@@ -7,7 +7,7 @@ import dev.reseat.ui.namespaces.AllNamespacesBar;
 import dev.reseat.ui.state.Selection;
 import dev.reseat.ui.table.Row;
 import dev.reseat.ui.table.TableModel;
-import dev.reseat.ui.table.TablePage;
+import dev.reseat.ui.table.view.TablePage;
 import java.util.Optional;
 import javafx.geometry.Pos;
 import javafx.scene.layout.Pane;
@@ -46,7 +46,7 @@ final class Screens extends StackPane {
     }
 
     private BoardView board() {
-        Runnable openEvidence = () -> model.go(Screen.EVIDENCE);
+        Runnable openEvidence = () -> model.go(Screen.RESULTS);
         return new BoardView(model.board(), reload.reload()::done, openEvidence);
     }
 
@@ -80,7 +80,7 @@ final class Screens extends StackPane {
             case MOUNTS -> mounts.get();
             case PLUGINS -> plugins.get();
             case NODES -> nodes.get();
-            case EVIDENCE -> reload.evidence();
+            case RESULTS -> reload.evidence();
         };
     }
 

@@ -1,12 +1,12 @@
 package dev.reseat.ui.window;
 
-import dev.reseat.reload.NextStep;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.RunId;
+import dev.reseat.reload.advice.NextStep;
 import dev.reseat.ui.details.DetailsHost;
 import dev.reseat.ui.state.DetailsTarget;
-import dev.reseat.vault.MountPath;
-import dev.reseat.vault.NodeAddress;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.plugins.MountPath;
 import java.util.List;
 
 /// Connects the details to the Reload panel, the results and the token's addresses.

@@ -1,16 +1,16 @@
 package dev.reseat.ui.window;
 
-import dev.reseat.reload.Plurals;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadTarget;
+import dev.reseat.text.Plurals;
 import dev.reseat.ui.details.PluginTestRead;
-import dev.reseat.ui.kit.Action;
+import dev.reseat.ui.kit.card.Action;
 import dev.reseat.ui.refresh.LiveState;
-import dev.reseat.ui.reload.PanelHost;
+import dev.reseat.ui.reload.model.PanelHost;
 import dev.reseat.ui.reload.version.NewVersionModel;
 import dev.reseat.ui.text.Messages;
-import dev.reseat.vault.MountPath;
-import dev.reseat.vault.Namespace;
+import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.signin.Environment;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +22,7 @@ import javafx.scene.Node;
 record ShellPanelHost(WindowModel shell, NewVersionModel newVersion) implements PanelHost {
     @Override
     public void showResults() {
-        shell.go(Screen.EVIDENCE);
+        shell.go(Screen.RESULTS);
     }
 
     @Override

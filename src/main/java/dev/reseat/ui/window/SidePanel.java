@@ -3,8 +3,8 @@ package dev.reseat.ui.window;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.ui.kit.Icon;
 import dev.reseat.ui.kit.PanelWidgets;
-import dev.reseat.ui.kit.TabStops;
-import dev.reseat.ui.reload.PlanWords;
+import dev.reseat.ui.kit.popup.TabStops;
+import dev.reseat.ui.reload.plan.PlanSummary;
 import dev.reseat.ui.state.Preferences;
 import dev.reseat.ui.text.Messages;
 import java.util.Optional;
@@ -129,7 +129,7 @@ public final class SidePanel extends StackPane {
                         screen.getChildren(),
                         split.showDetailNodeProperty()));
         hidden.subscribe(p -> {
-            words.setText(p.map(PlanWords::brief).map(title -> title + "…").orElse(""));
+            words.setText(p.map(PlanSummary::brief).map(title -> title + "…").orElse(""));
             boolean ready =
                     p.filter(ReloadPlan::sendable)
                             .filter(r ->

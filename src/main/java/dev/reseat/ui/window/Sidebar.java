@@ -1,6 +1,6 @@
 package dev.reseat.ui.window;
 
-import dev.reseat.ui.reload.ReloadModel;
+import dev.reseat.ui.reload.model.ReloadModel;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.Tone;
 import javafx.geometry.Pos;
@@ -22,7 +22,7 @@ final class Sidebar extends VBox {
                 button.setSelected(true);
             });
             model.placeProperty().subscribe(now -> button.setSelected(now == place));
-            if (place == Screen.EVIDENCE) {
+            if (place == Screen.RESULTS) {
                 follow(button, reload);
             }
             getChildren().add(button);
@@ -47,7 +47,7 @@ final class Sidebar extends VBox {
                     evidence.setAccessibleText(
                             state.underWay()
                                     ? Messages.text("shell.evidence.running")
-                                    : Screen.EVIDENCE.label());
+                                    : Screen.RESULTS.label());
                 });
     }
 }

@@ -4,7 +4,7 @@ import dev.reseat.session.Connection;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.Notice;
 import dev.reseat.ui.text.Tone;
-import dev.reseat.vault.VaultFailure;
+import dev.reseat.vault.answer.VaultFailure;
 import java.lang.System.Logger.Level;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

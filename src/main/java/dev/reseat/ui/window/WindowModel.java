@@ -4,7 +4,7 @@ import dev.reseat.profile.SavedConnection;
 import dev.reseat.session.Connection;
 import dev.reseat.ui.board.model.BoardModel;
 import dev.reseat.ui.changes.ChangesModel;
-import dev.reseat.ui.connect.ConnectModel;
+import dev.reseat.ui.connect.model.ConnectModel;
 import dev.reseat.ui.details.DetailsModel;
 import dev.reseat.ui.kit.Theme;
 import dev.reseat.ui.mounts.MountsModel;

@@ -1,3 +1,2 @@
-/// The window: the Connect screen, then header, sidebar, screens, side panel and status line. Entry types: {@link
-/// dev.reseat.ui.window.MainWindow} and {@link dev.reseat.ui.window.WindowModel}. Imports every screen; only `app` imports it.
+/// Assembles the [MainWindow] from header, sidebar, screens, side panel and status line.
 package dev.reseat.ui.window;

@@ -1,13 +1,13 @@
 package dev.reseat.vault.reasons;
 
-import dev.reseat.vault.Catalog;
-import dev.reseat.vault.MountState;
-import dev.reseat.vault.NextStart;
-import dev.reseat.vault.Node;
-import dev.reseat.vault.NodeReports;
-import dev.reseat.vault.Part;
-import dev.reseat.vault.PluginBuild;
 import dev.reseat.vault.PluginErrorGuide;
+import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.plugins.Catalog;
+import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.snapshot.MountState;
+import dev.reseat.vault.snapshot.NextStart;
+import dev.reseat.vault.snapshot.Node;
+import dev.reseat.vault.snapshot.NodeReports;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;

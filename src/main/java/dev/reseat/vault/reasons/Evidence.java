@@ -1,18 +1,18 @@
 package dev.reseat.vault.reasons;
 
-import dev.reseat.vault.Assessment.Assessed;
-import dev.reseat.vault.Catalog;
-import dev.reseat.vault.ClusterSnapshot;
-import dev.reseat.vault.ExternalMounts;
-import dev.reseat.vault.Mount;
-import dev.reseat.vault.NextStart;
-import dev.reseat.vault.Node;
-import dev.reseat.vault.NodeReport;
-import dev.reseat.vault.NodeReports;
-import dev.reseat.vault.Plugin;
-import dev.reseat.vault.PluginBuild;
-import dev.reseat.vault.ServerTraits;
-import dev.reseat.vault.Versions;
+import dev.reseat.vault.plugins.Catalog;
+import dev.reseat.vault.plugins.Mount;
+import dev.reseat.vault.plugins.Plugin;
+import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.plugins.Versions;
+import dev.reseat.vault.snapshot.Assessment.Assessed;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.ExternalMounts;
+import dev.reseat.vault.snapshot.NextStart;
+import dev.reseat.vault.snapshot.Node;
+import dev.reseat.vault.snapshot.NodeReport;
+import dev.reseat.vault.snapshot.NodeReports;
+import dev.reseat.vault.traits.ServerTraits;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,14 +1,14 @@
 package dev.reseat.vault.reasons;
 
-import dev.reseat.vault.Catalog;
-import dev.reseat.vault.MountState;
-import dev.reseat.vault.NextStart;
-import dev.reseat.vault.Node;
-import dev.reseat.vault.NodeReport;
-import dev.reseat.vault.NodeReports;
-import dev.reseat.vault.PluginBuild;
+import dev.reseat.vault.plugins.Catalog;
+import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.reasons.Reason.About;
 import dev.reseat.vault.reasons.Reason.Kind;
+import dev.reseat.vault.snapshot.MountState;
+import dev.reseat.vault.snapshot.NextStart;
+import dev.reseat.vault.snapshot.Node;
+import dev.reseat.vault.snapshot.NodeReport;
+import dev.reseat.vault.snapshot.NodeReports;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

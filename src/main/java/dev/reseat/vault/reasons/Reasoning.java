@@ -1,10 +1,10 @@
 package dev.reseat.vault.reasons;
 
-import dev.reseat.vault.Assessment;
-import dev.reseat.vault.Assessment.Assessed;
-import dev.reseat.vault.MountState;
-import dev.reseat.vault.NodeReports;
 import dev.reseat.vault.reasons.Reason.About;
+import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.Assessment.Assessed;
+import dev.reseat.vault.snapshot.MountState;
+import dev.reseat.vault.snapshot.NodeReports;
 import java.util.List;
 import java.util.Optional;
 

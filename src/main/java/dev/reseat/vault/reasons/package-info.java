@@ -1,2 +1,2 @@
-/// Explains why a mount runs what it runs. Entry type: {@link dev.reseat.vault.reasons.Reasoning}.
+/// Explains in [Reasoning] why a mount runs the version that it runs.
 package dev.reseat.vault.reasons;

@@ -1,8 +1,8 @@
 package dev.reseat.vault.signin;
 
-import dev.reseat.vault.ExtraHeaders;
-import dev.reseat.vault.Token;
-import dev.reseat.vault.TokenHelper;
+import dev.reseat.vault.address.ExtraHeaders;
+import dev.reseat.vault.address.Token;
+import dev.reseat.vault.address.TokenHelper;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,6 @@
 package dev.reseat.vault.signin;
 
-import dev.reseat.vault.Namespace;
+import dev.reseat.vault.address.Namespace;
 import org.jspecify.annotations.Nullable;
 
 /// What the user enters to get a token.

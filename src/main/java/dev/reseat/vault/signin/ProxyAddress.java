@@ -1,6 +1,6 @@
 package dev.reseat.vault.signin;
 
-import dev.reseat.vault.ServerAddress;
+import dev.reseat.vault.address.ServerAddress;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.URLDecoder;

@@ -1,14 +1,14 @@
 package dev.reseat.vault.signin;
 
 import dev.reseat.vault.Cluster;
-import dev.reseat.vault.NodeAddress;
-import dev.reseat.vault.NodeRole;
-import dev.reseat.vault.SealStatus;
-import dev.reseat.vault.ServerAddress;
-import dev.reseat.vault.ServerCertificate;
-import dev.reseat.vault.ServerTraits;
-import dev.reseat.vault.Token;
-import dev.reseat.vault.VaultFailure;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.address.ServerAddress;
+import dev.reseat.vault.address.ServerCertificate;
+import dev.reseat.vault.address.Token;
+import dev.reseat.vault.answer.SealStatus;
+import dev.reseat.vault.answer.VaultFailure;
+import dev.reseat.vault.snapshot.NodeRole;
+import dev.reseat.vault.traits.ServerTraits;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CancellationException;

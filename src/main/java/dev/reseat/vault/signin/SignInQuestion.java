@@ -1,6 +1,6 @@
 package dev.reseat.vault.signin;
 
-import dev.reseat.vault.NodeAddress;
+import dev.reseat.vault.address.NodeAddress;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;

@@ -1,3 +1,2 @@
-/// Signing in: methods, questions to the user, and what the environment offers. The port is {@link
-/// dev.reseat.vault.signin.SignIn}.
+/// Defines the port [SignIn], with the auth methods and the questions to the user.
 package dev.reseat.vault.signin;

@@ -56,7 +56,7 @@ class LoopbackTest {
 
     @Test
     void whoIsAnsweringSeesTheLineBeingCut() throws Exception {
-        var asked = new CompletableFuture<Line>();
+        var asked = new CompletableFuture<ClientSocket>();
         server.serve(request -> {
             asked.complete(request.line());
             boolean cut = request.line().cutWithin(Duration.ofSeconds(20));

@@ -18,28 +18,29 @@ import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.Verdict;
+import dev.reseat.reload.plan.PluginChange;
 import dev.reseat.reload.rehearsal.RehearsalResult.CannotTell;
 import dev.reseat.reload.rehearsal.RehearsalResult.Missing;
 import dev.reseat.reload.rehearsal.RehearsalResult.Outcome;
 import dev.reseat.reload.rehearsal.RehearsalResult.Starts;
 import dev.reseat.reload.rehearsal.RehearsalResult.WouldFail;
-import dev.reseat.vault.Answer;
-import dev.reseat.vault.EntrySource;
-import dev.reseat.vault.FailedRequest;
-import dev.reseat.vault.MountReading;
-import dev.reseat.vault.Namespace;
-import dev.reseat.vault.NodeAddress;
-import dev.reseat.vault.Part;
-import dev.reseat.vault.PlannedRequest;
-import dev.reseat.vault.Plugin;
-import dev.reseat.vault.PluginBuild;
-import dev.reseat.vault.PluginProgram;
-import dev.reseat.vault.PluginType;
-import dev.reseat.vault.Product;
-import dev.reseat.vault.ServerVersion;
-import dev.reseat.vault.TraitsTable;
-import dev.reseat.vault.Tunnel;
-import dev.reseat.vault.VaultFailure;
+import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.address.Tunnel;
+import dev.reseat.vault.answer.Answer;
+import dev.reseat.vault.answer.FailedRequest;
+import dev.reseat.vault.answer.MountReading;
+import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.answer.PlannedRequest;
+import dev.reseat.vault.answer.VaultFailure;
+import dev.reseat.vault.plugins.EntrySource;
+import dev.reseat.vault.plugins.Plugin;
+import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.plugins.PluginProgram;
+import dev.reseat.vault.plugins.PluginType;
+import dev.reseat.vault.traits.Product;
+import dev.reseat.vault.traits.ServerVersion;
+import dev.reseat.vault.traits.TraitsTable;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -246,10 +247,10 @@ class RehearsalTest {
     void aFailureThatEnvironmentVariablesMayExplainSaysThatTheyWereLeftOut() {
         String exits = "plugin exited before we could connect";
         assertTrue(
-                TrialWords.explained(exits, Product.OPENBAO, new NodeAddress("https://bao-0:8200"))
+                TrialText.explained(exits, Product.OPENBAO, new NodeAddress("https://bao-0:8200"))
                         .contains("without environment variables"));
         assertFalse(
-                TrialWords.explained(
+                TrialText.explained(
                                 "checksums did not match",
                                 Product.OPENBAO,
                                 new NodeAddress("https://bao-0:8200"))
@@ -322,7 +323,7 @@ class RehearsalTest {
         assertEquals(List.of(new WouldFail(words)), outcomes(result));
         RehearsalResult rows =
                 ProgramRow.ofAll(vault, older, PluginChange.of(older), Runnable::run);
-        assertEquals(result.trials(), TrialWords.known(older, result, rows));
+        assertEquals(result.trials(), TrialText.known(older, result, rows));
     }
 
     @Test
@@ -338,20 +339,20 @@ class RehearsalTest {
 
     @Test
     void nothingIsSentThatCouldNotBeCleanedUpAfterACrash() {
-        ThrowAwayMounts full =
-                new ThrowAwayMounts() {
+        TemporaryMounts full =
+                new TemporaryMounts() {
                     @Override
-                    public List<ThrowAwayMount> all() {
+                    public List<TemporaryMount> all() {
                         return List.of();
                     }
 
                     @Override
-                    public void add(ThrowAwayMount mount) throws IOException {
+                    public void add(TemporaryMount mount) throws IOException {
                         throw new IOException("disk full");
                     }
 
                     @Override
-                    public void remove(ThrowAwayMount mount) {}
+                    public void remove(TemporaryMount mount) {}
                 };
 
         new Rehearsal(cluster, HERE, clock, full, journal::begin).run(plan, _ -> {});
@@ -361,10 +362,10 @@ class RehearsalTest {
 
     @Test
     void onlyOwnLeftoversAreRemoved() {
-        ThrowAwayMount taken = left("reseat-rehearsal-1", HERE, "");
-        ThrowAwayMount elsewhere =
+        TemporaryMount taken = left("reseat-rehearsal-1", HERE, "");
+        TemporaryMount elsewhere =
                 left("reseat-rehearsal-2", new NodeAddress("https://other:8200"), "");
-        ThrowAwayMount behindTheSameTunnel = left("reseat-rehearsal-3", HERE, "vault-staging");
+        TemporaryMount behindTheSameTunnel = left("reseat-rehearsal-3", HERE, "vault-staging");
         kept.add(taken);
         kept.add(elsewhere);
         kept.add(behindTheSameTunnel);
@@ -379,7 +380,7 @@ class RehearsalTest {
     @Test
     void aLeftoverInAnotherKubernetesContextStaysListed() {
         cluster.through(new Tunnel.Kubernetes("prod", "vault", "vault-0"));
-        ThrowAwayMount inProd = left("reseat-rehearsal-1", HERE, ThrowAwayMount.nameOf(cluster));
+        TemporaryMount inProd = left("reseat-rehearsal-1", HERE, TemporaryMount.nameOf(cluster));
         kept.add(inProd);
         kept.add(left("reseat-rehearsal-2", HERE, cluster.name()));
         cluster.through(new Tunnel.Kubernetes("restored", "vault", "vault-0"));
@@ -390,8 +391,8 @@ class RehearsalTest {
         assertEquals(List.of(inProd), kept.all());
     }
 
-    private static ThrowAwayMount left(String name, NodeAddress address, String cluster) {
-        return new ThrowAwayMount(
+    private static TemporaryMount left(String name, NodeAddress address, String cluster) {
+        return new TemporaryMount(
                 name, address, cluster, Namespace.ROOT, PluginType.SECRET, "v1.0.0", "v1.1.0");
     }
 

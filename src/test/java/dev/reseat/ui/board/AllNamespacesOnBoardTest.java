@@ -13,7 +13,7 @@ import dev.reseat.ui.board.model.BoardState;
 import dev.reseat.ui.board.paint.ElementTooltip;
 import dev.reseat.ui.state.OtherNamespace;
 import dev.reseat.ui.text.MountFilter;
-import dev.reseat.vault.MountPath;
+import dev.reseat.vault.plugins.MountPath;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;

@@ -12,7 +12,7 @@ import dev.reseat.screen.Shown;
 import dev.reseat.ui.board.content.Element;
 import dev.reseat.ui.board.model.Columns;
 import dev.reseat.ui.window.Toolkit;
-import dev.reseat.vault.MountPath;
+import dev.reseat.vault.plugins.MountPath;
 import java.util.List;
 import java.util.Set;
 import javafx.geometry.Point2D;

@@ -7,9 +7,9 @@ import dev.reseat.fakes.FakeRuns;
 import dev.reseat.fakes.PastRun;
 import dev.reseat.fakes.Plans;
 import dev.reseat.fakes.SampleCluster;
-import dev.reseat.reload.Progress;
+import dev.reseat.reload.state.Progress;
 import dev.reseat.ui.state.RunView;
-import dev.reseat.vault.Answer;
+import dev.reseat.vault.answer.Answer;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

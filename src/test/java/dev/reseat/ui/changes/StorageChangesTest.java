@@ -6,18 +6,18 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.fakes.SampleNodes;
 import dev.reseat.ui.state.DetailsTarget;
-import dev.reseat.vault.Assessment;
-import dev.reseat.vault.Catalog;
-import dev.reseat.vault.ClusterSnapshot;
-import dev.reseat.vault.DatabaseConnection;
-import dev.reseat.vault.Databases;
-import dev.reseat.vault.FailedRequest;
-import dev.reseat.vault.Mount;
-import dev.reseat.vault.MountPath;
-import dev.reseat.vault.NodeAddress;
-import dev.reseat.vault.Plugin;
-import dev.reseat.vault.Raft;
-import dev.reseat.vault.VaultFailure;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.answer.FailedRequest;
+import dev.reseat.vault.answer.VaultFailure;
+import dev.reseat.vault.plugins.Catalog;
+import dev.reseat.vault.plugins.Mount;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.Plugin;
+import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.DatabaseConnection;
+import dev.reseat.vault.snapshot.Databases;
+import dev.reseat.vault.snapshot.Raft;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -34,7 +34,7 @@ class StorageChangesTest {
     private static final Raft RAFT = SampleCluster.full().raft().known().orElseThrow();
 
     private static List<Change> changes(ClusterSnapshot before, ClusterSnapshot now) {
-        return Comparison.of(Assessment.of(before), Assessment.of(now));
+        return SnapshotComparison.of(Assessment.of(before), Assessment.of(now));
     }
 
     private static List<String> lines(ClusterSnapshot before, ClusterSnapshot now) {

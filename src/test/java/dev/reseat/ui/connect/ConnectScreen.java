@@ -7,6 +7,8 @@ import dev.reseat.fakes.FakeSignIn;
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.profile.SavedConnection;
 import dev.reseat.session.Connection;
+import dev.reseat.ui.connect.model.ConnectModel;
+import dev.reseat.ui.connect.model.Problem;
 import dev.reseat.ui.state.UiServices;
 import dev.reseat.vault.signin.EnvironmentDefaults;
 import dev.reseat.vault.signin.SignIn;
@@ -14,13 +16,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// The Connect screen without a window. Everything happens at once, and the server lets everybody in.
-record ConnectScreen(
+public record ConnectScreen(
         UiServices host, FakePractice practice, FakeSignIn server, List<Connection> made) {
-    ConnectScreen() {
+    public ConnectScreen() {
         this(FakeServices.atOnce());
     }
 
-    ConnectScreen(UiServices host) {
+    public ConnectScreen(UiServices host) {
         this(
                 host,
                 new FakePractice(),
@@ -28,30 +30,30 @@ record ConnectScreen(
                 new ArrayList<>());
     }
 
-    ConnectModel model() {
+    public ConnectModel model() {
         return model(server);
     }
 
-    ConnectModel model(SignIn signIn) {
+    public ConnectModel model(SignIn signIn) {
         return model(signIn, EnvironmentDefaults.NOTHING);
     }
 
-    ConnectModel model(SignIn signIn, EnvironmentDefaults offer) {
+    public ConnectModel model(SignIn signIn, EnvironmentDefaults offer) {
         return new ConnectModel(signIn, offer, practice, host, made::add);
     }
 
     /// The connection that was saved first.
-    SavedConnection saved() {
+    public SavedConnection saved() {
         return host.connections().all().getFirst();
     }
 
-    static void signIn(ConnectModel model, String address, String secret) {
+    public static void signIn(ConnectModel model, String address, String secret) {
         model.form().address().set(address);
         model.form().secret().set(secret);
         model.signIn();
     }
 
-    static String problem(ConnectModel model) {
+    public static String problem(ConnectModel model) {
         return model.problemProperty().get().map(Problem::what).orElse("");
     }
 }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.FakePast;
 import dev.reseat.fakes.FakeServices;
+import dev.reseat.ui.connect.model.ConnectModel;
 import dev.reseat.ui.state.SavedConnections;
 import dev.reseat.ui.state.Threads;
 import dev.reseat.ui.state.UiServices;

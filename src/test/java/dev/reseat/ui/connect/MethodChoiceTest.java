@@ -2,6 +2,7 @@ package dev.reseat.ui.connect;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.reseat.ui.connect.model.ConnectModel;
 import dev.reseat.vault.signin.AuthMethod;
 import dev.reseat.vault.signin.AuthMount;
 import java.util.List;

@@ -2,10 +2,11 @@ package dev.reseat.ui.connect;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.reseat.ui.kit.OpenLink;
+import dev.reseat.ui.connect.model.SignInQuestions;
+import dev.reseat.ui.kit.desktop.OpenLink;
 import dev.reseat.ui.window.Headless;
 import dev.reseat.ui.window.Toolkit;
-import dev.reseat.vault.NodeAddress;
+import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.signin.SignInQuestion;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +19,7 @@ class QuestionCardTest {
     @Test
     void aBrowserThatFailsLateLeavesTheNextQuestionAlone() {
         Toolkit.run(() -> {
-            AskedUser asked = new ConnectScreen().model().asked();
+            SignInQuestions asked = new ConnectScreen().model().asked();
             QuestionCard card = new QuestionCard(asked);
             List<OpenLink> links = new ArrayList<>();
             card.addEventHandler(OpenLink.ASKED, links::add);

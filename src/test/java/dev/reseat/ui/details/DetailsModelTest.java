@@ -6,21 +6,21 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.fakes.TroubledCluster;
-import dev.reseat.ui.kit.Action;
-import dev.reseat.ui.kit.Card;
-import dev.reseat.ui.kit.Fact;
+import dev.reseat.ui.kit.card.Action;
+import dev.reseat.ui.kit.card.Card;
+import dev.reseat.ui.kit.card.Fact;
 import dev.reseat.ui.state.DetailsTarget;
-import dev.reseat.vault.ClusterSnapshot;
-import dev.reseat.vault.Mount;
-import dev.reseat.vault.MountPath;
-import dev.reseat.vault.Node;
-import dev.reseat.vault.Part;
-import dev.reseat.vault.PluginType;
+import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.plugins.Mount;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.PluginType;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.Node;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class DetailsModelTest extends DetailsSetup {
-    private <T extends Content> T open(DetailsTarget thing, Class<T> kind) {
+    private <T extends DetailsContent> T open(DetailsTarget thing, Class<T> kind) {
         return assertInstanceOf(kind, open(thing));
     }
 

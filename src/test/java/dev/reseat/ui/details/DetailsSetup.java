@@ -11,9 +11,9 @@ import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.ui.state.Selection;
 import dev.reseat.ui.state.Threads;
 import dev.reseat.ui.state.UiServices;
-import dev.reseat.vault.MountPath;
-import dev.reseat.vault.NodeAddress;
-import dev.reseat.vault.PluginType;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.signin.Environment;
 import java.util.Optional;
 import java.util.Queue;
@@ -67,12 +67,12 @@ abstract class DetailsSetup {
     }
 
     /// Opens an item and returns its details.
-    Content open(DetailsTarget item) {
+    DetailsContent open(DetailsTarget item) {
         opening.open(item);
         return content();
     }
 
-    Content content() {
+    DetailsContent content() {
         return model.shownProperty().get().orElseThrow().content();
     }
 }

@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.ui.state.DetailsTarget;
-import dev.reseat.vault.ClusterSnapshot;
-import dev.reseat.vault.FailedRequest;
-import dev.reseat.vault.NodeAddress;
-import dev.reseat.vault.Part;
-import dev.reseat.vault.VaultFailure;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.answer.FailedRequest;
+import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.answer.VaultFailure;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -19,7 +19,7 @@ class MemberTest extends DetailsSetup {
     private static final DetailsTarget BAO_4 =
             new DetailsTarget.OfNode(new NodeAddress("bao-4.eu.example.com:8201"));
 
-    private Content open(ClusterSnapshot snapshot) {
+    private DetailsContent open(ClusterSnapshot snapshot) {
         snapshots.publish(snapshot);
         return open(BAO_4);
     }
@@ -66,7 +66,7 @@ class MemberTest extends DetailsSetup {
     @Test
     void whatNeitherNamesIsGone() {
         snapshots.publish(SampleCluster.fourNodes());
-        Content content =
+        DetailsContent content =
                 open(new DetailsTarget.OfNode(new NodeAddress("bao-9.eu.example.com:8201")));
         assertEquals("gone", assertInstanceOf(MissingItem.class, content).mark().word());
     }

@@ -6,12 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.PastRun;
 import dev.reseat.fakes.SampleCluster;
-import dev.reseat.reload.Journal;
 import dev.reseat.reload.ReloadEvent;
-import dev.reseat.reload.Touched;
-import dev.reseat.vault.MountPath;
-import dev.reseat.vault.Namespace;
-import dev.reseat.vault.PluginType;
+import dev.reseat.reload.journal.Journal;
+import dev.reseat.reload.journal.TouchedItem;
+import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.PluginType;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -26,7 +26,7 @@ class MountHistoryTest extends DetailsSetup {
         snapshots.publish(SampleCluster.full());
         opening.open(CORP);
         assertEquals(
-                Touched.mount(
+                TouchedItem.mount(
                         SampleCluster.ADDRESS.value(),
                         new Namespace("team-payments"),
                         MountPath.auth("corp")),
@@ -35,7 +35,7 @@ class MountHistoryTest extends DetailsSetup {
         past.broken();
         opening.open(CORP_SSO);
         assertEquals(
-                Touched.plugin(SampleCluster.ADDRESS.value(), PluginType.AUTH, "corp-sso"),
+                TouchedItem.plugin(SampleCluster.ADDRESS.value(), PluginType.AUTH, "corp-sso"),
                 past.asked().getLast());
         assertEquals(
                 "Can’t read the reload history: The file is damaged.",
@@ -92,7 +92,7 @@ class MountHistoryTest extends DetailsSetup {
         connect();
         snapshots.publish(SampleCluster.full());
         opening.open(CORP);
-        MountHistory.Told told = model.past.property().get();
+        MountHistory.Result told = model.past.property().get();
         assertEquals(2, told.runs().size());
         assertEquals(
                 Set.copyOf(sound.run().ranWell(MountPath.auth("corp"))),
@@ -104,17 +104,18 @@ class MountHistoryTest extends DetailsSetup {
         hold();
         MountHistory slow = new MountHistory(services);
         past.run(4, "auth/corp/", "verified", "It now runs v0.9.1.");
-        Touched corp = touched("corp");
+        TouchedItem corp = touched("corp");
         slow.show(Optional.of(corp));
         later.remove().run();
         assertTrue(slow.property().get().read());
-        Touched other = touched("corp-ci");
+        TouchedItem other = touched("corp-ci");
         slow.show(Optional.of(other));
         assertEquals(Optional.of(other), slow.property().get().what());
         assertFalse(slow.property().get().read());
     }
 
-    private static Touched touched(String auth) {
-        return Touched.mount(SampleCluster.ADDRESS.value(), Namespace.ROOT, MountPath.auth(auth));
+    private static TouchedItem touched(String auth) {
+        return TouchedItem.mount(
+                SampleCluster.ADDRESS.value(), Namespace.ROOT, MountPath.auth(auth));
     }
 }

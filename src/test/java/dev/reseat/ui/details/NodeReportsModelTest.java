@@ -6,14 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.ui.state.DetailsTarget;
-import dev.reseat.vault.ClusterSnapshot;
-import dev.reseat.vault.MountPath;
-import dev.reseat.vault.MountReading;
-import dev.reseat.vault.NodeAddress;
-import dev.reseat.vault.NodeReport;
-import dev.reseat.vault.Part;
-import dev.reseat.vault.ServerTraits.Standbys;
-import dev.reseat.vault.TokenFacts;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.answer.MountReading;
+import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.NodeReport;
+import dev.reseat.vault.snapshot.TokenFacts;
+import dev.reseat.vault.traits.ServerTraits.Standbys;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +34,7 @@ class NodeReportsModelTest extends DetailsSetup {
                 active ? SampleCluster.CORP_NEW : SampleCluster.CORP_OLD, "v0.9.2", "");
     }
 
-    private NodeReportsModel.Heard heard() {
+    private NodeReportsModel.Result heard() {
         return model.reports.property().get().orElseThrow();
     }
 

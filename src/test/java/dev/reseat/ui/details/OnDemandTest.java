@@ -5,13 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.SampleCluster;
-import dev.reseat.ui.kit.Fact;
-import dev.reseat.vault.FailedRequest;
-import dev.reseat.vault.MountPath;
-import dev.reseat.vault.Part;
-import dev.reseat.vault.RawJson;
-import dev.reseat.vault.Topic;
-import dev.reseat.vault.VaultFailure;
+import dev.reseat.ui.kit.card.Fact;
+import dev.reseat.vault.RawJsonTopic;
+import dev.reseat.vault.answer.FailedRequest;
+import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.answer.RawJson;
+import dev.reseat.vault.answer.VaultFailure;
+import dev.reseat.vault.plugins.MountPath;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -46,7 +46,7 @@ class OnDemandTest extends DetailsSetup {
 
     @Test
     void theServersOwnWordsAreAskedOnceAndOnlyWhenWanted() {
-        List<Topic> asked = new ArrayList<>();
+        List<RawJsonTopic> asked = new ArrayList<>();
         cluster.verbatim(topic -> {
             asked.add(topic);
             return List.of(known("GET /v1/sys/mounts/auth/corp", "{}"));
@@ -54,10 +54,10 @@ class OnDemandTest extends DetailsSetup {
         opening.open(CORP);
         assertEquals(List.of(), asked);
         model.askRaw();
-        assertEquals(List.of(new Topic.OfMount(MountPath.auth("corp"))), asked);
+        assertEquals(List.of(new RawJsonTopic.OfMount(MountPath.auth("corp"))), asked);
         assertFalse(model.raw.property().get().going());
         opening.open(node(2));
-        assertEquals(RawJsonModel.Told.NOTHING, model.raw.property().get());
+        assertEquals(RawJsonModel.Result.NOTHING, model.raw.property().get());
     }
 
     @Test
@@ -70,7 +70,7 @@ class OnDemandTest extends DetailsSetup {
         assertTrue(model.raw.property().get().going());
         opening.open(node(2));
         run();
-        assertEquals(RawJsonModel.Told.NOTHING, model.raw.property().get());
+        assertEquals(RawJsonModel.Result.NOTHING, model.raw.property().get());
     }
 
     @Test

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import dev.reseat.fakes.FakeServices;
 import dev.reseat.practice.BadDay;
-import dev.reseat.practice.Flavour;
 import dev.reseat.practice.PracticeCluster;
+import dev.reseat.practice.SimulatedServer;
 import dev.reseat.real.Operator;
 import dev.reseat.session.Connection;
 import dev.reseat.ui.state.CurrentSnapshot;
@@ -15,8 +15,8 @@ import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.ui.state.Selection;
 import dev.reseat.ui.state.Threads;
 import dev.reseat.ui.state.UiServices;
-import dev.reseat.vault.MountPath;
-import dev.reseat.vault.NodeAddress;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.signin.Environment;
 import java.time.Clock;
 import java.util.Optional;
@@ -28,7 +28,7 @@ class OnPracticeTest {
     void everyNodeGivesItsOwnWordAndTheReasoningTakesItIn() {
         Threads here = new Threads(Runnable::run, Runnable::run);
         try (PracticeCluster practice =
-                        PracticeCluster.start(Flavour.OPENBAO_2_7_2, BadDay.ALL_WELL);
+                        PracticeCluster.start(SimulatedServer.OPENBAO_2_7_2, BadDay.ALL_WELL);
                 Operator operator = Operator.at(practice.activeAddress(), practice.token())) {
             CurrentSnapshot snapshots = new CurrentSnapshot(here);
             DetailsHistory opening = new DetailsHistory();

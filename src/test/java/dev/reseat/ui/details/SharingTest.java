@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.SampleCluster;
-import dev.reseat.vault.Assessment;
-import dev.reseat.vault.Mount;
-import dev.reseat.vault.MountPath;
-import dev.reseat.vault.NodeReports;
-import dev.reseat.vault.Part;
-import dev.reseat.vault.PluginBuild;
+import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.plugins.Mount;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.NodeReports;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;

@@ -7,14 +7,14 @@ import dev.reseat.fakes.FakeCluster;
 import dev.reseat.fakes.FakeServices;
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.session.Connection;
-import dev.reseat.session.KeptTestReads;
+import dev.reseat.session.SavedTestReads;
 import dev.reseat.ui.state.Preferences;
 import dev.reseat.ui.state.Threads;
 import dev.reseat.ui.state.UiServices;
-import dev.reseat.vault.MountPath;
-import dev.reseat.vault.NodeAddress;
 import dev.reseat.vault.TestRead;
-import dev.reseat.vault.TestResult;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.answer.TestResult;
+import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.signin.Environment;
 import java.time.Clock;
 import java.time.ZoneOffset;
@@ -71,7 +71,7 @@ class TestReadModelTest {
                         (_, _, _) -> "");
         Connection on =
                 new Connection(cluster, "eu", Environment.PRODUCTION, SampleCluster.ADDRESS);
-        KeptTestReads reads = new KeptTestReads(host.remembered());
+        SavedTestReads reads = new SavedTestReads(host.remembered());
         TestRead own = new TestRead("auth/corp-partners/roles/");
         reads.keep(on, partners, own);
         TestReadModel model = new TestReadModel(host, _ -> List.of(ci, partners));

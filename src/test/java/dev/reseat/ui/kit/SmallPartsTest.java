@@ -7,7 +7,7 @@ import dev.reseat.ui.state.FxValue;
 import dev.reseat.ui.state.LatestOnlyWorker;
 import dev.reseat.ui.state.Selection;
 import dev.reseat.ui.text.Durations;
-import dev.reseat.vault.MountPath;
+import dev.reseat.vault.plugins.MountPath;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -3,8 +3,8 @@ package dev.reseat.ui.namespaces;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.reseat.fakes.SpreadCluster;
-import dev.reseat.vault.Namespace;
-import dev.reseat.vault.NamespaceTree;
+import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.snapshot.NamespaceTree;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -7,7 +7,7 @@ import dev.reseat.fakes.FakePractice;
 import dev.reseat.fakes.FakeServices;
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.session.Connection;
-import dev.reseat.ui.kit.FileQuestion;
+import dev.reseat.ui.kit.desktop.FileQuestion;
 import dev.reseat.ui.state.CurrentSnapshot;
 import dev.reseat.ui.state.Threads;
 import dev.reseat.vault.signin.Environment;

@@ -8,11 +8,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.reseat.fakes.HandClock;
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.ui.text.Tone;
-import dev.reseat.vault.ClusterSnapshot;
-import dev.reseat.vault.FailedRequest;
-import dev.reseat.vault.Part;
-import dev.reseat.vault.TokenFacts;
-import dev.reseat.vault.VaultFailure;
+import dev.reseat.vault.answer.FailedRequest;
+import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.answer.VaultFailure;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.TokenFacts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -234,9 +234,9 @@ class LiveModelTest {
     @Test
     void lookingAwayMakesTheIntervalLongerAndTheTooltipSaysSo() {
         readOnce(SampleCluster.full());
-        model.attend(Attention.BESIDE);
+        model.attend(WindowVisibility.BESIDE);
         assertTrue(words().pill().why().startsWith("Refreshes every 90 s"));
-        model.attend(Attention.AWAY);
+        model.attend(WindowVisibility.AWAY);
         assertTrue(words().pill().why().startsWith("Refreshes every 5 min"));
     }
 }

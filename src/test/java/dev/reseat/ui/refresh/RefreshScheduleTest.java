@@ -43,7 +43,7 @@ class RefreshScheduleTest {
     }
 
     private static Optional<RefreshScope> due(RefreshSchedule tempo, long seconds) {
-        return tempo.due(at(seconds), Attention.LOOKED_AT, false);
+        return tempo.due(at(seconds), WindowVisibility.LOOKED_AT, false);
     }
 
     @Test
@@ -67,7 +67,7 @@ class RefreshScheduleTest {
         RefreshSchedule tempo =
                 RefreshSchedule.FRESH.after(
                         good(RefreshScope.EVERYTHING, 0, Duration.ofSeconds(6)));
-        assertEquals(Duration.ofMinutes(2), tempo.allEvery(Attention.LOOKED_AT));
+        assertEquals(Duration.ofMinutes(2), tempo.allEvery(WindowVisibility.LOOKED_AT));
         assertEquals(Optional.empty(), due(tempo, 59), "ten times as long as the last one took");
         assertEquals(Optional.of(RefreshScope.NODES), due(tempo, 60));
         tempo = tempo.after(good(RefreshScope.NODES, 60, Duration.ofMillis(5)));
@@ -78,14 +78,16 @@ class RefreshScheduleTest {
     @Test
     void whoeverLooksLessCloselyIsShownNewsLessOften() {
         RefreshSchedule tempo = afterQuickReading();
-        assertEquals(Optional.empty(), tempo.due(at(29), Attention.BESIDE, false));
-        assertEquals(Optional.of(RefreshScope.NODES), tempo.due(at(30), Attention.BESIDE, false));
-        assertEquals(Optional.empty(), tempo.due(at(99), Attention.AWAY, false));
+        assertEquals(Optional.empty(), tempo.due(at(29), WindowVisibility.BESIDE, false));
         assertEquals(
-                Optional.of(RefreshScope.EVERYTHING), tempo.due(at(300), Attention.AWAY, false));
+                Optional.of(RefreshScope.NODES), tempo.due(at(30), WindowVisibility.BESIDE, false));
+        assertEquals(Optional.empty(), tempo.due(at(99), WindowVisibility.AWAY, false));
         assertEquals(
                 Optional.of(RefreshScope.EVERYTHING),
-                tempo.due(at(300), Attention.LOOKED_AT, false),
+                tempo.due(at(300), WindowVisibility.AWAY, false));
+        assertEquals(
+                Optional.of(RefreshScope.EVERYTHING),
+                tempo.due(at(300), WindowVisibility.LOOKED_AT, false),
                 "coming back shows it at once");
     }
 
@@ -101,9 +103,9 @@ class RefreshScheduleTest {
         for (int i = 0; i < 100; i++) {
             tempo = tempo.after(cut(RefreshScope.NODES, 70));
         }
-        assertEquals(Duration.ofMinutes(5), tempo.nodesEvery(Attention.LOOKED_AT));
+        assertEquals(Duration.ofMinutes(5), tempo.nodesEvery(WindowVisibility.LOOKED_AT));
         assertEquals(Optional.of(RefreshScope.NODES), due(tempo, 370));
-        assertEquals(at(370), tempo.next(at(71), Attention.LOOKED_AT));
+        assertEquals(at(370), tempo.next(at(71), WindowVisibility.LOOKED_AT));
     }
 
     /// A server that is stuck costs minutes of waiting, which are no load on it.
@@ -117,15 +119,15 @@ class RefreshScheduleTest {
                         Optional.of(SampleCluster.GONE),
                         Optional.of(SampleCluster.GONE));
         RefreshSchedule tempo = afterQuickReading().after(stuck);
-        assertEquals(Duration.ofSeconds(20), tempo.nodesEvery(Attention.LOOKED_AT));
+        assertEquals(Duration.ofSeconds(20), tempo.nodesEvery(WindowVisibility.LOOKED_AT));
     }
 
     @Test
     void evenAMinimizedWindowLooksAgainFiveMinutesAfterAFailure() {
         RefreshSchedule tempo = afterQuickReading().after(cut(RefreshScope.NODES, 10));
-        assertEquals(Duration.ofSeconds(200), tempo.nodesEvery(Attention.AWAY));
+        assertEquals(Duration.ofSeconds(200), tempo.nodesEvery(WindowVisibility.AWAY));
         tempo = tempo.after(cut(RefreshScope.NODES, 210));
-        assertEquals(Duration.ofMinutes(5), tempo.nodesEvery(Attention.AWAY));
+        assertEquals(Duration.ofMinutes(5), tempo.nodesEvery(WindowVisibility.AWAY));
     }
 
     @Test
@@ -145,7 +147,10 @@ class RefreshScheduleTest {
         assertEquals(Optional.of(RefreshScope.NODES), due(tempo, 40));
         tempo = tempo.after(good(RefreshScope.NODES, 40, Duration.ofMillis(5)));
         assertEquals(1, tempo.lists(), "nodes that answer prove nothing about lists");
-        assertEquals(at(90), tempo.next(at(41), Attention.LOOKED_AT), "when lists are tried again");
+        assertEquals(
+                at(90),
+                tempo.next(at(41), WindowVisibility.LOOKED_AT),
+                "when lists are tried again");
         assertEquals(Optional.of(RefreshScope.NODES), due(tempo, 89));
         assertEquals(Optional.of(RefreshScope.EVERYTHING), due(tempo, 90));
         tempo = tempo.after(good(RefreshScope.EVERYTHING, 90, Duration.ofMillis(40)));

@@ -10,8 +10,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.session.Connection;
-import dev.reseat.vault.ClusterSnapshot;
+import dev.reseat.ui.reload.model.ReloadState;
 import dev.reseat.vault.signin.Environment;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

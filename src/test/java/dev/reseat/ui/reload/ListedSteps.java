@@ -1,5 +1,7 @@
 package dev.reseat.ui.reload;
 
+import dev.reseat.ui.reload.model.ReloadModel;
+
 /// Lets a test of the whole program wait for the steps after a run.
 public final class ListedSteps {
     private ListedSteps() {}

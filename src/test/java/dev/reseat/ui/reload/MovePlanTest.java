@@ -7,17 +7,20 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.SampleCluster;
-import dev.reseat.reload.NextStep;
 import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
-import dev.reseat.reload.rehearsal.PluginChange;
+import dev.reseat.reload.advice.NextStep;
+import dev.reseat.reload.plan.PluginChange;
 import dev.reseat.session.Scope;
 import dev.reseat.session.VersionOptions;
-import dev.reseat.vault.Catalog;
-import dev.reseat.vault.MountPath;
-import dev.reseat.vault.Plugin;
+import dev.reseat.ui.reload.model.PlanOptions;
+import dev.reseat.ui.reload.model.ReloadState;
+import dev.reseat.ui.reload.plan.PlanSummary;
+import dev.reseat.vault.plugins.Catalog;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.Plugin;
 import dev.reseat.vault.signin.Environment;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,11 +48,11 @@ class MovePlanTest {
         ReloadPlan plan = desk.planned();
         assertTrue(plan.choice().byBatch());
         assertEquals("v0.9.1", plan.choice().version());
-        assertEquals("Move 2 mounts to v0.9.1 on 5 nodes", PlanWords.action(plan));
+        assertEquals("Move 2 mounts to v0.9.1 on 5 nodes", PlanSummary.action(plan));
         assertTrue(
-                PlanWords.how(plan)
+                PlanSummary.how(plan)
                         .startsWith("Each mount is set to v0.9.1 right before its reload."),
-                PlanWords.how(plan));
+                PlanSummary.how(plan));
     }
 
     @Test

@@ -10,12 +10,15 @@ import dev.reseat.fakes.SampleCluster;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.session.Connection;
 import dev.reseat.session.Runs;
+import dev.reseat.ui.reload.model.ReloadModel;
+import dev.reseat.ui.reload.model.ReloadState;
+import dev.reseat.ui.reload.model.WindowSession;
 import dev.reseat.ui.state.CurrentSnapshot;
 import dev.reseat.ui.state.Selection;
 import dev.reseat.ui.state.Threads;
 import dev.reseat.ui.state.UiServices;
-import dev.reseat.vault.Answer;
-import dev.reseat.vault.MountPath;
+import dev.reseat.vault.answer.Answer;
+import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.signin.Environment;
 import java.time.Clock;
 import java.time.ZoneOffset;
@@ -26,19 +29,19 @@ import javafx.beans.property.SimpleObjectProperty;
 
 /// A reload model without a toolkit. Tests can hold back its background work.
 public final class PlanningDesk {
-    static final MountPath CORP = MountPath.auth("corp");
-    static final MountPath PARTNERS = MountPath.auth("corp-partners");
-    static final MountPath CI = MountPath.auth("corp-ci");
+    public static final MountPath CORP = MountPath.auth("corp");
+    public static final MountPath PARTNERS = MountPath.auth("corp-partners");
+    public static final MountPath CI = MountPath.auth("corp-ci");
 
     private final QueuedTasks later = new QueuedTasks();
     private boolean holding;
     public final Threads threads = new Threads(Runnable::run, this::run);
-    final UiServices host =
+    public final UiServices host =
             FakeServices.of(threads, Clock.fixed(SampleCluster.READ, ZoneOffset.UTC));
     public final Selection choice = new Selection();
-    final ObjectProperty<Optional<Connection>> connection =
+    public final ObjectProperty<Optional<Connection>> connection =
             new SimpleObjectProperty<>(Optional.empty());
-    final CurrentSnapshot snapshots =
+    public final CurrentSnapshot snapshots =
             new CurrentSnapshot(new Threads(Runnable::run, Runnable::run));
     public final FakeRuns runs = FakeRuns.willing();
     public final ReloadModel model = model(runs);
@@ -79,7 +82,7 @@ public final class PlanningDesk {
     }
 
     /// Returns the shown plan, or fails if there is none.
-    ReloadPlan planned() {
+    public ReloadPlan planned() {
         return assertInstanceOf(ReloadState.Planning.class, model.stateProperty().get()).plan();
     }
 
@@ -97,7 +100,7 @@ public final class PlanningDesk {
     }
 
     /// The server refuses the first request, which ends the run.
-    void refuse() {
+    public void refuse() {
         runs.sent(0).answered(0, new Answer.Refused(403, "permission denied", "by policy"));
         runs.closed();
     }

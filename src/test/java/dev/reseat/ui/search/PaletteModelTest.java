@@ -14,7 +14,7 @@ import dev.reseat.ui.state.CurrentSnapshot;
 import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.ui.state.Preferences;
 import dev.reseat.ui.state.Threads;
-import dev.reseat.vault.MountPath;
+import dev.reseat.vault.plugins.MountPath;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;

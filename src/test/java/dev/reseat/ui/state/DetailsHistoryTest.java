@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.reseat.vault.MountPath;
+import dev.reseat.vault.plugins.MountPath;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 

@@ -9,9 +9,10 @@ import dev.reseat.ui.state.SavedFiles;
 import dev.reseat.ui.state.Selection;
 import dev.reseat.ui.state.Threads;
 import dev.reseat.ui.state.UiServices;
+import dev.reseat.ui.table.view.RowTable;
 import dev.reseat.ui.text.BadgeText;
 import dev.reseat.ui.text.Tone;
-import dev.reseat.vault.MountPath;
+import dev.reseat.vault.plugins.MountPath;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -20,13 +21,13 @@ import java.util.Optional;
 import java.util.Set;
 
 /// A small table for tests.
-final class Stones {
+public final class Stones {
     static final Threads HERE = new Threads(Runnable::run, Runnable::run);
     static final Clock CLOCK = Clock.fixed(Instant.parse("2026-11-24T14:02:11Z"), ZoneOffset.UTC);
 
     private Stones() {}
 
-    record Stone(String name, String kind, int weight) implements Row {
+    public record Stone(String name, String kind, int weight) implements Row {
         @Override
         public Object identity() {
             return name;
@@ -42,18 +43,18 @@ final class Stones {
             return List.of(MountPath.secret(name));
         }
 
-        Optional<Tone> tone() {
+        public Optional<Tone> tone() {
             return weight % 3 == 0 ? Optional.of(Tone.ATTENTION) : Optional.empty();
         }
 
-        Optional<BadgeText> mark() {
+        public Optional<BadgeText> mark() {
             return kind.equals("odd")
                     ? Optional.of(new BadgeText("odd " + weight, Tone.ACCENT, ""))
                     : Optional.empty();
         }
     }
 
-    static final List<Stone> SOME =
+    public static final List<Stone> SOME =
             List.of(
                     new Stone("Kiesel", "river", 3),
                     new Stone("Mühlstein", "mill", 900),
@@ -63,10 +64,10 @@ final class Stones {
     static List<Column<Stone>> columns() {
         return List.of(
                 Column.words("name", "plugins.name", 100, Stone::name)
-                        .cells(Cells.code(Stone::name, Stone::tone))
+                        .cells(TableCells.code(Stone::name, Stone::tone))
                         .uncut(),
                 Column.words("kind", "plugins.kind", 80, Stone::kind)
-                        .cells(Cells.badge(Stone::mark))
+                        .cells(TableCells.badge(Stone::mark))
                         .filtered()
                         .field("stone_kind"),
                 Column.words("weight", "plugins.mounts", 60, (Stone s) -> s.weight() + " g")
@@ -79,7 +80,7 @@ final class Stones {
         return FakeServices.of(HERE, CLOCK, remembered, files);
     }
 
-    static RowTable<Stone> view(TableModel<Stone> model, Selection selection) {
+    public static RowTable<Stone> view(TableModel<Stone> model, Selection selection) {
         return new RowTable<>(
                 model,
                 Optional.of(new RowCheckboxes<>(selection)),
@@ -88,7 +89,7 @@ final class Stones {
     }
 
     /// Creates a table with the columns of a real screen.
-    static TableModel<Stone> table(Preferences remembered) {
+    public static TableModel<Stone> table(Preferences remembered) {
         List<Facet<Stone>> facets =
                 List.of(
                         new Facet<>("all", "All", _ -> true),

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.FakeServices;
-import dev.reseat.ui.kit.FileQuestion.Answer;
+import dev.reseat.ui.kit.desktop.FileQuestion.Answer;
 import dev.reseat.ui.state.Threads;
 import dev.reseat.ui.state.UiServices;
 import dev.reseat.ui.table.Stones.Stone;
@@ -23,7 +23,7 @@ class TableExportTest {
         return host.notifications().textProperty().get();
     }
 
-    private static String copied(CopyForm form) {
+    private static String copied(ExportFormat form) {
         List<String> clipboard = new ArrayList<>();
         UiServices host = Stones.host(FakeServices.preferences(), (_, _, _) -> "");
         new TableExport<Stone>("stones", host)
@@ -36,7 +36,7 @@ class TableExportTest {
     void textHasTabsAndWhatTheCellsSay() {
         assertEquals(
                 "Name\tKind\tMounts\nKiesel\triver\t3 g\nMühlstein\tmill\t900 g\n'=1+1\t\t0 g\n",
-                copied(CopyForm.TEXT));
+                copied(ExportFormat.TEXT));
     }
 
     @Test
@@ -48,7 +48,7 @@ class TableExportTest {
                 "Mühlstein","mill","900"\r
                 "'=1+1","","0"\r
                 """,
-                copied(CopyForm.CSV));
+                copied(ExportFormat.CSV));
     }
 
     @Test
@@ -61,7 +61,7 @@ class TableExportTest {
                   {"name": "=1+1", "stone_kind": null, "weight": 0}
                 ]
                 """,
-                copied(CopyForm.JSON));
+                copied(ExportFormat.JSON));
     }
 
     @Test
@@ -69,14 +69,14 @@ class TableExportTest {
         Column<String> only = Column.words("a", "plugins.name", 9, s -> s);
         assertEquals(
                 "[\n  {\"a\": \"q\\\"b\\\\s\\u000a\"}\n]\n",
-                CopyForm.JSON.write(List.of(only), List.of("q\"b\\s\n")));
-        assertEquals("[]\n", CopyForm.JSON.write(List.of(only), List.of()));
+                ExportFormat.JSON.write(List.of(only), List.of("q\"b\\s\n")));
+        assertEquals("[]\n", ExportFormat.JSON.write(List.of(only), List.of()));
     }
 
     @Test
     void noValueBreaksALineOfText() {
         Column<String> only = Column.words("a", "plugins.name", 9, s -> s);
-        assertEquals("Name\nx y\n", CopyForm.TEXT.write(List.of(only), List.of("x\ty")));
+        assertEquals("Name\nx y\n", ExportFormat.TEXT.write(List.of(only), List.of("x\ty")));
     }
 
     @Test
@@ -94,12 +94,12 @@ class TableExportTest {
                             return written.size() == 1 ? "" : "Not saved: no room.";
                         });
         TableExport<Stone> copies = new TableExport<>("stones", host);
-        copies.save(Stones.columns(), Stones.SOME, CopyForm.JSON, TO);
+        copies.save(Stones.columns(), Stones.SOME, ExportFormat.JSON, TO);
         assertTrue(written.isEmpty(), "not before the background has its turn");
         background.remove().run();
         assertEquals("x.json 5 true", written.getFirst());
         assertEquals("3 rows saved as x.json.", said(host));
-        copies.save(Stones.columns(), Stones.SOME, CopyForm.JSON, TO);
+        copies.save(Stones.columns(), Stones.SOME, ExportFormat.JSON, TO);
         assertEquals("", said(host), "the sentence before is over");
         background.remove().run();
         assertEquals("Not saved: no room.", said(host));
@@ -114,7 +114,7 @@ class TableExportTest {
                             throw new IllegalStateException("disk");
                         });
         new TableExport<Stone>("stones", host)
-                .save(Stones.columns(), Stones.SOME, CopyForm.CSV, TO);
+                .save(Stones.columns(), Stones.SOME, ExportFormat.CSV, TO);
         assertEquals("Couldn’t export the rows. See the log for details.", said(host));
     }
 
@@ -124,6 +124,6 @@ class TableExportTest {
                 "stones-2026-11-24.csv",
                 new TableExport<Stone>(
                                 "stones", Stones.host(FakeServices.preferences(), (_, _, _) -> ""))
-                        .proposed(CopyForm.CSV));
+                        .proposed(ExportFormat.CSV));
     }
 }

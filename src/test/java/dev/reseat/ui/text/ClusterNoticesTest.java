@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.SampleCluster;
-import dev.reseat.vault.ClusterSnapshot;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class MessagesTest {
     private static final Path SOURCES = Path.of("src/main/java/dev/reseat");
     private static final Path BUNDLE =
-            Path.of("src/main/resources/dev/reseat/ui/kit/messages.properties");
+            Path.of("src/main/resources/dev/reseat/ui/text/messages.properties");
 
     /// Matches a call with a literal key.
     private static final Pattern CALL = Pattern.compile("Messages\\s*\\.text\\(\\s*\"([^\"]+)\"");

@@ -8,15 +8,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.reseat.fakes.PastRun;
 import dev.reseat.fakes.Plans;
 import dev.reseat.fakes.SampleCluster;
-import dev.reseat.reload.Journal;
-import dev.reseat.reload.ReloadRun;
-import dev.reseat.session.LeftRun;
-import dev.reseat.ui.kit.Card;
+import dev.reseat.reload.journal.Journal;
+import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.session.DetachedRun;
+import dev.reseat.ui.kit.card.Card;
 import dev.reseat.ui.state.BackgroundRuns;
-import dev.reseat.vault.FailedRequest;
-import dev.reseat.vault.NodeAddress;
-import dev.reseat.vault.Part;
-import dev.reseat.vault.VaultFailure;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.answer.FailedRequest;
+import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.answer.VaultFailure;
 import java.util.List;
 import javafx.scene.Node;
 import javafx.scene.Scene;
@@ -219,7 +219,7 @@ class BannersTest {
 
     private static void show(SampleWindow window, ReloadRun run, boolean over) {
         BackgroundRuns background = window.shell.services().windows().background();
-        background.show(new LeftRun(run, over, () -> {}));
+        background.show(new DetachedRun(run, over, () -> {}));
     }
 
     @Test

@@ -160,7 +160,7 @@ class CalmResultTest {
             SampleWindow window = SampleWindow.connected(new FakePast().whole(PastRun.rehearsal()));
             window.shown(1280, 800);
             window.laidOut();
-            window.go(Screen.EVIDENCE).parts.past().open(PastRun.rehearsal().plan().id());
+            window.go(Screen.RESULTS).parts.past().open(PastRun.rehearsal().plan().id());
             String said = String.join("|", texts(window)).replace("\n", "");
             for (String words :
                     List.of(

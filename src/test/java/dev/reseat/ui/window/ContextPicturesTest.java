@@ -10,9 +10,9 @@ import dev.reseat.fakes.FakePast;
 import dev.reseat.fakes.FakeSignIn;
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.profile.SavedConnection;
-import dev.reseat.reload.Journal;
-import dev.reseat.vault.Namespace;
-import dev.reseat.vault.Tunnel;
+import dev.reseat.reload.journal.Journal;
+import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.address.Tunnel;
 import dev.reseat.vault.signin.EnvironmentDefaults;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -106,7 +106,7 @@ class ContextPicturesTest {
     Stream<DynamicTest> pictures() {
         Consumer<SampleWindow> kubernetes = w -> w.press("#connect-way-kubernetes");
         Consumer<SampleWindow> review = w -> w.review(SampleWindow.THREE);
-        Consumer<SampleWindow> history = w -> w.go(Screen.EVIDENCE);
+        Consumer<SampleWindow> history = w -> w.go(Screen.RESULTS);
         String whole = PROD + " / secrets / bao";
         return Stream.of(
                 picture(

@@ -5,9 +5,9 @@ import static dev.reseat.ui.window.Gallery.small;
 
 import dev.reseat.fakes.FakePast;
 import dev.reseat.fakes.PastRun;
-import dev.reseat.reload.Journal;
 import dev.reseat.reload.RunId;
-import dev.reseat.vault.Namespace;
+import dev.reseat.reload.journal.Journal;
+import dev.reseat.vault.address.Namespace;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -22,17 +22,17 @@ class HistoryPicturesTest {
     Stream<DynamicTest> pastRuns() {
         Supplier<SampleWindow> history = () -> SampleWindow.connected(realistic());
         return Stream.of(
-                picture("past-list", history, w -> w.go(Screen.EVIDENCE), "Node by node"),
-                small("past-list", history, w -> w.go(Screen.EVIDENCE), "This node (ip-10"),
+                picture("past-list", history, w -> w.go(Screen.RESULTS), "Node by node"),
+                small("past-list", history, w -> w.go(Screen.RESULTS), "This node (ip-10"),
                 picture(
                         "past-empty",
                         () -> SampleWindow.connected(new FakePast()),
-                        w -> w.go(Screen.EVIDENCE),
+                        w -> w.go(Screen.RESULTS),
                         "No reloads yet"),
                 picture(
                         "past-trouble",
                         () -> SampleWindow.connected(new FakePast().broken()),
-                        w -> w.go(Screen.EVIDENCE),
+                        w -> w.go(Screen.RESULTS),
                         "Every reload must be recorded"),
                 small(
                         "past-cells",

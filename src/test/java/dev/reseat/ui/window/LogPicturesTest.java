@@ -8,7 +8,7 @@ import dev.reseat.fakes.FakeRuns;
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadEvent.Says;
-import dev.reseat.vault.MountPath;
+import dev.reseat.vault.plugins.MountPath;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -77,12 +77,12 @@ class LogPicturesTest {
                         "From the next reload on"),
                 picture(
                         "logs-verified",
-                        w -> verified(w.go(Screen.EVIDENCE)),
+                        w -> verified(w.go(Screen.RESULTS)),
                         "auth/corp-ci/ restarted and responds on 5 nodes",
                         "the signing key expires"),
                 picture(
                         "logs-cause",
-                        w -> failsOnOneStandby(w.go(Screen.EVIDENCE)),
+                        w -> failsOnOneStandby(w.go(Screen.RESULTS)),
                         "config: unknown key region",
                         "Fix the cause that the log of bao-3 names."),
                 small(

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.reseat.fakes.FakeCluster;
 import dev.reseat.fakes.FakeSignIn;
 import dev.reseat.fakes.SampleCluster;
-import dev.reseat.ui.kit.OpenLink;
+import dev.reseat.ui.kit.desktop.OpenLink;
 import java.util.concurrent.atomic.AtomicInteger;
 import javafx.scene.control.MenuButton;
 import javafx.scene.input.KeyCode;

@@ -9,15 +9,15 @@ import dev.reseat.fakes.SpreadCluster;
 import dev.reseat.fakes.TroubledCluster;
 import dev.reseat.ui.kit.Theme;
 import dev.reseat.ui.state.DetailsTarget;
-import dev.reseat.vault.ClusterSnapshot;
-import dev.reseat.vault.FailedRequest;
-import dev.reseat.vault.MountPath;
-import dev.reseat.vault.Namespace;
-import dev.reseat.vault.Node;
-import dev.reseat.vault.NodeAddress;
-import dev.reseat.vault.Part;
-import dev.reseat.vault.VaultFailure;
+import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.answer.FailedRequest;
+import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.answer.VaultFailure;
+import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.signin.Environment;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.Node;
 import java.util.List;
 import java.util.stream.Stream;
 import javafx.scene.Scene;
@@ -49,7 +49,7 @@ class PicturesTest {
                         SampleWindow::troubled,
                         w -> w.large().go(Screen.NODES),
                         "unreachable"),
-                small("evidence", w -> w.go(Screen.EVIDENCE), "5 runs, stored on this computer"),
+                small("evidence", w -> w.go(Screen.RESULTS), "5 runs, stored on this computer"),
                 picture(
                         "mounts-awaited",
                         () -> SampleWindow.staging(SampleCluster.awaited()),
@@ -92,7 +92,7 @@ class PicturesTest {
                         "am-03/single-sign-on/"),
                 small(
                         "evidence-large-text",
-                        w -> w.large().go(Screen.EVIDENCE),
+                        w -> w.large().go(Screen.RESULTS),
                         "5 runs, stored on this computer"));
     }
 

@@ -13,10 +13,10 @@ import dev.reseat.reload.rehearsal.RehearsalResult.Missing;
 import dev.reseat.reload.rehearsal.RehearsalResult.Starts;
 import dev.reseat.ui.kit.Theme;
 import dev.reseat.ui.reload.ReloadPanelView;
-import dev.reseat.vault.Mount;
-import dev.reseat.vault.MountPath;
-import dev.reseat.vault.Rights;
-import dev.reseat.vault.TestResult;
+import dev.reseat.vault.answer.TestResult;
+import dev.reseat.vault.plugins.Mount;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.snapshot.Capabilities;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -170,7 +170,10 @@ class PlanPanelTest {
                             SampleCluster.full()
                                     .withRights(
                                             Example.known(
-                                                    new Rights(Map.of(Rights.RELOAD, Set.of())))));
+                                                    new Capabilities(
+                                                            Map.of(
+                                                                    Capabilities.RELOAD,
+                                                                    Set.of())))));
             Scene scene = Pictures.scene(window.parts.window(), Theme.LIGHT, 1280, 800);
             window.choose(SampleWindow.THREE).arrange();
             List<String> said =

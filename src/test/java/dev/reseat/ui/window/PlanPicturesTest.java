@@ -7,7 +7,7 @@ import static dev.reseat.ui.window.PlanSample.HOST;
 import static dev.reseat.ui.window.PlanSample.MOUNTS;
 
 import dev.reseat.fakes.Example;
-import dev.reseat.vault.ServerTraits;
+import dev.reseat.vault.traits.ServerTraits;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;

@@ -10,17 +10,17 @@ import dev.reseat.fakes.LargeCluster;
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadEvent.Cause;
-import dev.reseat.reload.ReloadRun;
-import dev.reseat.session.LeftRun;
+import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.session.DetachedRun;
 import dev.reseat.ui.board.content.Grouping;
 import dev.reseat.ui.text.MountFilter;
-import dev.reseat.vault.Answer;
-import dev.reseat.vault.ClusterSnapshot;
-import dev.reseat.vault.Mount;
-import dev.reseat.vault.MountLocation;
-import dev.reseat.vault.MountPath;
-import dev.reseat.vault.Namespace;
-import dev.reseat.vault.PluginBuild;
+import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.answer.Answer;
+import dev.reseat.vault.plugins.Mount;
+import dev.reseat.vault.plugins.MountLocation;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -149,7 +149,7 @@ class ReloadPicturesTest {
 
     private static void leave(SampleWindow window, ReloadRun run, boolean over) {
         window.shell.disconnectNow();
-        window.shell.services().windows().background().show(new LeftRun(run, over, () -> {}));
+        window.shell.services().windows().background().show(new DetachedRun(run, over, () -> {}));
     }
 
     private static DynamicTest run(String name, Consumer<FakeRuns> events, String... words) {

@@ -10,7 +10,7 @@ import static dev.reseat.ui.window.RunEnds.MOUNTS;
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.FakeRuns;
 import dev.reseat.fakes.Trials;
-import dev.reseat.vault.ClusterSnapshot;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;

@@ -3,7 +3,7 @@ package dev.reseat.ui.window;
 import static dev.reseat.ui.window.SampleWindow.THREE;
 
 import dev.reseat.fakes.Example;
-import dev.reseat.vault.ServerTraits;
+import dev.reseat.vault.traits.ServerTraits;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;

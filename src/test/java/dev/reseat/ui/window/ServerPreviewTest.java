@@ -4,9 +4,9 @@ import static dev.reseat.ui.window.QuickRobot.until;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.SampleCluster;
-import dev.reseat.vault.FailedRequest;
-import dev.reseat.vault.ServerAddress;
-import dev.reseat.vault.VaultFailure;
+import dev.reseat.vault.address.ServerAddress;
+import dev.reseat.vault.answer.FailedRequest;
+import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.signin.ConnectionStep;
 import dev.reseat.vault.signin.ConnectionStep.Stage;
 import dev.reseat.vault.signin.Login;

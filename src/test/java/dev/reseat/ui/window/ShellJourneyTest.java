@@ -13,7 +13,7 @@ import dev.reseat.fakes.SampleCluster;
 import dev.reseat.profile.SavedConnection;
 import dev.reseat.ui.refresh.LiveState;
 import dev.reseat.ui.search.PaletteRow.Entry;
-import dev.reseat.vault.MountPath;
+import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.signin.Environment;
 import java.time.Duration;
 import java.util.List;

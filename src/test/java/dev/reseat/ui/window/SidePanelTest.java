@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.screen.Eyes;
 import dev.reseat.ui.kit.Theme;
-import dev.reseat.vault.MountPath;
+import dev.reseat.vault.plugins.MountPath;
 import java.util.List;
 import java.util.Optional;
 import javafx.scene.Node;

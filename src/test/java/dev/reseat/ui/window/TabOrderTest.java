@@ -11,8 +11,8 @@ import dev.reseat.ui.kit.Appearance;
 import dev.reseat.ui.kit.Theme;
 import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.ui.window.TabWalk.Stop;
-import dev.reseat.vault.MountPath;
-import dev.reseat.vault.PluginType;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.signin.Environment;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -195,7 +195,7 @@ class TabOrderTest {
             window.runs.verified().closed();
         });
         check(window.type(KeyCode.TAB));
-        check(window.go(Screen.EVIDENCE));
+        check(window.go(Screen.RESULTS));
     }
 
     /// A dialog keeps the focus inside.

@@ -1,6 +1,6 @@
 package dev.reseat.ui.window;
 
-import dev.reseat.ui.kit.TabStops;
+import dev.reseat.ui.kit.popup.TabStops;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.FakeSignIn;
 import dev.reseat.fakes.SampleCluster;
-import dev.reseat.vault.FailedRequest;
-import dev.reseat.vault.ServerCertificate;
-import dev.reseat.vault.VaultFailure;
+import dev.reseat.vault.address.ServerCertificate;
+import dev.reseat.vault.answer.FailedRequest;
+import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.signin.EnvironmentDefaults;
 import java.time.Instant;
 import javafx.geometry.Bounds;

@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.ui.state.DetailsTarget;
-import dev.reseat.vault.Mount;
-import dev.reseat.vault.MountPath;
-import dev.reseat.vault.NodeAddress;
-import dev.reseat.vault.Part;
-import dev.reseat.vault.PluginBuild;
-import dev.reseat.vault.PluginType;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.plugins.Mount;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.plugins.PluginType;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -94,7 +94,7 @@ class UncutDetailsTest {
             SampleWindow window = SampleWindow.connected(HistoryPicturesTest.realistic());
             window.shell.textPercentProperty().set(percent);
             window.shown(900, 1200);
-            window.go(Screen.EVIDENCE).laidOut();
+            window.go(Screen.RESULTS).laidOut();
             List<Labeled> texts =
                     texts(window.laidOut().lookup("#past-list"))
                             .filter(t -> t.getText() != null && !t.getText().isEmpty())
@@ -146,7 +146,7 @@ class UncutDetailsTest {
                     window.show(
                             SampleCluster.reachable()
                                     .withAuths(new Part.Known<>(mounts, SampleCluster.READ)));
-                    window.begin(mounts.stream().map(Mount::path).toList()).go(Screen.EVIDENCE);
+                    window.begin(mounts.stream().map(Mount::path).toList()).go(Screen.RESULTS);
                     return cells(window.laidOut(), "Before").stream().sorted().toList();
                 });
         assertEquals(List.of("unversioned", "–"), before);

@@ -5,15 +5,15 @@ import dev.reseat.fakes.FakeRuns;
 import dev.reseat.fakes.FakeSignIn;
 import dev.reseat.screen.Eyes;
 import dev.reseat.ui.kit.Theme;
-import dev.reseat.ui.reload.ReloadModel;
-import dev.reseat.ui.reload.history.PastModel;
+import dev.reseat.ui.reload.history.HistoryModel;
+import dev.reseat.ui.reload.model.ReloadModel;
 import dev.reseat.ui.state.UiServices;
 import dev.reseat.vault.signin.Environment;
 import javafx.stage.Stage;
 
 /// The complete window with its reload views, on fakes. Used for screenshots and journeys.
 public record WindowParts(
-        WindowModel shell, ReloadModel reload, PastModel past, MainWindow window) {
+        WindowModel shell, ReloadModel reload, HistoryModel past, MainWindow window) {
     /// Adds the reload views to a window. Call this on the FX thread.
     public static WindowParts of(WindowModel shell, FakeRuns runs) {
         ReloadFeature feature = new ReloadFeature(shell, runs);

@@ -4,19 +4,19 @@ import static dev.reseat.fakes.Example.build;
 import static dev.reseat.fakes.Example.row;
 
 import dev.reseat.fakes.Example;
-import dev.reseat.vault.Assessment;
-import dev.reseat.vault.Catalog;
-import dev.reseat.vault.ClusterSnapshot;
-import dev.reseat.vault.Mount;
-import dev.reseat.vault.MountReading;
-import dev.reseat.vault.Node;
-import dev.reseat.vault.NodeReport;
-import dev.reseat.vault.NodeReports;
-import dev.reseat.vault.Plugin;
-import dev.reseat.vault.PluginBuild;
-import dev.reseat.vault.PluginType;
-import dev.reseat.vault.ServerTraits;
+import dev.reseat.vault.answer.MountReading;
+import dev.reseat.vault.plugins.Catalog;
+import dev.reseat.vault.plugins.Mount;
+import dev.reseat.vault.plugins.Plugin;
+import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.reasons.Reason.About;
+import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.Node;
+import dev.reseat.vault.snapshot.NodeReport;
+import dev.reseat.vault.snapshot.NodeReports;
+import dev.reseat.vault.traits.ServerTraits;
 import java.util.List;
 
 /// A mount with the input for its reasoning.

@@ -22,10 +22,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.reseat.vault.NodeReport;
-import dev.reseat.vault.NodeReports;
-import dev.reseat.vault.PluginBuild;
+import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.reasons.Reason.About;
+import dev.reseat.vault.snapshot.NodeReport;
+import dev.reseat.vault.snapshot.NodeReports;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -4,10 +4,10 @@ import dev.reseat.ui.board.draw.Glyph;
 import dev.reseat.ui.text.BadgeText;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.Tone;
-import dev.reseat.vault.DatabaseConnection;
-import dev.reseat.vault.MountPath;
-import dev.reseat.vault.PluginBuild;
-import dev.reseat.vault.PluginType;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.plugins.PluginType;
+import dev.reseat.vault.snapshot.DatabaseConnection;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,8 +1,8 @@
 package dev.reseat.ui.board.content;
 
 import dev.reseat.ui.text.MountTrouble;
-import dev.reseat.vault.MountPath;
-import dev.reseat.vault.PluginType;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.PluginType;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;

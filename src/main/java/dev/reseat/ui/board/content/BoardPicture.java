@@ -5,10 +5,10 @@ import dev.reseat.ui.state.SnapshotAge;
 import dev.reseat.ui.text.MountFilter;
 import dev.reseat.ui.text.Notice;
 import dev.reseat.ui.text.UnreadableNamespace;
-import dev.reseat.vault.Assessment;
-import dev.reseat.vault.Assessment.Assessed;
-import dev.reseat.vault.ClusterSnapshot;
-import dev.reseat.vault.MountPath;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.Assessment.Assessed;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,12 +45,12 @@ public record BoardPicture(
     public static final int FOLDS_ABOVE = 60;
 
     /// The user's filter and grouping. A mount must contain all words of the typed filter.
-    public record Wish(String filter, MountFilter facet, Grouping by) {}
+    public record Settings(String filter, MountFilter facet, Grouping by) {}
 
     /// Filters and groups the assessed mounts in linear time.
     ///
     /// @param run the shown reload; its mounts stay until the user closes it, whatever the facet
-    public static BoardPicture of(Assessment assessment, Wish wish, Optional<RunView> run) {
+    public static BoardPicture of(Assessment assessment, Settings wish, Optional<RunView> run) {
         ClusterSnapshot snapshot = assessment.snapshot();
         CatalogRows catalog = CatalogRows.of(snapshot.catalog());
         BoardConnections connections = BoardConnections.of(snapshot.databases(), catalog);

@@ -1,8 +1,8 @@
 package dev.reseat.ui.board.content;
 
-import dev.reseat.vault.Catalog;
-import dev.reseat.vault.Part;
-import dev.reseat.vault.Plugin;
+import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.plugins.Catalog;
+import dev.reseat.vault.plugins.Plugin;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dev.reseat.ui.board.content;
 
 import dev.reseat.ui.text.MountTrouble;
-import dev.reseat.vault.MountPath;
+import dev.reseat.vault.plugins.MountPath;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,7 +1,7 @@
 package dev.reseat.ui.board.content;
 
-import dev.reseat.vault.Namespace;
-import dev.reseat.vault.PluginType;
+import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.plugins.PluginType;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -4,10 +4,10 @@ import dev.reseat.ui.text.BadgeText;
 import dev.reseat.ui.text.Durations;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.NodeBadge;
-import dev.reseat.vault.Assessment;
-import dev.reseat.vault.Node;
-import dev.reseat.vault.NodeAddress;
-import dev.reseat.vault.SealStatus;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.answer.SealStatus;
+import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.Node;
 import java.time.Instant;
 import java.util.List;
 

@@ -2,7 +2,7 @@ package dev.reseat.ui.board.content;
 
 import dev.reseat.ui.text.BadgeText;
 import dev.reseat.ui.text.MountTrouble;
-import dev.reseat.vault.MountPath;
+import dev.reseat.vault.plugins.MountPath;
 import java.util.List;
 
 /// A plugin on the board, with one card for all its versions.

@@ -4,7 +4,7 @@ import dev.reseat.ui.text.BadgeText;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.MountTrouble;
 import dev.reseat.ui.text.Tone;
-import dev.reseat.vault.PluginBuild;
+import dev.reseat.vault.plugins.PluginBuild;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.reseat.ui.board.content;
 
-import dev.reseat.vault.Mount;
-import dev.reseat.vault.Plugin;
-import dev.reseat.vault.PluginType;
+import dev.reseat.vault.plugins.Mount;
+import dev.reseat.vault.plugins.Plugin;
+import dev.reseat.vault.plugins.PluginType;
 
 /// Identifies a plugin. Catalogs may contain the same name with two types.
 public record PluginName(PluginType type, String name) {

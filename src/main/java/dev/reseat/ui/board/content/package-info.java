@@ -1,2 +1,2 @@
-/// The cards and groups of the board, created from a snapshot by pure functions.
+/// Collects, filters and groups the board's cards from a snapshot, in the background.
 package dev.reseat.ui.board.content;

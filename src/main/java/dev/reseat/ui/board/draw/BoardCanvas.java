@@ -36,7 +36,7 @@ public record BoardCanvas(
     }
 
     /// Draws a text to the right of `x`, vertically centered. Never fades it, so that it stays readable on a faded card.
-    public void text(String text, Face face, BoardColor colour, double x, double middle) {
+    public void text(String text, FontFace face, BoardColor colour, double x, double middle) {
         double alpha = g.getGlobalAlpha();
         g.setGlobalAlpha(1);
         g.setFont(letters.font(face));
@@ -53,8 +53,8 @@ public record BoardCanvas(
     public boolean label(
             String text, String wrong, Tone tone, double right, double middle, double room) {
         double space = wrong.isEmpty() ? 0 : 6 * unit;
-        double first = letters.width(Face.BADGE, text);
-        double all = first + space + letters.width(Face.BADGE, wrong) + 12 * unit;
+        double first = letters.width(FontFace.BADGE, text);
+        double all = first + space + letters.width(FontFace.BADGE, wrong) + 12 * unit;
         if (all > room) {
             return false;
         }
@@ -62,8 +62,8 @@ public record BoardCanvas(
         double x = Math.rint(right - all);
         g.setFill(ink.apply(BoardColor.GROUND));
         g.fillRoundRect(x, Math.rint(middle - h / 2), all, h, h, h);
-        text(text, Face.BADGE, BoardColor.MUTED, x + 6 * unit, middle);
-        text(wrong, Face.BADGE, strong(tone), x + 6 * unit + first + space, middle);
+        text(text, FontFace.BADGE, BoardColor.MUTED, x + 6 * unit, middle);
+        text(wrong, FontFace.BADGE, strong(tone), x + 6 * unit + first + space, middle);
         return true;
     }
 
@@ -99,7 +99,7 @@ public record BoardCanvas(
     }
 
     public void badge(String text, Tone tone, double x, double middle) {
-        double w = Math.ceil(letters.width(Face.BADGE, text) + 16 * unit);
+        double w = Math.ceil(letters.width(FontFace.BADGE, text) + 16 * unit);
         double h = Math.rint(19 * unit);
         double y = Math.rint(middle - h / 2);
         g.setFill(ink.apply(soft(tone)));
@@ -109,7 +109,7 @@ public record BoardCanvas(
             g.setLineWidth(1);
             g.strokeRoundRect(x + 0.5, y + 0.5, w - 1, h - 1, h, h);
         }
-        text(text, Face.BADGE, strong(tone), x + 8 * unit, middle);
+        text(text, FontFace.BADGE, strong(tone), x + 8 * unit, middle);
     }
 
     public void frame(double x, double y, double w, double h) {

@@ -22,9 +22,9 @@ public enum CableLine {
 
     public static CableLine of(CellStatus status) {
         return switch (status) {
-            case NOT_TOUCHED, WAITING, NOT_SEEN -> DOTTED;
-            case PROVED -> FULL;
-            case DONE -> THIN;
+            case NOT_RELOADED, WAITING, UNKNOWN -> DOTTED;
+            case VERIFIED -> FULL;
+            case UNVERIFIED -> THIN;
             case RELOADING -> DASHED;
             case FAILED, DOWN -> CROSSED;
         };

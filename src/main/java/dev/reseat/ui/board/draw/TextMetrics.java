@@ -35,7 +35,7 @@ public final class TextMetrics implements TextSizes {
         return List.of(name, small, code, badge, heading);
     }
 
-    Font font(Face face) {
+    Font font(FontFace face) {
         Label sample =
                 switch (face) {
                     case NAME -> name;
@@ -49,7 +49,7 @@ public final class TextMetrics implements TextSizes {
 
     /// The font size of names.
     public double size() {
-        return font(Face.NAME).getSize();
+        return font(FontFace.NAME).getSize();
     }
 
     /// Sets the zoom; 1 for the size of the window's text.
@@ -72,7 +72,7 @@ public final class TextMetrics implements TextSizes {
     }
 
     @Override
-    public double width(Face face, String text) {
+    public double width(FontFace face, String text) {
         return width(font(face), text);
     }
 

@@ -6,5 +6,5 @@ public interface TextSizes {
     TextSizes NONE = (_, _) -> 0;
 
     /// Returns a width in screen pixels.
-    double width(Face face, String text);
+    double width(FontFace face, String text);
 }

@@ -1,2 +1,2 @@
-/// Canvas, colors, icons and text sizes that the board is drawn with.
+/// Provides the canvas, colors, icons and text sizes that the board is drawn with.
 package dev.reseat.ui.board.draw;

@@ -14,7 +14,7 @@ import dev.reseat.ui.state.ShownMounts;
 import dev.reseat.ui.state.UiServices;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.MountFilter;
-import dev.reseat.vault.Assessment;
+import dev.reseat.vault.snapshot.Assessment;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
@@ -43,10 +43,10 @@ public final class BoardModel {
     private final FxValue<Shown> shown;
     private final LatestOnlyWorker<BoardModel> latest;
     private volatile Optional<Assessment> assessment = Optional.empty();
-    private volatile BoardPicture.Wish wish;
+    private volatile BoardPicture.Settings wish;
     private boolean choosesNext;
 
-    private record Shown(BoardPicture picture, BoardPicture.Wish wish) {}
+    private record Shown(BoardPicture picture, BoardPicture.Settings wish) {}
 
     public BoardModel(
             Selection choice, CurrentSnapshot snapshots, UiServices host, DetailsHistory opening) {
@@ -84,13 +84,13 @@ public final class BoardModel {
         return mounts.allProperty().get();
     }
 
-    private BoardPicture.Wish wish() {
-        return new BoardPicture.Wish(filter.get(), facet(), look.by());
+    private BoardPicture.Settings wish() {
+        return new BoardPicture.Settings(filter.get(), facet(), look.by());
     }
 
     /// Uses the newest snapshot and filter, which change on different threads.
     private Shown content() {
-        BoardPicture.Wish now = wish;
+        BoardPicture.Settings now = wish;
         return new Shown(
                 assessment
                         .map(a -> BoardPicture.of(a, now, mounts.run()))

@@ -11,7 +11,7 @@ import dev.reseat.ui.board.content.NodeCard;
 import dev.reseat.ui.board.content.PluginCard;
 import dev.reseat.ui.board.content.Range;
 import dev.reseat.ui.text.Messages;
-import dev.reseat.vault.PluginType;
+import dev.reseat.vault.plugins.PluginType;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;

@@ -6,7 +6,7 @@ import dev.reseat.ui.board.content.MountIndex;
 import dev.reseat.ui.board.content.PluginName;
 import dev.reseat.ui.board.content.Range;
 import dev.reseat.ui.state.Selection;
-import dev.reseat.vault.MountPath;
+import dev.reseat.vault.plugins.MountPath;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -15,8 +15,8 @@ import java.util.stream.IntStream;
 /// Selects mounts on the board. All screens share the selection. FX thread only.
 public final class BoardSelection {
     private final BoardState board;
-    private final Derived<MountIndex, Set<MountPath>, ChosenParts> parts =
-            new Derived<>(ChosenParts::new);
+    private final IdentityCache<MountIndex, Set<MountPath>, ChosenParts> parts =
+            new IdentityCache<>(ChosenParts::new);
 
     BoardSelection(BoardState board) {
         this.board = board;

@@ -11,7 +11,7 @@ import dev.reseat.ui.board.content.UnreadableGroup;
 import dev.reseat.ui.state.PlanPlaces;
 import dev.reseat.ui.state.RunView;
 import dev.reseat.ui.text.CellStatus;
-import dev.reseat.vault.MountPath;
+import dev.reseat.vault.plugins.MountPath;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
@@ -29,16 +29,16 @@ public final class BoardState {
     private final BoardSelection choosing;
     private ScrollPosition scrolled;
     private double height = 600;
-    private CardRoom room = CardRoom.UNLIMITED;
+    private CardWidths room = CardWidths.UNLIMITED;
     private final DrawnCards cards = new DrawnCards();
     private @Nullable Object focus;
     private @Nullable Object pointed;
-    private final Derived<MountIndex, Set<Object>, ChangedOnBoard> fresh =
-            new Derived<>(ChangedOnBoard::new);
-    private final Derived<MountIndex, PlanPlaces, RunRows.Numbers> planned =
-            new Derived<>(RunRows.Numbers::of);
-    private final Derived<RunRows.Numbers, List<CellStatus>, RunRows> reloaded =
-            new Derived<>(RunRows::new);
+    private final IdentityCache<MountIndex, Set<Object>, ChangedOnBoard> fresh =
+            new IdentityCache<>(ChangedOnBoard::new);
+    private final IdentityCache<MountIndex, PlanPlaces, RunRows.Numbers> planned =
+            new IdentityCache<>(RunRows.Numbers::of);
+    private final IdentityCache<RunRows.Numbers, List<CellStatus>, RunRows> reloaded =
+            new IdentityCache<>(RunRows::new);
 
     /// @param changed runs when the board must be redrawn
     public BoardState(BoardModel model, Runnable changed) {
@@ -110,13 +110,13 @@ public final class BoardState {
     }
 
     /// Creates a new layout for a visible height in layout units and a room for texts.
-    public void resize(double newHeight, CardRoom newRoom) {
+    public void resize(double newHeight, CardWidths newRoom) {
         height = newHeight;
         room = newRoom;
         replace(plan(_ -> 0));
     }
 
-    public CardRoom room() {
+    public CardWidths room() {
         return room;
     }
 

@@ -6,7 +6,7 @@ import dev.reseat.ui.board.content.NodeCard;
 import dev.reseat.ui.board.content.PluginCard;
 import dev.reseat.ui.board.draw.BoardCanvas;
 import dev.reseat.ui.board.draw.BoardColor;
-import dev.reseat.ui.board.draw.Face;
+import dev.reseat.ui.board.draw.FontFace;
 import dev.reseat.ui.board.draw.Glyph;
 import dev.reseat.ui.board.model.CardLine.Detail;
 import dev.reseat.ui.board.model.CardLine.Icon;
@@ -35,12 +35,12 @@ record CardContent(boolean dense, boolean byNamespace) {
             case Element.Heading h ->
                     List.of(
                             h.quiet()
-                                    ? new CardLine(Face.SMALL, h.text(), BoardColor.SUBTLE)
-                                    : new CardLine(Face.HEADING, h.text(), BoardColor.MUTED));
+                                    ? new CardLine(FontFace.SMALL, h.text(), BoardColor.SUBTLE)
+                                    : new CardLine(FontFace.HEADING, h.text(), BoardColor.MUTED));
             case Element.OfPlugin p -> plugin(p.card(), status);
             case Element.OfNode n -> node(n.card(), status.run());
-            case Element.OfMore r -> List.of(others(Face.NAME, r, r.before()));
-            case Element.OfRest r -> List.of(others(Face.SMALL, r, r.open()));
+            case Element.OfMore r -> List.of(others(FontFace.NAME, r, r.before()));
+            case Element.OfRest r -> List.of(others(FontFace.SMALL, r, r.open()));
             case Element e -> List.of(row(e, status));
         };
     }
@@ -48,7 +48,7 @@ record CardContent(boolean dense, boolean byNamespace) {
     /// Returns the line of a row that represents hidden rows.
     ///
     /// @param up true if they are above it
-    private static CardLine others(Face face, Element element, boolean up) {
+    private static CardLine others(FontFace face, Element element, boolean up) {
         return new CardLine(face, element.label(), BoardColor.MUTED)
                 .with(List.of(new CardLine.Cap(up)));
     }
@@ -59,11 +59,11 @@ record CardContent(boolean dense, boolean byNamespace) {
         status.badge().map(Pill::of).ifPresent(details::add);
         e.folds()
                 .map(group -> Messages.text("board.count", group.size()))
-                .map(count -> new Words(Face.BADGE, count, BoardColor.MUTED))
+                .map(count -> new Words(FontFace.BADGE, count, BoardColor.MUTED))
                 .ifPresent(details::add);
         BoardColor color = e.part() ? BoardColor.MUTED : BoardColor.TEXT;
         return new CardLine(
-                Face.CODE, shown(e), color, e.folds().isPresent() ? FOLD_ICON : 0, details);
+                FontFace.CODE, shown(e), color, e.folds().isPresent() ? FOLD_ICON : 0, details);
     }
 
     /// Returns the name without the engine or namespace if the row stands below it.
@@ -93,7 +93,7 @@ record CardContent(boolean dense, boolean byNamespace) {
 
     private List<CardLine> plugin(PluginCard card, CardStatus status) {
         BadgeText badge = card.badge();
-        CardLine name = new CardLine(Face.NAME, card.name().name(), BoardColor.TEXT);
+        CardLine name = new CardLine(FontFace.NAME, card.name().name(), BoardColor.TEXT);
         Optional<BadgeText> state =
                 status.run()
                         .map(RunBadge::mark)
@@ -109,20 +109,20 @@ record CardContent(boolean dense, boolean byNamespace) {
         }
         if (dense) {
             Stream<Detail> words =
-                    state.stream().map(s -> new Words(Face.SMALL, s.word(), color(s)));
+                    state.stream().map(s -> new Words(FontFace.SMALL, s.word(), color(s)));
             return List.of(name.with(Stream.concat(words, Stream.of(Pill.of(badge))).toList()));
         }
         CardLine second =
-                state.map(s -> new CardLine(Face.SMALL, s.word(), color(s)))
-                        .orElseGet(
-                                () -> new CardLine(Face.SMALL, card.detail(), BoardColor.SUBTLE));
+                state.map(s -> new CardLine(FontFace.SMALL, s.word(), color(s)))
+                        .orElseGet(() ->
+                                new CardLine(FontFace.SMALL, card.detail(), BoardColor.SUBTLE));
         CardLine first = name.with(List.of(Pill.of(badge)));
         return status.run().isPresent() || card.available().isEmpty()
                 ? List.of(first, second.with(icons))
                 : List.of(
                         first,
                         second.with(icons),
-                        new CardLine(Face.SMALL, card.available(), BoardColor.MUTED));
+                        new CardLine(FontFace.SMALL, card.available(), BoardColor.MUTED));
     }
 
     private static BoardColor color(BadgeText text) {
@@ -134,19 +134,20 @@ record CardContent(boolean dense, boolean byNamespace) {
         BoardColor health = color(card.seen());
         String time = run.map(RunBadge::time).orElse("");
         CardLine name =
-                new CardLine(Face.NAME, card.name(), BoardColor.TEXT)
+                new CardLine(FontFace.NAME, card.name(), BoardColor.TEXT)
                         .indented(LAMP)
                         .with(
                                 time.isEmpty()
                                         ? List.of()
-                                        : List.of(new Words(Face.SMALL, time, BoardColor.MUTED)));
+                                        : List.of(
+                                                new Words(FontFace.SMALL, time, BoardColor.MUTED)));
         // mounts that are down matter more than the progress of a reload
         boolean grave = card.seen().tone() == Tone.DANGER;
         Optional<BadgeText> progress =
                 run.map(RunBadge::mark).filter(m -> !grave || m.tone() == Tone.DANGER);
         CardLine last =
                 new CardLine(
-                        Face.SMALL,
+                        FontFace.SMALL,
                         progress.map(BadgeText::word).orElse(card.detail()),
                         progress.map(CardContent::color).orElse(well ? BoardColor.MUTED : health));
         if (dense) {
@@ -159,6 +160,6 @@ record CardContent(boolean dense, boolean byNamespace) {
                 run.isEmpty() || told || well || card.role().contains(card.seen().word())
                         ? card.role()
                         : Messages.text("board.pair", card.role(), card.seen().word());
-        return List.of(name, new CardLine(Face.SMALL, role, BoardColor.MUTED), last);
+        return List.of(name, new CardLine(FontFace.SMALL, role, BoardColor.MUTED), last);
     }
 }

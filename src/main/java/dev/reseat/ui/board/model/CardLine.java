@@ -2,7 +2,7 @@ package dev.reseat.ui.board.model;
 
 import dev.reseat.ui.board.draw.BoardCanvas;
 import dev.reseat.ui.board.draw.BoardColor;
-import dev.reseat.ui.board.draw.Face;
+import dev.reseat.ui.board.draw.FontFace;
 import dev.reseat.ui.board.draw.Glyph;
 import dev.reseat.ui.board.draw.TextSizes;
 import dev.reseat.ui.text.BadgeText;
@@ -13,7 +13,7 @@ import java.util.List;
 ///
 /// @param indent space before the text in layout units, for an icon
 public record CardLine(
-        Face face, String text, BoardColor color, double indent, List<Detail> details) {
+        FontFace face, String text, BoardColor color, double indent, List<Detail> details) {
     /// Space between a text and its details, in layout units.
     public static final double GAP = 6;
 
@@ -33,11 +33,11 @@ public record CardLine(
 
         @Override
         public double width(TextSizes sizes, double unit) {
-            return Math.ceil(sizes.width(Face.BADGE, text) + ENDS * unit);
+            return Math.ceil(sizes.width(FontFace.BADGE, text) + ENDS * unit);
         }
     }
 
-    public record Words(Face face, String text, BoardColor color) implements Detail {
+    public record Words(FontFace face, String text, BoardColor color) implements Detail {
         @Override
         public double width(TextSizes sizes, double unit) {
             return sizes.width(face, text);
@@ -65,7 +65,7 @@ public record CardLine(
         }
     }
 
-    CardLine(Face face, String text, BoardColor color) {
+    CardLine(FontFace face, String text, BoardColor color) {
         this(face, text, color, 0, List.of());
     }
 

@@ -1,7 +1,7 @@
 package dev.reseat.ui.board.model;
 
 import dev.reseat.ui.board.draw.BoardColor;
-import dev.reseat.ui.board.draw.Face;
+import dev.reseat.ui.board.draw.FontFace;
 import dev.reseat.ui.board.draw.TextSizes;
 import dev.reseat.ui.board.model.CardLine.Detail;
 import dev.reseat.ui.text.LineBreaks;
@@ -40,7 +40,7 @@ record CardLines(double room, double unit, TextSizes sizes) {
                 }
                 some = parts;
             }
-            fitted.add(new CardLine(Face.SMALL, "", BoardColor.MUTED).with(some));
+            fitted.add(new CardLine(FontFace.SMALL, "", BoardColor.MUTED).with(some));
         }
         return fitted;
     }
@@ -67,7 +67,7 @@ record CardLines(double room, double unit, TextSizes sizes) {
     private List<Detail> broken(Detail wide) {
         return switch (wide) {
             case CardLine.Pill p ->
-                    wrap(Face.BADGE, p.text(), Math.floor(room) - CardLine.Pill.ENDS * unit)
+                    wrap(FontFace.BADGE, p.text(), Math.floor(room) - CardLine.Pill.ENDS * unit)
                             .stream()
                             .<Detail>map(t -> new CardLine.Pill(t, p.tone()))
                             .toList();
@@ -79,7 +79,7 @@ record CardLines(double room, double unit, TextSizes sizes) {
         };
     }
 
-    List<String> wrap(Face face, String text, double width) {
+    List<String> wrap(FontFace face, String text, double width) {
         String shown =
                 text.length() <= LONGEST
                         ? text
@@ -93,7 +93,7 @@ record CardLines(double room, double unit, TextSizes sizes) {
     }
 
     /// Returns how many characters fit, at least one.
-    private int fitting(Face face, String text, double width) {
+    private int fitting(FontFace face, String text, double width) {
         if (sizes.width(face, text) <= width) {
             return text.length();
         }

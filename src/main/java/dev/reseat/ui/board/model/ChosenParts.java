@@ -4,7 +4,7 @@ import dev.reseat.ui.board.content.Element;
 import dev.reseat.ui.board.content.MountIndex;
 import dev.reseat.ui.board.content.PluginName;
 import dev.reseat.ui.board.content.Range;
-import dev.reseat.vault.MountPath;
+import dev.reseat.vault.plugins.MountPath;
 import java.util.BitSet;
 import java.util.Set;
 

@@ -14,7 +14,7 @@ final class DrawnCards {
     private @Nullable Basis basis;
 
     /// What the texts depend on. Compared by identity, because comparing the content would take longer than creating the texts.
-    private record Basis(BoardPicture picture, CardRoom room, boolean dense) {
+    private record Basis(BoardPicture picture, CardWidths room, boolean dense) {
         @SuppressWarnings("ReferenceEquality")
         boolean same(Basis other) {
             return picture == other.picture && room == other.room && dense == other.dense;

@@ -3,7 +3,7 @@ package dev.reseat.ui.board.model;
 import dev.reseat.ui.board.content.BoardMount;
 import dev.reseat.ui.board.content.CollapsibleRows;
 import dev.reseat.ui.board.content.Range;
-import dev.reseat.vault.MountPath;
+import dev.reseat.vault.plugins.MountPath;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;

@@ -40,7 +40,7 @@ record LongestBadges(RunOnBoard run, RunBadge mount, RunBadge counted) {
                 .map(s ->
                         new StatusCounts()
                                 .add(s, Math.max(1, all - 1))
-                                .add(CellStatus.PROVED, all > 1 ? 1 : 0)
+                                .add(CellStatus.VERIFIED, all > 1 ? 1 : 0)
                                 .words());
     }
 

@@ -1,7 +1,7 @@
 package dev.reseat.ui.board.model;
 
 import dev.reseat.reload.Check;
-import dev.reseat.reload.ReloadRun;
+import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.ui.board.content.Element;
 import dev.reseat.ui.board.content.NodeCard;
 import dev.reseat.ui.board.content.PluginName;
@@ -55,7 +55,7 @@ record RunOnBoard(RunView view, RunRows rows, Instant now) {
                 .findFirst()
                 .map(c ->
                         new RunBadge(
-                                CellStatus.NOT_SEEN,
+                                CellStatus.UNKNOWN,
                                 new BadgeText(
                                         Messages.text("board.stage.file"),
                                         Tone.ATTENTION,
@@ -120,7 +120,7 @@ record RunOnBoard(RunView view, RunRows rows, Instant now) {
         CellStatus standing = cells.together();
         String all = cells.sentence("board.stage.node");
         String why =
-                standing == CellStatus.PROVED || !standing.begun()
+                standing == CellStatus.VERIFIED || !standing.begun()
                         ? all
                         : IntStream.range(0, view.mounts().size())
                                 .filter(m -> CellStatus.of(run(), m, node) == standing)

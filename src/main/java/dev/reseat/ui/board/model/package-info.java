@@ -1,2 +1,2 @@
-/// The layout and state of the board: columns, scroll position, selection and a running reload.
+/// Holds the board's layout and state: columns, scroll position, selection and a running reload.
 package dev.reseat.ui.board.model;

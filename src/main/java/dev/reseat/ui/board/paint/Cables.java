@@ -14,7 +14,7 @@ import dev.reseat.ui.board.model.Columns;
 import dev.reseat.ui.board.model.RunBadge;
 import dev.reseat.ui.text.BadgeText;
 import dev.reseat.ui.text.CellStatus;
-import dev.reseat.vault.MountState;
+import dev.reseat.vault.snapshot.MountState;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -63,7 +63,7 @@ public record Cables(BoardState board, Columns columns, Highlighting light) {
 
         /// The drawing order. Cables without a part in a reload are at the bottom.
         CellStatus layer() {
-            return standing == null ? CellStatus.NOT_TOUCHED : standing;
+            return standing == null ? CellStatus.NOT_RELOADED : standing;
         }
 
         /// Returns true if the cable has no highlight, problem or reload state.

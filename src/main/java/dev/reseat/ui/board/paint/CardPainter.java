@@ -8,8 +8,8 @@ import dev.reseat.ui.board.draw.Glyph;
 import dev.reseat.ui.board.model.BoardColumn;
 import dev.reseat.ui.board.model.CardLine;
 import dev.reseat.ui.board.model.CardLine.Detail;
-import dev.reseat.ui.board.model.CardRoom;
 import dev.reseat.ui.board.model.CardStatus;
+import dev.reseat.ui.board.model.CardWidths;
 import dev.reseat.ui.board.model.Columns;
 import dev.reseat.ui.board.model.DrawnCard;
 import dev.reseat.ui.text.Tone;
@@ -39,8 +39,8 @@ record CardPainter(CardFrame frame) {
         } else {
             frame.box(element, status, b, y, h);
         }
-        double left = b.left() + CardRoom.LEFT * u;
-        texts(lines, left, b.right() - CardRoom.RIGHT * u, first, step);
+        double left = b.left() + CardWidths.LEFT * u;
+        texts(lines, left, b.right() - CardWidths.RIGHT * u, first, step);
         icon(element, status, left, first);
         socket(element, status, b, y + h / 2);
     }

@@ -1,2 +1,2 @@
-/// Draws the cards, cables and minimap of the board.
+/// Draws the visible cards and cables of the board, and its minimap.
 package dev.reseat.ui.board.paint;

@@ -1,18 +1,16 @@
 package dev.reseat.ui.reload.history;
 
-import dev.reseat.reload.Plurals;
-import dev.reseat.reload.ReloadRun;
+import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.text.Plurals;
 import dev.reseat.ui.kit.Badge;
-import dev.reseat.ui.kit.CardStack;
 import dev.reseat.ui.kit.EmptyState;
 import dev.reseat.ui.kit.Icon;
 import dev.reseat.ui.kit.PanelWidgets;
 import dev.reseat.ui.kit.Segmented;
 import dev.reseat.ui.kit.Visibility;
-import dev.reseat.ui.reload.AuditTrail;
-import dev.reseat.ui.reload.EventList;
-import dev.reseat.ui.reload.EvidenceTable;
-import dev.reseat.ui.reload.RequestView;
+import dev.reseat.ui.kit.card.CardStack;
+import dev.reseat.ui.reload.plan.RequestView;
+import dev.reseat.ui.reload.run.AuditTrail;
 import dev.reseat.ui.state.RunView;
 import dev.reseat.ui.text.BadgeText;
 import dev.reseat.ui.text.Messages;

@@ -1,24 +1,22 @@
 package dev.reseat.ui.reload.history;
 
-import dev.reseat.reload.Journal;
-import dev.reseat.reload.Journal.Summary;
+import dev.reseat.reload.journal.Journal;
+import dev.reseat.reload.journal.Journal.Summary;
 import dev.reseat.ui.kit.Badge;
-import dev.reseat.ui.kit.Card;
-import dev.reseat.ui.kit.CardView;
 import dev.reseat.ui.kit.EmptyState;
 import dev.reseat.ui.kit.Icon;
-import dev.reseat.ui.kit.Line;
 import dev.reseat.ui.kit.LineCell;
 import dev.reseat.ui.kit.PanelWidgets;
 import dev.reseat.ui.kit.Visibility;
-import dev.reseat.ui.reload.ReloadModel;
+import dev.reseat.ui.kit.card.Card;
+import dev.reseat.ui.kit.card.CardView;
+import dev.reseat.ui.kit.card.TextLine;
+import dev.reseat.ui.reload.model.ReloadModel;
 import dev.reseat.ui.text.BadgeText;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.Tone;
-import dev.reseat.vault.NodeAddress;
-import java.net.URL;
+import dev.reseat.vault.address.NodeAddress;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -39,14 +37,14 @@ final class RecentRunsPane extends VBox {
     /// The padding of list and cell, and the scroll bar, in pixels.
     private static final double MARGINS = 36;
 
-    private final PastModel past;
+    private final HistoryModel past;
     private final Label counts = PanelWidgets.label("", "page-counts");
     private final StackPane body = new StackPane();
     private final ListView<Summary> list = new ListView<>();
     private final EmptyState empty = new EmptyState(Icon.HISTORY);
     private Set<String> contexts = Set.of();
 
-    RecentRunsPane(ReloadModel model, PastModel past) {
+    RecentRunsPane(ReloadModel model, HistoryModel past) {
         this.past = past;
         getStyleClass().add("evidence-pane");
         Label title = PanelWidgets.label(Messages.text("past.recent"), "page-title");
@@ -68,8 +66,6 @@ final class RecentRunsPane extends VBox {
     private void buildList() {
         list.setId("past-list");
         list.getStyleClass().add("past-list");
-        URL sheet = Objects.requireNonNull(RecentRunsPane.class.getResource("past-list.css"));
-        list.getStylesheets().add(sheet.toExternalForm());
         list.setAccessibleText(Messages.text("past.recent"));
         list.setCellFactory(_ -> {
             LineCell<Summary> cell = new LineCell<>(this::row, past.words()::accessible, _ -> {});
@@ -90,12 +86,12 @@ final class RecentRunsPane extends VBox {
 
     /// Wraps each text instead of cutting it, because any part may tell two runs apart.
     private Node row(Summary run) {
-        BadgeText mark = PastWords.mark(run);
+        BadgeText mark = HistoryText.mark(run);
         Badge verdict = new Badge(mark.word(), mark.tone());
         PanelWidgets.explain(verdict, mark.why());
         Label when = PanelWidgets.muted(past.words().when(run.begunAt()));
         Label what = PanelWidgets.words(run.what(), "code");
-        Label how = PanelWidgets.muted(PastWords.how(run));
+        Label how = PanelWidgets.muted(HistoryText.how(run));
         Label where = PanelWidgets.words(where(run), "past-where");
         Visibility.show(how, !how.getText().isEmpty());
         VBox first = PanelWidgets.column("past-verdict", verdict, when);
@@ -118,16 +114,16 @@ final class RecentRunsPane extends VBox {
     private String where(Summary run) {
         Journal.Where at = run.where();
         if (at.kubernetes() != null) {
-            return PastWords.place(at, contexts);
+            return HistoryText.place(at, contexts);
         }
         String name = at.connection();
         String host = new NodeAddress(at.address()).host();
         boolean plain = past.here(at) || name.startsWith(host);
-        return PastWords.place(plain ? name : name + " · " + host, at.namespace());
+        return HistoryText.place(plain ? name : name + " · " + host, at.namespace());
     }
 
-    private void show(PastModel.Told all) {
-        PastModel.Told told = past.listed(all);
+    private void show(HistoryModel.Result all) {
+        HistoryModel.Result told = past.listed(all);
         contexts =
                 told.runs().stream().map(run -> run.where().context()).collect(Collectors.toSet());
         int n = told.runs().size();
@@ -135,7 +131,7 @@ final class RecentRunsPane extends VBox {
                 n == 0
                         ? ""
                         : Messages.text(
-                                all.runs().size() < PastModel.MOST ? "past.counts" : "past.most",
+                                all.runs().size() < HistoryModel.MOST ? "past.counts" : "past.most",
                                 n));
         body.getChildren().setAll(content(told));
         if (!list.getItems().equals(told.runs())) {
@@ -163,12 +159,12 @@ final class RecentRunsPane extends VBox {
         list.getSelectionModel().clearAndSelect(same);
     }
 
-    private Node content(PastModel.Told told) {
+    private Node content(HistoryModel.Result told) {
         if (!told.trouble().isEmpty()) {
             CardView trouble = new CardView("past-trouble");
             trouble.show(
                     Card.banner("past-trouble", Tone.ATTENTION, told.trouble())
-                            .with(Line.plain(Messages.text("past.trouble.advice"))));
+                            .with(TextLine.plain(Messages.text("past.trouble.advice"))));
             return new VBox(trouble);
         }
         if (!told.runs().isEmpty()) {

@@ -1,6 +1,6 @@
 package dev.reseat.ui.reload.history;
 
-import dev.reseat.ui.reload.OpenedRun;
+import dev.reseat.ui.reload.model.OpenedRun;
 
 /// The content of the Evidence screen.
 sealed interface ShownRun {

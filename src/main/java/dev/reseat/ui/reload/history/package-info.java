@@ -1,2 +1,2 @@
-/// Past reloads: the list and a single run.
+/// Shows past runs: the list, and one run with its evidence.
 package dev.reseat.ui.reload.history;

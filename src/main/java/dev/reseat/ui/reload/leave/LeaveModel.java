@@ -1,8 +1,8 @@
 package dev.reseat.ui.reload.leave;
 
-import dev.reseat.reload.StepState;
-import dev.reseat.ui.reload.ReloadModel;
-import dev.reseat.ui.reload.ReloadState;
+import dev.reseat.reload.state.StepState;
+import dev.reseat.ui.reload.model.ReloadModel;
+import dev.reseat.ui.reload.model.ReloadState;
 import javafx.beans.property.ReadOnlyLongProperty;
 import javafx.beans.property.ReadOnlyLongWrapper;
 

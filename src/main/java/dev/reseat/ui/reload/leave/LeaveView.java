@@ -1,7 +1,7 @@
 package dev.reseat.ui.reload.leave;
 
-import dev.reseat.ui.kit.Overlay;
 import dev.reseat.ui.kit.PanelWidgets;
+import dev.reseat.ui.kit.popup.Overlay;
 import dev.reseat.ui.text.Messages;
 import javafx.scene.Node;
 import javafx.scene.control.Button;

@@ -1,2 +1,2 @@
-/// Leaving during a reload.
+/// Asks what happens to a running reload when the user leaves.
 package dev.reseat.ui.reload.leave;

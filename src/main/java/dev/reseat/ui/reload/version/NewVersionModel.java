@@ -5,22 +5,22 @@ import dev.reseat.release.NewVersion;
 import dev.reseat.release.VersionForm;
 import dev.reseat.release.VersionSteps;
 import dev.reseat.reload.ReloadPlan;
-import dev.reseat.reload.ReloadRun;
-import dev.reseat.reload.plan.Inheritance;
+import dev.reseat.reload.plan.InheritedSettings;
+import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.session.Approval;
 import dev.reseat.session.Connection;
 import dev.reseat.session.Refusal;
 import dev.reseat.session.Session;
-import dev.reseat.ui.reload.RunFeed;
-import dev.reseat.ui.reload.WindowSession;
+import dev.reseat.ui.reload.model.RunFeed;
+import dev.reseat.ui.reload.model.WindowSession;
 import dev.reseat.ui.state.CurrentSnapshot;
 import dev.reseat.ui.state.Practice;
 import dev.reseat.ui.state.Threads;
 import dev.reseat.ui.text.VerdictBadge;
-import dev.reseat.vault.Assessment;
-import dev.reseat.vault.EntrySource;
-import dev.reseat.vault.PluginType;
+import dev.reseat.vault.plugins.EntrySource;
+import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.signin.Environment;
+import dev.reseat.vault.snapshot.Assessment;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -61,7 +61,7 @@ public final class NewVersionModel {
     /// The settings of the version in use.
     ///
     /// @param awaited true while they are read; nothing is registered or copied until then
-    record Inherited(boolean awaited, Optional<Inheritance> settings) {
+    record Inherited(boolean awaited, Optional<InheritedSettings> settings) {
         static final Inherited NONE = new Inherited(false, Optional.empty());
     }
 

@@ -5,27 +5,27 @@ import dev.reseat.release.Program;
 import dev.reseat.release.VersionForm;
 import dev.reseat.reload.Check;
 import dev.reseat.reload.ReloadPlan;
-import dev.reseat.reload.plan.Inheritance;
+import dev.reseat.reload.plan.InheritedSettings;
 import dev.reseat.session.Connection;
-import dev.reseat.ui.kit.Card;
-import dev.reseat.ui.kit.CardStack;
-import dev.reseat.ui.kit.FileQuestion;
 import dev.reseat.ui.kit.FittedScroll;
 import dev.reseat.ui.kit.Fold;
-import dev.reseat.ui.kit.Line;
-import dev.reseat.ui.kit.Overlay;
 import dev.reseat.ui.kit.PanelWidgets;
 import dev.reseat.ui.kit.SteadyCaret;
-import dev.reseat.ui.kit.TextClipboard;
 import dev.reseat.ui.kit.Visibility;
-import dev.reseat.ui.reload.NameField;
-import dev.reseat.ui.reload.PlanCards;
+import dev.reseat.ui.kit.card.Card;
+import dev.reseat.ui.kit.card.CardStack;
+import dev.reseat.ui.kit.card.TextLine;
+import dev.reseat.ui.kit.desktop.FileQuestion;
+import dev.reseat.ui.kit.desktop.TextClipboard;
+import dev.reseat.ui.kit.popup.Overlay;
+import dev.reseat.ui.reload.plan.NameField;
+import dev.reseat.ui.reload.plan.PlanCards;
 import dev.reseat.ui.reload.version.NewVersionModel.Subject;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.Tone;
-import dev.reseat.vault.EntrySource;
-import dev.reseat.vault.PluginBlock;
-import dev.reseat.vault.Tunnel;
+import dev.reseat.vault.address.Tunnel;
+import dev.reseat.vault.plugins.EntrySource;
+import dev.reseat.vault.plugins.PluginBlock;
 import java.io.File;
 import java.util.ArrayList;
 import java.util.List;
@@ -223,7 +223,7 @@ public final class NewVersionView extends Overlay {
         showState();
     }
 
-    private Optional<Inheritance> inheritance() {
+    private Optional<InheritedSettings> inheritance() {
         return model.inheritedProperty().get().settings();
     }
 
@@ -405,7 +405,7 @@ public final class NewVersionView extends Overlay {
                 model.rules().filter(_ -> missing).flatMap(r -> r.followers(form)).orElse("");
         Card latest =
                 Card.framed("version-latest", Tone.ATTENTION, "")
-                        .with(new Line(Line.Mark.WARNING, followers));
+                        .with(new TextLine(TextLine.Mark.WARNING, followers));
         return Stream.concat(
                         Stream.of(latest).filter(card -> !card.empty()),
                         now.filter(_ -> !missing).map(NewVersionView::inCatalog).stream())
@@ -415,7 +415,7 @@ public final class NewVersionView extends Overlay {
     private static Card inCatalog(Declaration found) {
         Tone usable = found.state() == Declaration.State.DECLARED ? Tone.SUCCESS : Tone.NEUTRAL;
         return Card.framed("version-declared", found.usable() ? usable : Tone.DANGER, "")
-                .with(Line.plain(found.sentences()));
+                .with(TextLine.plain(found.sentences()));
     }
 
     /// Says what is wrong with the form, the last failure first. A form that nobody has filled in yet has no mistake.
@@ -427,8 +427,8 @@ public final class NewVersionView extends Overlay {
         boolean begun = !(form.version() + form.sha256() + form.command()).isBlank();
         model.problem(form)
                 .filter(_ -> begun)
-                .ifPresent(
-                        why -> all.add(Card.section("version-problem", "").with(Line.muted(why))));
+                .ifPresent(why ->
+                        all.add(Card.section("version-problem", "").with(TextLine.muted(why))));
         return all;
     }
 

@@ -1,18 +1,18 @@
 package dev.reseat.ui.reload.version;
 
-import dev.reseat.release.Finding;
 import dev.reseat.release.NewVersion;
 import dev.reseat.release.Program;
+import dev.reseat.release.ProgramCheck;
 import dev.reseat.release.Release;
 import dev.reseat.release.VersionForm;
-import dev.reseat.ui.kit.Action;
-import dev.reseat.ui.kit.Card;
-import dev.reseat.ui.kit.Line;
+import dev.reseat.ui.kit.card.Action;
+import dev.reseat.ui.kit.card.Card;
+import dev.reseat.ui.kit.card.TextLine;
 import dev.reseat.ui.reload.version.ReleaseModel.Saving;
 import dev.reseat.ui.reload.version.ReleaseModel.State;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.Tone;
-import dev.reseat.vault.EntrySource;
+import dev.reseat.vault.plugins.EntrySource;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -30,7 +30,8 @@ record ReleaseCard(ReleaseModel model, NewVersion rules, VersionForm form, Consu
             case State.None _, State.Reading _ -> Optional.empty();
             case State.Refused(var why) ->
                     Optional.of(
-                            Card.framed(ID, Tone.DANGER, "").with(new Line(Line.Mark.BAD, why)));
+                            Card.framed(ID, Tone.DANGER, "")
+                                    .with(new TextLine(TextLine.Mark.BAD, why)));
             case State.Undecided(var release, var why) -> Optional.of(choice(release, why));
             // With another sum in the form, nothing that the card says is about what is registered.
             case State.Taken taken ->
@@ -45,7 +46,7 @@ record ReleaseCard(ReleaseModel model, NewVersion rules, VersionForm form, Consu
         Card card =
                 Card.framed(ID, why.isEmpty() ? Tone.NEUTRAL : Tone.ATTENTION, "")
                         .with(
-                                Line.plain(
+                                TextLine.plain(
                                         why.isEmpty()
                                                 ? Messages.text("version.program.choose")
                                                 : why));
@@ -62,10 +63,11 @@ record ReleaseCard(ReleaseModel model, NewVersion rules, VersionForm form, Consu
                             "version-use-" + i,
                             Messages.text("version.program.use"),
                             () -> model.use(release, program));
-            card = card.with(Line.plain(title, use));
+            card = card.with(TextLine.plain(title, use));
         }
         int more = all.size() - MOST_CHOICES;
-        return card.with(Line.muted(more > 0 ? Messages.text("version.program.more", more) : ""));
+        return card.with(
+                TextLine.muted(more > 0 ? Messages.text("version.program.more", more) : ""));
     }
 
     private static String title(Program program) {
@@ -76,17 +78,17 @@ record ReleaseCard(ReleaseModel model, NewVersion rules, VersionForm form, Consu
 
     private Card program(State.Taken taken) {
         Program program = taken.program();
-        List<Finding> findings =
+        List<ProgramCheck> findings =
                 Stream.concat(rules.findings(program).stream(), taken.release().unused().stream())
                         .toList();
         Card card =
                 Card.framed(
                                 ID,
-                                findings.stream().anyMatch(Finding::warns)
+                                findings.stream().anyMatch(ProgramCheck::warns)
                                         ? Tone.ATTENTION
                                         : Tone.NEUTRAL,
                                 title(program))
-                        .with(findings.stream().map(ReleaseCard::line).toArray(Line[]::new));
+                        .with(findings.stream().map(ReleaseCard::line).toArray(TextLine[]::new));
         if (program.present() && rules.way() != EntrySource.DECLARED_IMAGE) {
             String name = rules.nameToSave(program, form);
             card =
@@ -106,22 +108,22 @@ record ReleaseCard(ReleaseModel model, NewVersion rules, VersionForm form, Consu
                                 () -> model.chooseAgain(taken.release())));
     }
 
-    private static Line line(Finding finding) {
+    private static TextLine line(ProgramCheck finding) {
         if (finding.warns()) {
-            return new Line(Line.Mark.WARNING, finding.text());
+            return new TextLine(TextLine.Mark.WARNING, finding.text());
         }
-        return finding.code() == Finding.Code.SUM_CONFIRMED
-                ? new Line(Line.Mark.GOOD, finding.text())
-                : Line.muted(finding.text());
+        return finding.code() == ProgramCheck.Code.SUM_CONFIRMED
+                ? new TextLine(TextLine.Mark.GOOD, finding.text())
+                : TextLine.muted(finding.text());
     }
 
-    private static Line saving(Saving saving) {
+    private static TextLine saving(Saving saving) {
         return switch (saving) {
-            case Saving.NotYet _ -> Line.plain("");
-            case Saving.Running _ -> Line.muted(Messages.text("version.save.running"));
+            case Saving.NotYet _ -> TextLine.plain("");
+            case Saving.Running _ -> TextLine.muted(Messages.text("version.save.running"));
             case Saving.Done(var file) ->
-                    new Line(Line.Mark.GOOD, Messages.text("version.save.done", file));
-            case Saving.Failed(var why) -> new Line(Line.Mark.BAD, why);
+                    new TextLine(TextLine.Mark.GOOD, Messages.text("version.save.done", file));
+            case Saving.Failed(var why) -> new TextLine(TextLine.Mark.BAD, why);
         };
     }
 }

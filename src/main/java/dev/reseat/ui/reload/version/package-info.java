@@ -1,2 +1,2 @@
-/// New versions of a plugin: registering one, so that mounts can move to it.
+/// Registers a new version of a plugin, so that mounts can move to it.
 package dev.reseat.ui.reload.version;

@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.ui.text.MountFilter;
-import dev.reseat.vault.Assessment;
-import dev.reseat.vault.ClusterSnapshot;
-import dev.reseat.vault.Mount;
-import dev.reseat.vault.MountPath;
+import dev.reseat.vault.plugins.Mount;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -19,7 +19,7 @@ class BoardPictureTest {
     private static BoardPicture of(ClusterSnapshot snapshot, String filter, MountFilter facet) {
         return BoardPicture.of(
                 Assessment.of(snapshot),
-                new BoardPicture.Wish(filter, facet, Grouping.PLUGIN),
+                new BoardPicture.Settings(filter, facet, Grouping.PLUGIN),
                 Optional.empty());
     }
 

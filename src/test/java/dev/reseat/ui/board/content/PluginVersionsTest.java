@@ -3,11 +3,11 @@ package dev.reseat.ui.board.content;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.reseat.ui.text.Tone;
-import dev.reseat.vault.Catalog;
-import dev.reseat.vault.Part;
-import dev.reseat.vault.Plugin;
-import dev.reseat.vault.PluginBuild;
-import dev.reseat.vault.PluginType;
+import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.plugins.Catalog;
+import dev.reseat.vault.plugins.Plugin;
+import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.plugins.PluginType;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -23,7 +23,7 @@ class BoardCanvasTest {
                                     new TextMetrics(),
                                     1);
                     brush.g().setGlobalAlpha(0.6);
-                    brush.text("\u2588\u2588\u2588", Face.NAME, BoardColor.TEXT, 4, 20);
+                    brush.text("\u2588\u2588\u2588", FontFace.NAME, BoardColor.TEXT, 4, 20);
                     assertEquals(0.6, brush.g().getGlobalAlpha(), "the next shape is faded again");
                     return canvas.snapshot(null, null).getPixelReader().getColor(14, 20);
                 });

@@ -10,7 +10,7 @@ import dev.reseat.ui.state.DetailsHistory;
 import dev.reseat.ui.state.Selection;
 import dev.reseat.ui.state.Threads;
 import dev.reseat.ui.text.MountFilter;
-import dev.reseat.vault.MountPath;
+import dev.reseat.vault.plugins.MountPath;
 import java.time.Clock;
 import java.util.Set;
 import org.junit.jupiter.api.Test;

@@ -7,11 +7,11 @@ import dev.reseat.fakes.Example;
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.ui.board.Boards;
 import dev.reseat.ui.board.content.Element;
-import dev.reseat.ui.board.draw.Face;
+import dev.reseat.ui.board.draw.FontFace;
 import dev.reseat.ui.board.draw.TextSizes;
-import dev.reseat.vault.ClusterSnapshot;
-import dev.reseat.vault.Mount;
-import dev.reseat.vault.Part;
+import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.plugins.Mount;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -37,7 +37,7 @@ class BoardTextsTest {
         return SampleCluster.full().withSecrets(new Part.Known<>(mounts, SampleCluster.READ));
     }
 
-    private static double size(Face face) {
+    private static double size(FontFace face) {
         return switch (face) {
             case NAME, CODE -> 7.2;
             case SMALL, BADGE, HEADING -> 6.1;
@@ -50,7 +50,7 @@ class BoardTextsTest {
     void everyTextIsWholeAndFits(double width, double unit) {
         BoardState board = Boards.of(similar());
         TextSizes sizes = (face, text) -> text.length() * size(face) * unit;
-        CardRoom room = new CardRoom(Columns.of(width, unit), sizes);
+        CardWidths room = new CardWidths(Columns.of(width, unit), sizes);
         board.resize(600, room);
         BoardPlan plan = board.scrolled().plan();
         for (BoardColumn lane : plan.lanes()) {

@@ -3,7 +3,7 @@ package dev.reseat.ui.board.model;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.reseat.ui.board.draw.BoardColor;
-import dev.reseat.ui.board.draw.Face;
+import dev.reseat.ui.board.draw.FontFace;
 import dev.reseat.ui.board.draw.Glyph;
 import dev.reseat.ui.text.Tone;
 import java.util.List;
@@ -15,7 +15,7 @@ class CardLinesTest {
     private static final CardLine.Icon ICON = CardLine.Icon.of(Glyph.BROKEN, Tone.DANGER);
 
     private static CardLine line(String text, CardLine.Detail... details) {
-        return new CardLine(Face.CODE, text, BoardColor.TEXT).with(List.of(details));
+        return new CardLine(FontFace.CODE, text, BoardColor.TEXT).with(List.of(details));
     }
 
     private static CardLine.Pill pill(String text) {

@@ -9,11 +9,11 @@ import dev.reseat.fakes.FakeRuns;
 import dev.reseat.fakes.Plans;
 import dev.reseat.fakes.RecordedCalls;
 import dev.reseat.reload.Pace;
-import dev.reseat.reload.Progress;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.Verdict;
+import dev.reseat.reload.state.Progress;
 import dev.reseat.ui.board.content.BoardPicture;
 import dev.reseat.ui.board.content.Range;
 import dev.reseat.ui.board.draw.CableLine;
@@ -21,7 +21,7 @@ import dev.reseat.ui.state.RunView;
 import dev.reseat.ui.text.BadgeText;
 import dev.reseat.ui.text.CellStatus;
 import dev.reseat.ui.text.Tone;
-import dev.reseat.vault.ServerTraits;
+import dev.reseat.vault.traits.ServerTraits;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -179,7 +179,7 @@ class RunOnBoardTest {
         assertEquals(Verdict.Word.UNKNOWN, runs.closed().word());
         assertEquals("unknown", mount(0).word());
         assertEquals("unknown", node(1).word());
-        assertEquals(CellStatus.NOT_SEEN, staged().cell(0, 0).standing());
+        assertEquals(CellStatus.UNKNOWN, staged().cell(0, 0).standing());
     }
 
     @Test
@@ -208,7 +208,7 @@ class RunOnBoardTest {
         for (int n = 1; n < nodes; n++) {
             assertEquals("unknown", node(n).word());
             assertTrue(node(n).why().contains("replicated"), node(n)::why);
-            assertEquals(CellStatus.NOT_SEEN, staged().cell(0, n).standing());
+            assertEquals(CellStatus.UNKNOWN, staged().cell(0, n).standing());
         }
         assertEquals("v2.0.0 ✓", node(0).word());
     }
@@ -228,6 +228,6 @@ class RunOnBoardTest {
         assertEquals(Tone.DANGER, down.mark().tone());
         runs.stopped(ReloadEvent.Cause.BAD_SIGN, "Stopped.").closed();
         assertEquals("1 of 3 done", group(0, 2, 3).mark().word());
-        assertEquals(CellStatus.PROVED, group(0).standing());
+        assertEquals(CellStatus.VERIFIED, group(0).standing());
     }
 }

@@ -25,13 +25,13 @@ import dev.reseat.ui.state.DetailsHistory;
 import dev.reseat.ui.state.RunView;
 import dev.reseat.ui.text.CellStatus;
 import dev.reseat.ui.text.MountFilter;
-import dev.reseat.vault.Assessment;
-import dev.reseat.vault.ClusterSnapshot;
-import dev.reseat.vault.ExternalMounts;
-import dev.reseat.vault.Mount;
-import dev.reseat.vault.MountLocation;
-import dev.reseat.vault.MountPath;
-import dev.reseat.vault.Part;
+import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.plugins.Mount;
+import dev.reseat.vault.plugins.MountLocation;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.ExternalMounts;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -152,7 +152,7 @@ class RunOverlayTest {
     void cardsStayInPlaceWhateverTheReloadSays() {
         BoardState board = corp();
         board.resize(
-                600, new CardRoom(Columns.of(700, 1.4), (_, text) -> text.length() * 6.5 * 1.4));
+                600, new CardWidths(Columns.of(700, 1.4), (_, text) -> text.length() * 6.5 * 1.4));
         List<Double> before = tops(board);
         runs.sent(0);
         assertEquals(before, tops(board));

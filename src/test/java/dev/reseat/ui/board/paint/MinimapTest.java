@@ -11,7 +11,7 @@ import dev.reseat.ui.board.content.UnreadableGroup;
 import dev.reseat.ui.board.model.BoardColumn;
 import dev.reseat.ui.board.model.BoardState;
 import dev.reseat.ui.board.model.Columns;
-import dev.reseat.vault.AllNamespaces;
+import dev.reseat.vault.snapshot.AllNamespaces;
 import org.junit.jupiter.api.Test;
 
 /// The minimap of a board on which most namespaces are unreadable.

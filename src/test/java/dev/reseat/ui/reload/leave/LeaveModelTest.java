@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.FakeRuns;
 import dev.reseat.ui.reload.PlanningDesk;
-import dev.reseat.ui.reload.ReloadModel;
-import dev.reseat.vault.MountPath;
+import dev.reseat.ui.reload.model.ReloadModel;
+import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.signin.Environment;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,0 +1,429 @@
+package dev.reseat.cli;
+
+import dev.reseat.cli.Output.Tone;
+import dev.reseat.history.PlanExport;
+import dev.reseat.reload.Check;
+import dev.reseat.reload.Pace;
+import dev.reseat.reload.ReloadChoice;
+import dev.reseat.reload.ReloadEvent;
+import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.SecretValues;
+import dev.reseat.reload.advice.NextStep;
+import dev.reseat.reload.journal.Journal;
+import dev.reseat.reload.journal.JournalException;
+import dev.reseat.reload.plan.PluginChange;
+import dev.reseat.reload.state.EventText;
+import dev.reseat.reload.state.Progress;
+import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.reload.verdict.AttentionNeeded;
+import dev.reseat.session.Approval;
+import dev.reseat.session.CheckedRun;
+import dev.reseat.session.ChoiceBuilder;
+import dev.reseat.session.Connection;
+import dev.reseat.session.ExitCode;
+import dev.reseat.session.Health;
+import dev.reseat.session.Refusal;
+import dev.reseat.session.RehearsedVersions;
+import dev.reseat.session.Session;
+import dev.reseat.session.StartResult;
+import dev.reseat.vault.Cluster;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.FailedReload;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+
+/// Takes one change from its plan to its verdict: show, ask, rehearse, apply and report. The session decides each step.
+final class ChangeWorkflow {
+    private static final String PLAN = "reseat-plan/1";
+
+    private final Invocation call;
+    private final Output out;
+    private final ClusterOptions where;
+    private final ApprovalOptions options;
+    private final Session session;
+
+    private Assessment now;
+    private boolean rehearse;
+    private Optional<Pace> askedPace = Optional.empty();
+    private boolean leavesConcerns;
+
+    /// Work on this computer that follows the user's approval.
+    interface Preparation {
+        void run() throws CommandFailure;
+    }
+
+    private ChangeWorkflow(
+            Invocation call, ClusterOptions where, ApprovalOptions options, Session session) {
+        this.call = call;
+        this.out = call.output();
+        this.where = where;
+        this.options = options;
+        this.session = session;
+        this.now = call.read(session);
+    }
+
+    /// Signs in and reads the cluster.
+    static ChangeWorkflow connect(Invocation call, ClusterOptions where, ApprovalOptions options)
+            throws CommandFailure {
+        options.check();
+        Session session = call.connect(where, !options.dryRun);
+        // Overrides the window's switch, which the user of a command doesn't see.
+        session.connection().cluster().allowLogs(options.logs || call.practice().isPresent());
+        return new ChangeWorkflow(call, where, options, session);
+    }
+
+    Assessment now() {
+        return now;
+    }
+
+    /// Reads until every mount has been probed. Blocks.
+    Assessment probeAll() {
+        now = session.probeAll();
+        return now;
+    }
+
+    /// Names what will need attention even if the change goes well.
+    void leaves(List<Health.Concern> concerns) {
+        leavesConcerns = !concerns.isEmpty();
+        concerns.stream().map(Enum::name).forEach(out.document().putArray("concerns")::add);
+    }
+
+    Connection connection() {
+        return session.connection();
+    }
+
+    Cluster cluster() {
+        return session.connection().cluster();
+    }
+
+    ChangeWorkflow rehearsing(boolean wanted) {
+        rehearse = wanted;
+        return this;
+    }
+
+    /// Notes the pace that the user named, for the next commands.
+    ChangeWorkflow paced(Optional<Pace> asked) {
+        askedPace = asked;
+        return this;
+    }
+
+    List<MountPath> chooseDue() throws CommandFailure {
+        try {
+            return session.chooseDue();
+        } catch (JournalException e) {
+            throw new CommandFailure(CommandFailure.Code.FILE, String.valueOf(e.getMessage()));
+        }
+    }
+
+    /// Returns the changes of one kind that can follow a run of the history.
+    List<ReloadChoice> following(String id, NextStep.Kind kind, Pace pace) throws CommandFailure {
+        ReloadRun run = call.find(id).run();
+        ReloadPlan.Origin origin = run.plan().origin();
+        // The run's own node may have died. A variable that was left set could lead to a restored
+        // copy.
+        boolean otherNode = where.address != null && connection().hasClusterOf(run.plan());
+        if (!connection().reaches(run.plan()) && !otherNode) {
+            String why =
+                    "This run was on %s at %s, in the namespace %s. Connect as it did."
+                            .formatted(
+                                    origin.connection(),
+                                    Journal.Where.of(run.plan()).placeBesideName(),
+                                    origin.namespace().label());
+            throw new CommandFailure(
+                    new Refusal(Refusal.Code.OTHER_CLUSTER, why),
+                    call.practice().isPresent()
+                            ? "A practice cluster ends with its command."
+                            : origin.namespace().equals(cluster().namespace())
+                                    ? ""
+                                    : "Use: --namespace "
+                                            + call.quoted(ShellCommand.word(origin.namespace())));
+        }
+        if (run.verdict().isEmpty()) {
+            throw new CommandFailure(
+                    CommandFailure.Code.STILL_RUNNING,
+                    "Another Reseat is still carrying this run out. Wait for its verdict.");
+        }
+        return CheckedRun.of(session, run, false).possible().stream()
+                .filter(step -> step.kind() == kind)
+                .map(step -> ChoiceBuilder.of(step, pace))
+                .toList();
+    }
+
+    /// Ends a command that has nothing to do.
+    int nothing(String why) {
+        out.say(leavesConcerns ? Tone.WARNING : Tone.GOOD, why);
+        out.document().putNull("plan");
+        return out.end(PLAN, leavesConcerns ? ExitCode.ATTENTION : ExitCode.DONE);
+    }
+
+    int make(ReloadChoice choice) throws CommandFailure {
+        return make(choice, SecretValues.NONE, () -> {});
+    }
+
+    /// Returns the exit code.
+    int make(ReloadChoice choice, SecretValues secrets, Preparation preparation)
+            throws CommandFailure {
+        ReloadPlan plan = session.plan(choice);
+        PlanText.print(plan, options.dryRun, out);
+        if (plan.fails() && !options.accepted.contains(Check.Code.FAILS_ON_NODE.name())) {
+            offerWayBack(plan);
+        }
+        review(plan);
+        boolean rehearses = rehearse ? rehearsable(plan) : session.rehearsesFirst(plan);
+        if (options.dryRun) {
+            out.say("Dry run: nothing was sent.");
+            return out.end(PLAN, covers(plan) ? ExitCode.DONE : ExitCode.ATTENTION);
+        }
+        String name = confirm(plan);
+        preparation.run();
+        if (rehearses) {
+            plan = rehearse(plan, name);
+        } else if (!options.yes) {
+            // The question may have been open for minutes.
+            session.read();
+        }
+        Approval approval = options.of(plan, name);
+        RunProgress progress = new RunProgress(out);
+        Runnable suspendable =
+                cluster().logsAllowed() ? call.signals().whileReadingLogs() : () -> {};
+        StartResult.Begun begun;
+        List<ReloadEvent> events;
+        try {
+            begun =
+                    switch (session.apply(
+                            options.yes ? approval.unreviewed() : approval,
+                            secrets,
+                            progress::add,
+                            call.signals()::beginChange)) {
+                        case Refusal refusal ->
+                                throw refused(
+                                        refusal,
+                                        refusal.code() == Refusal.Code.RISK_NOT_ACCEPTED
+                                                ? session.plan(choice)
+                                                : plan);
+                        case StartResult.Begun started -> started;
+                    };
+            call.signals().follow(begun);
+            events = progress.follow(begun);
+        } finally {
+            suspendable.run();
+        }
+        return end(begun.progress(), events);
+    }
+
+    /// Goes on from the run whose failure a stopped plan was to repair, so that `--accept` isn't the only advice.
+    private void offerWayBack(ReloadPlan repair) throws CommandFailure {
+        Optional<String> id =
+                repair.mounts().stream()
+                        .flatMap(m ->
+                                now.failuresOf(repair.locate(m)).stream()
+                                        .filter(f ->
+                                                f.tried(ReloadPlan.starts(repair.choice(), m))))
+                        .map(FailedReload::run)
+                        .findFirst();
+        if (id.isPresent()) {
+            ReloadRun failed = call.find(id.get()).run();
+            if (failed.verdict().isPresent() && connection().reaches(failed.plan())) {
+                NextCommands.of(
+                                call,
+                                where,
+                                options,
+                                session,
+                                CheckedRun.of(session, failed, false))
+                        .printWayBack();
+            }
+        }
+    }
+
+    private boolean covers(ReloadPlan plan) {
+        return plan.leftOut().isEmpty() && !leavesConcerns;
+    }
+
+    /// Refuses a plan before the user is asked, if the answer couldn't change that.
+    private void review(ReloadPlan plan) throws CommandFailure {
+        describe(plan);
+        Optional<Refusal> refusal =
+                session.objection(options.of(plan, session.connection().name()));
+        if (refusal.isPresent()) {
+            throw refused(refusal.get(), plan);
+        }
+    }
+
+    private void describe(ReloadPlan plan) {
+        if (out.json()) {
+            out.document().set("plan", PlanExport.of(plan));
+            out.document()
+                    .put("confirm", session.needsName(plan) ? session.connection().name() : null);
+            unaccepted(plan).keySet().forEach(out.document().putArray("accept")::add);
+        }
+    }
+
+    /// Returns the sentences of the risks that the options don't accept, by their codes.
+    private Map<String, String> unaccepted(ReloadPlan plan) {
+        Map<String, String> risks = new LinkedHashMap<>();
+        Approval.risks(plan)
+                .forEach(c -> risks.merge(c.code().name(), c.text(), (a, b) -> a + " " + b));
+        session.doubts(plan)
+                .forEach(d -> risks.merge(d.code().name(), d.text(), (a, b) -> a + " " + b));
+        options.accepted.forEach(risks::remove);
+        return risks;
+    }
+
+    private CommandFailure refused(Refusal refusal, ReloadPlan plan) {
+        describe(plan);
+        Map<String, String> risks = unaccepted(plan);
+        return switch (refusal.code()) {
+            case RISK_NOT_ACCEPTED ->
+                    new CommandFailure(
+                            new Refusal(
+                                    refusal.code(),
+                                    "Nothing was reloaded. "
+                                            + (risks.isEmpty()
+                                                    ? refusal.why()
+                                                    : String.join(" ", risks.values()))),
+                            risks.isEmpty()
+                                    ? ""
+                                    : "To go on anyway, add: --accept "
+                                            + String.join(" --accept ", risks.keySet()));
+            case NAME_MISSING ->
+                    new CommandFailure(
+                            refusal,
+                            options.yes
+                                    ? "Add: --confirm " + call.quoted(session.connection().name())
+                                    : "");
+            default -> new CommandFailure(refusal, "");
+        };
+    }
+
+    /// Returns false if the plan starts no new version.
+    private boolean rehearsable(ReloadPlan plan) throws CommandFailure {
+        if (PluginChange.of(plan).isEmpty()) {
+            out.note("No mount gets a new binary, so there is nothing to rehearse.");
+            return false;
+        }
+        if (!session.mayRehearse(plan)) {
+            String why =
+                    plan.checks().stream()
+                            .filter(c -> c.code() == Check.Code.NO_REHEARSAL)
+                            .map(Check::text)
+                            .findFirst()
+                            .orElse(
+                                    "Your token may not create the temporary mount of a rehearsal, or its rights can’t be read.");
+            throw new CommandFailure(
+                    CommandFailure.Code.NO_REHEARSAL, why + " Nothing was reloaded.");
+        }
+        return true;
+    }
+
+    /// Returns the connection's name as the user gave it. May be empty.
+    private String confirm(ReloadPlan plan) throws CommandFailure {
+        String own = session.connection().name();
+        String name = Objects.requireNonNullElse(options.name, "");
+        if (!name.isEmpty() && !name.strip().equals(own.strip())) {
+            throw new CommandFailure(
+                    new Refusal(
+                            Refusal.Code.NAME_MISSING,
+                            "Nothing was sent, because this connection is %s, not %s."
+                                    .formatted(own, name)),
+                    "");
+        }
+        if (!options.yes) {
+            boolean named = session.needsName(plan);
+            CommandEnvironment.Keyboard keys =
+                    call.host()
+                            .keyboard()
+                            .orElseThrow(() ->
+                                    new CommandFailure(
+                                            CommandFailure.Code.NOT_CONFIRMED,
+                                            "Nothing was sent, because there is no terminal to ask on. Add: --yes"
+                                                    + (named
+                                                            ? " --confirm " + call.quoted(own)
+                                                            : "")));
+            boolean byName = named && name.isEmpty();
+            String question =
+                    byName
+                            ? "This is production. Type " + Output.harmless(own) + " to go on: "
+                            : "Go on? [y/N] ";
+            String answer = keys.line(question).orElse("").strip();
+            if (byName ? answer.isEmpty() : !answer.matches("(?i)y|yes")) {
+                throw new CommandFailure(
+                        new Refusal(
+                                Refusal.Code.WITHDRAWN, "Nothing was sent, because you canceled."),
+                        "");
+            }
+            name = byName ? answer : name;
+        }
+        Optional<Refusal> refusal = session.objection(options.of(plan, name));
+        if (refusal.isPresent()) {
+            throw refused(refusal.get(), plan);
+        }
+        return name;
+    }
+
+    /// Returns the plan with the result, if that allows it.
+    private ReloadPlan rehearse(ReloadPlan plan, String name) throws CommandFailure {
+        if (!call.signals().beginChange()) {
+            throw new CommandFailure(
+                    CommandFailure.Code.INTERRUPTED, "Interrupted. No reload was sent.");
+        }
+        out.say("Rehearsing at a temporary mount…");
+        AtomicReference<RehearsedVersions> last =
+                new AtomicReference<>(RehearsedVersions.begun(plan));
+        Optional<Refusal> refusal = session.rehearse(options.of(plan, name), last::set);
+        if (refusal.isPresent()) {
+            throw refused(refusal.get(), plan);
+        }
+        last.get().result().left().lines().forEach(out::note);
+
+        session.read();
+        ReloadPlan after = session.plan(plan.choice());
+        PlanText.rehearsed(
+                after.checks().stream().filter(c -> !plan.checks().contains(c)).toList(), out);
+        review(after);
+        if (!after.steps().equals(plan.steps()) || !after.mounts().equals(plan.mounts())) {
+            throw refused(
+                    new Refusal(
+                            Refusal.Code.CHANGED,
+                            "Nothing was reloaded, because the cluster has changed during the rehearsal."),
+                    after);
+        }
+        return after;
+    }
+
+    private int end(Progress progress, List<ReloadEvent> events) {
+        ReloadRun run = progress.run();
+        boolean done = !AttentionNeeded.after(run) && run.finished();
+        progress.notRecorded().lines().forEach(out::note);
+        RunText.print(run, true, now.snapshot().catalog().known(), out);
+        List<ReloadEvent> all = new ArrayList<>(events);
+        out.document().remove(List.of("accept", "confirm"));
+        out.document().putArray("next");
+        boolean open = !done || !run.outside().halfStarted().isEmpty();
+        if (run.verdict().isPresent() && (open || !session.series(run).earlier().isEmpty())) {
+            CheckedRun after = CheckedRun.of(session, run, true);
+            all.addAll(after.check());
+            after.run()
+                    .checkedAgain()
+                    .ifPresent(check -> out.say(EventText.checkedAgain(check, run.plan())));
+            NextCommands.of(call, where, options, session, after)
+                    .asking(rehearse, askedPace)
+                    .print(done);
+        }
+        boolean saved =
+                ReportSaver.deliver(call, new Journal.Stored(run.plan(), all), options.report);
+        boolean whole = done && covers(run.plan());
+        return out.end(
+                ReportSaver.FORMAT,
+                !whole
+                        ? ExitCode.ATTENTION
+                        : saved && progress.notRecorded().isEmpty()
+                                ? ExitCode.DONE
+                                : ExitCode.STUCK);
+    }
+}

@@ -1,0 +1,236 @@
+package dev.reseat.cli;
+
+import dev.reseat.reload.ReloadTarget.OfPlugin;
+import dev.reseat.text.HiddenCharacters;
+import dev.reseat.text.Plurals;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.answer.VaultFailure;
+import dev.reseat.vault.plugins.Catalog;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.Plugin;
+import dev.reseat.vault.plugins.PluginType;
+import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.Assessment.Assessed;
+import dev.reseat.vault.snapshot.DatabaseConnection;
+import dev.reseat.vault.snapshot.Databases;
+import dev.reseat.vault.snapshot.Node;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// Finds what the user has named in a cluster. A name counts as wrong only if its list could be read. Pure.
+record NameLookup(Assessment now) {
+    private static final Pattern COMMA = Pattern.compile("\\s*,\\s*");
+
+    List<MountPath> mounts(List<String> typed) throws CommandFailure {
+        Map<String, MountPath> all = new LinkedHashMap<>();
+        now.mounts().forEach(a -> all.put(a.mount().path().value(), a.mount().path()));
+        Set<MountPath> found = new TreeSet<>();
+        for (String text : typed) {
+            // A path can have a comma too.
+            boolean list = text.matches(".*[^,\\s].*") && mount(text, all).isEmpty();
+            for (String name : list ? COMMA.splitAsStream(text).toList() : List.of(text)) {
+                found.add(
+                        mount(name, all)
+                                .orElseThrow(() ->
+                                        CommandFailure.unknown("mount", path(name), all.keySet())));
+            }
+        }
+        return List.copyOf(found);
+    }
+
+    private Optional<MountPath> mount(String name, Map<String, MountPath> all)
+            throws CommandFailure {
+        String path = path(name);
+        MountPath mount = all.getOrDefault(path, all.get(HiddenCharacters.inName(path)));
+        if (mount == null) {
+            need(
+                    "the mount " + path,
+                    path.startsWith("auth/") ? now.snapshot().auths() : now.snapshot().secrets());
+        }
+        return Optional.ofNullable(mount);
+    }
+
+    private static String path(String name) {
+        return name.endsWith("/") ? name : name + "/";
+    }
+
+    /// Prefers a plugin that is mounted, because builtins of several types share names.
+    OfPlugin plugin(String name, Optional<PluginType> type) throws CommandFailure {
+        List<OfPlugin> mounted =
+                now.mounts().stream().map(NameLookup::pluginOf).distinct().toList();
+        List<OfPlugin> listed =
+                catalog().map(p -> new OfPlugin(p.type(), p.name())).distinct().toList();
+        for (List<OfPlugin> plugins : List.of(mounted, listed)) {
+            List<OfPlugin> found =
+                    plugins.stream()
+                            .filter(p -> p.name().equals(name) && type.orElse(p.type()) == p.type())
+                            .toList();
+            if (found.size() > 1) {
+                throw CommandFailure.usage(
+                        "Several plugins are named %s. Choose one with --type: %s."
+                                .formatted(
+                                        name,
+                                        Plurals.some(
+                                                found.stream()
+                                                        .map(p -> p.type().word())
+                                                        .toList())));
+            } else if (found.size() == 1) {
+                return found.getFirst();
+            }
+        }
+        need("the plugin " + name, now.snapshot().catalog());
+        throw CommandFailure.unknown(
+                type.map(t -> t.word() + " plugin").orElse("plugin"),
+                name,
+                Stream.concat(mounted.stream(), listed.stream())
+                        .filter(p -> type.orElse(p.type()) == p.type())
+                        .map(OfPlugin::name)
+                        .distinct()
+                        .toList());
+    }
+
+    private static OfPlugin pluginOf(Assessed a) {
+        return new OfPlugin(a.mount().path().type(), a.mount().plugin());
+    }
+
+    List<MountPath> mountsOf(OfPlugin plugin) throws CommandFailure {
+        need(
+                "all mounts of " + plugin.name(),
+                plugin.type() == PluginType.AUTH
+                        ? now.snapshot().auths()
+                        : now.snapshot().secrets());
+        List<MountPath> mounts =
+                now.mounts().stream()
+                        .filter(a -> pluginOf(a).equals(plugin))
+                        .map(a -> a.mount().path())
+                        .toList();
+        if (mounts.isEmpty()) {
+            throw new CommandFailure(
+                    CommandFailure.Code.UNKNOWN_NAME,
+                    "No mount in this namespace uses " + plugin.name() + ".");
+        }
+        return mounts;
+    }
+
+    List<DatabaseConnection> connectionsOf(OfPlugin plugin) throws CommandFailure {
+        String what = "all connections of " + plugin.name();
+        need(what, now.snapshot().databases());
+        Databases databases = now.snapshot().databases().known().orElse(Databases.NONE);
+        if (databases.cut() || !databases.closed().isEmpty()) {
+            String why =
+                    databases.closed().isEmpty()
+                            ? "there are too many"
+                            : databases.closed().getFirst().why().brief();
+            throw new CommandFailure(
+                    CommandFailure.Code.UNREAD,
+                    "Couldn’t find %s: %s. The window can move those that it shows."
+                            .formatted(what, why));
+        }
+        return databases.using(plugin.name());
+    }
+
+    Optional<String> pin(OfPlugin plugin) {
+        return now.snapshot()
+                .catalog()
+                .known()
+                .flatMap(c -> c.pin(plugin.type(), plugin.name()))
+                .map(Catalog.Pin::version);
+    }
+
+    OfPlugin onlyPlugin(List<MountPath> mounts) throws CommandFailure {
+        List<OfPlugin> plugins =
+                mounts.stream()
+                        .flatMap(path -> now.mount(path).stream())
+                        .map(NameLookup::pluginOf)
+                        .distinct()
+                        .toList();
+        if (plugins.size() != 1) {
+            throw CommandFailure.usage(
+                    "--to needs mounts of one plugin, but these use "
+                            + Plurals.some(plugins.stream().map(OfPlugin::name).toList())
+                            + ".");
+        }
+        return plugins.getFirst();
+    }
+
+    /// Finds a version with or without its `v`. `builtin` names the server's own.
+    Plugin version(OfPlugin plugin, String typed) throws CommandFailure {
+        need("the versions of " + plugin.name(), now.snapshot().catalog());
+        List<Plugin> rows =
+                catalog()
+                        .filter(p ->
+                                p.type() == plugin.type()
+                                        && p.name().equals(plugin.name())
+                                        && !p.build().version().isEmpty())
+                        .toList();
+        return rows.stream()
+                .filter(p ->
+                        List.of(typed, "v" + typed).contains(p.build().version())
+                                || p.build().label().equals(typed))
+                .findFirst()
+                .orElseThrow(() ->
+                        new CommandFailure(
+                                CommandFailure.Code.UNKNOWN_NAME,
+                                "The catalog has no version %s of %s. It has: %s."
+                                        .formatted(
+                                                typed,
+                                                plugin.name(),
+                                                rows.isEmpty()
+                                                        ? "none"
+                                                        : Plurals.some(
+                                                                rows.reversed().stream()
+                                                                        .map(p -> p.build().label())
+                                                                        .toList()))));
+    }
+
+    /// Finds nodes by their names or addresses.
+    List<NodeAddress> nodes(List<String> typed) throws CommandFailure {
+        List<Node> all = now.snapshot().nodes().known().orElse(List.of());
+        Set<NodeAddress> found = new LinkedHashSet<>();
+        for (String name : typed) {
+            List<Node> named =
+                    all.stream()
+                            .filter(n ->
+                                    n.name().equals(name)
+                                            || n.asked().equals(new NodeAddress(name)))
+                            .toList();
+            if (named.isEmpty()) {
+                need("the node " + name, now.snapshot().nodes());
+                throw CommandFailure.unknown("node", name, all.stream().map(Node::name).toList());
+            } else if (named.size() > 1) {
+                throw CommandFailure.usage(
+                        "%s stands for %s. Use a name or an address that only one has."
+                                .formatted(name, Plurals.of(named.size(), "node")));
+            }
+            found.add(named.getFirst().asked());
+        }
+        return List.copyOf(found);
+    }
+
+    private Stream<Plugin> catalog() {
+        return now.snapshot().catalog().known().stream().flatMap(c -> c.plugins().stream());
+    }
+
+    private static void need(String what, Part<?> list) throws CommandFailure {
+        Optional<VaultFailure> why =
+                list instanceof Part.Partial<?> p
+                        ? Optional.of(p.why())
+                        : list instanceof Part.Unreadable<?> u
+                                ? Optional.of(u.why())
+                                : Optional.empty();
+        if (why.isPresent()) {
+            throw new CommandFailure(
+                    CommandFailure.Code.UNREAD,
+                    "Couldn’t find %s: %s. %s"
+                            .formatted(what, why.get().brief(), why.get().advice()));
+        }
+    }
+}

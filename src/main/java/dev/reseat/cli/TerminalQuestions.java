@@ -1,0 +1,99 @@
+package dev.reseat.cli;
+
+import dev.reseat.text.HiddenCharacters;
+import dev.reseat.tunnel.Prompts;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.signin.SignInQuestion;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+
+/// Asks on the terminal what a sign-in or a tunnel needs. Without a terminal, every question is canceled.
+final class TerminalQuestions implements SignInQuestion.Asker, Prompts {
+    private final CommandEnvironment host;
+    private final boolean allowHttp;
+    private volatile CommandFailure unanswered =
+            new CommandFailure(
+                    CommandFailure.Code.NO_SECRET,
+                    "The sign-in needs an answer on a terminal. A second factor can also come from VAULT_MFA.");
+
+    TerminalQuestions(CommandEnvironment host, boolean allowHttp) {
+        this.host = host;
+        this.allowHttp = allowHttp;
+    }
+
+    /// Explains a canceled sign-in.
+    CommandFailure unanswered() {
+        return unanswered;
+    }
+
+    @Override
+    public CompletableFuture<String> apply(SignInQuestion question) {
+        return switch (question) {
+            case SignInQuestion.SendUnencrypted(NodeAddress server) -> {
+                if (!allowHttp) {
+                    unanswered =
+                            new CommandFailure(
+                                    CommandFailure.Code.UNENCRYPTED,
+                                    "The connection to %s isn’t encrypted, so others on the network could read your secrets. Use https, or add --allow-http."
+                                            .formatted(server));
+                }
+                yield answer(Optional.of("yes").filter(_ -> allowHttp));
+            }
+            case SignInQuestion.OpenPage page -> elsewhere("Sign in at " + page.link());
+            case SignInQuestion.AwaitPage page ->
+                    elsewhere(
+                            "Sign in at "
+                                    + page.link()
+                                    + (page.code().isEmpty()
+                                            ? ""
+                                            : " with the code " + page.code()));
+            case SignInQuestion.Confirm confirm ->
+                    elsewhere(
+                            ("Confirm the sign-in with "
+                                            + confirm.method()
+                                            + ". "
+                                            + confirm.number())
+                                    .strip());
+            case SignInQuestion.Passcode code ->
+                    answer(ask("Enter the code of " + code.method() + ":", true));
+            case SignInQuestion.SelectFactor(var allowed) -> {
+                String names =
+                        allowed.stream()
+                                .map(SignInQuestion.Factor::name)
+                                .collect(Collectors.joining(", "));
+                yield answer(
+                        ask("Choose a second factor (" + names + "):", false)
+                                .flatMap(typed ->
+                                        allowed.stream()
+                                                .filter(f ->
+                                                        f.name().equalsIgnoreCase(typed.strip()))
+                                                .findFirst())
+                                .map(SignInQuestion.Factor::id));
+            }
+        };
+    }
+
+    /// Tells what to do in a browser or on a phone. The sign-in ends the question.
+    private CompletableFuture<String> elsewhere(String instruction) {
+        host.err(Output.harmless(instruction));
+        return new CompletableFuture<>();
+    }
+
+    private static CompletableFuture<String> answer(Optional<String> given) {
+        CompletableFuture<String> answer = new CompletableFuture<>();
+        given.ifPresentOrElse(answer::complete, () -> answer.cancel(false));
+        return answer;
+    }
+
+    @Override
+    public Optional<String> ask(String question, boolean secret) {
+        String shown = HiddenCharacters.inText(question.strip()) + " ";
+        return host.keyboard().flatMap(keys -> secret ? keys.secret(shown) : keys.line(shown));
+    }
+
+    @Override
+    public void tell(String program, String line) {
+        host.err(Output.harmless(line));
+    }
+}

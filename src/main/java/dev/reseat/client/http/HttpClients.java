@@ -1,0 +1,175 @@
+package dev.reseat.client.http;
+
+import dev.reseat.vault.Cluster;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import okhttp3.Authenticator;
+import okhttp3.Call;
+import okhttp3.ConnectionPool;
+import okhttp3.EventListener;
+import okhttp3.OkHttpClient;
+import okhttp3.Protocol;
+
+/// The four HTTP clients of one connection. They share the trusted authorities. Reads that may be repeated share one pool.
+///
+/// @param network describes proxies and authorities in error messages
+/// @param single for reads of one item
+/// @param list for long lists, which are parsed while they arrive
+/// @param probe for help requests, which are never repeated
+/// @param reload for reloads: a separate connection, no time limit, sent only once
+public record HttpClients(
+        NetworkSetup network,
+        OkHttpClient single,
+        OkHttpClient list,
+        OkHttpClient probe,
+        OkHttpClient reload)
+        implements AutoCloseable {
+    /// Total time limit of a single read.
+    public static final Duration SINGLE = Duration.ofSeconds(10);
+
+    /// Total time limit of a login. Servers may have to wait for a directory, and end a request after 90 seconds themselves.
+    static final Duration LOGIN = Duration.ofSeconds(95);
+
+    /// Longest pause while a list arrives.
+    static final Duration SILENCE = Duration.ofSeconds(15);
+
+    /// Total time limit of a list. Without it, a list that arrives very slowly would delay every later refresh.
+    public static final Duration LIST = Duration.ofMinutes(3);
+
+    static final Duration CONNECT = Duration.ofSeconds(10);
+
+    /// Maximum size of a list, in bytes.
+    public static final long LARGEST = 256L * 1024 * 1024;
+
+    private static final int IDLE_LINES = 8;
+
+    /// How long a connection waits for the next probe, in seconds. Proxies close idle ones after five, which only a repetition would
+    /// mend.
+    private static final int BURST = 2;
+
+    /// Creates the clients of a connection.
+    ///
+    /// @param trusting a client with this connection's trusted authorities
+    public static HttpClients of(OkHttpClient trusting, NetworkSetup network) {
+        OkHttpClient quiet =
+                network.carrier()
+                        .carry(trusting)
+                        .newBuilder()
+                        .followRedirects(false)
+                        .followSslRedirects(false)
+                        .authenticator(Authenticator.NONE)
+                        .connectTimeout(CONNECT)
+                        .connectionPool(new ConnectionPool(IDLE_LINES, 1, TimeUnit.MINUTES))
+                        .build();
+        OkHttpClient single = quiet.newBuilder().callTimeout(SINGLE).build();
+        OkHttpClient list =
+                quiet.newBuilder()
+                        .readTimeout(SILENCE)
+                        .writeTimeout(SILENCE)
+                        .callTimeout(LIST)
+                        .build();
+        OkHttpClient probe =
+                single.newBuilder()
+                        .callTimeout(Cluster.PROBE_LIMIT)
+                        .connectionPool(new ConnectionPool(IDLE_LINES, BURST, TimeUnit.SECONDS))
+                        .retryOnConnectionFailure(false)
+                        .addNetworkInterceptor(new SendOnceInterceptor())
+                        .build();
+        OkHttpClient reload =
+                quiet.newBuilder()
+                        .protocols(List.of(Protocol.HTTP_1_1))
+                        .connectionPool(new ConnectionPool(0, 1, TimeUnit.SECONDS))
+                        .retryOnConnectionFailure(false)
+                        .readTimeout(Duration.ZERO)
+                        .writeTimeout(Duration.ZERO)
+                        .callTimeout(Duration.ZERO)
+                        .pingInterval(Duration.ZERO)
+                        .addNetworkInterceptor(new KeepAlive())
+                        .addNetworkInterceptor(new SendOnceInterceptor())
+                        .build();
+        return new HttpClients(network, single, list, probe, reload);
+    }
+
+    /// Returns these clients with longer limits for reads. Single ones wait for a minute at most, because a node that hangs would
+    /// delay every refresh.
+    public HttpClients within(ReadLimits limits) {
+        return new HttpClients(
+                network,
+                longer(single, limits.upTo(Duration.ofMinutes(1))),
+                longer(list, limits),
+                probe,
+                reload);
+    }
+
+    private static OkHttpClient longer(OkHttpClient client, ReadLimits limits) {
+        return client.newBuilder()
+                .readTimeout(limits.of(Duration.ofMillis(client.readTimeoutMillis())))
+                .callTimeout(limits.of(Duration.ofMillis(client.callTimeoutMillis())))
+                .build();
+    }
+
+    /// Returns these clients with single reads that wait as long as a login takes. They are never repeated, because some codes count
+    /// only once, and each has a connection of its own, because the user may take long to answer in between.
+    public HttpClients forLogin() {
+        OkHttpClient patient =
+                single.newBuilder()
+                        .readTimeout(LOGIN)
+                        .callTimeout(LOGIN)
+                        .connectionPool(new ConnectionPool(0, 1, TimeUnit.SECONDS))
+                        .retryOnConnectionFailure(false)
+                        .build();
+        return new HttpClients(network, patient, list, probe, reload);
+    }
+
+    /// Returns these clients with a probe that has no time limit, but ends when the given question is cancelled.
+    public HttpClients until(CompletableFuture<String> asked) {
+        EventListener ending =
+                new EventListener() {
+                    @Override
+                    public void callStart(Call call) {
+                        var _ =
+                                asked.whenComplete((_, cancelled) -> {
+                                    if (cancelled != null) {
+                                        call.cancel();
+                                    }
+                                });
+                    }
+                };
+        OkHttpClient patient = reload.newBuilder().eventListener(ending).build();
+        return new HttpClients(network, single, list, patient, reload);
+    }
+
+    HttpClients probingWithin(Duration limit) {
+        OkHttpClient patient = probe.newBuilder().readTimeout(limit).callTimeout(limit).build();
+        return new HttpClients(network, single, list, patient, reload);
+    }
+
+    /// Reports the single reads to a listener.
+    public HttpClients heardBy(EventListener listener) {
+        OkHttpClient heard = single.newBuilder().eventListener(listener).build();
+        return new HttpClients(network, heard, list, probe, reload);
+    }
+
+    /// Returns these clients with a new connection for each single read, so that a load balancer can choose another node.
+    HttpClients unpooled() {
+        OkHttpClient fresh =
+                single.newBuilder()
+                        .protocols(List.of(Protocol.HTTP_1_1))
+                        .connectionPool(new ConnectionPool(0, 1, TimeUnit.SECONDS))
+                        .build();
+        return new HttpClients(network, fresh, list, probe, reload);
+    }
+
+    public void closeIdle() {
+        single.connectionPool().evictAll();
+        probe.connectionPool().evictAll();
+    }
+
+    @Override
+    public void close() {
+        closeIdle();
+        network.carrier().close();
+    }
+}

@@ -1,0 +1,62 @@
+package dev.reseat.client.http;
+
+import dev.reseat.client.tls.Handshakes;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.address.Token;
+import java.net.InetSocketAddress;
+import java.net.ProxySelector;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.util.Collection;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// Trusted authorities, proxies and tunnel of a connection.
+///
+/// @param trusted source of the trusted authorities, or the fingerprint of the pinned certificate
+/// @param secrets texts to redact besides the token
+public record NetworkSetup(
+        String trusted,
+        ProxySelector proxies,
+        Handshakes handshakes,
+        Collection<String> secrets,
+        Transport carrier) {
+
+    public NetworkSetup(
+            String trusted,
+            ProxySelector proxies,
+            Handshakes handshakes,
+            Collection<String> secrets) {
+        this(trusted, proxies, handshakes, secrets, Transport.DIRECT);
+    }
+
+    /// Creates a redactor for everything secret in this connection.
+    public TokenRedactor redactor(@Nullable Token token) {
+        TokenRedactor redactor = new TokenRedactor(token);
+        for (String secret : secrets) {
+            redactor = redactor.and(secret);
+        }
+        return redactor;
+    }
+
+    /// Names the proxy for a server, to append to an error message. Empty if the connection is direct.
+    String through(NodeAddress server) {
+        if (carrier.tunnel().isPresent()) {
+            return "";
+        }
+        try {
+            return between(proxies, new URI(server.value()))
+                    .map(p -> " (through the proxy " + p + ")")
+                    .orElse("");
+        } catch (URISyntaxException _) {
+            return "";
+        }
+    }
+
+    /// Returns the proxy for a server as `HOST:PORT`. Empty if the connection is direct.
+    static Optional<String> between(ProxySelector proxies, URI server) {
+        return proxies.select(server).getFirst().address() instanceof InetSocketAddress at
+                ? Optional.of(at.getHostString() + ":" + at.getPort())
+                : Optional.empty();
+    }
+}

@@ -1,0 +1,20 @@
+package dev.reseat.client.http;
+
+import dev.reseat.vault.answer.VaultFailure;
+
+/// Carries a failure to the port, which returns it as a value.
+public final class RequestFailedException extends Exception {
+    private static final long serialVersionUID = 1;
+
+    private final transient VaultFailure why;
+
+    public RequestFailedException(VaultFailure why) {
+        // Used for control flow, so it needs no stack trace.
+        super(why.brief(), null, false, false);
+        this.why = why;
+    }
+
+    public VaultFailure why() {
+        return why;
+    }
+}

@@ -1,0 +1,53 @@
+package dev.reseat.client.http;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import okhttp3.Headers;
+import okhttp3.Interceptor;
+import okhttp3.Response;
+import okhttp3.ResponseBody;
+import okio.ByteString;
+
+/// Sends each request only once. OkHttp repeats some requests regardless of its settings (after 408, and after 503 with
+/// `Retry-After: 0`). This interceptor rejects the second attempt and keeps the first answer for the caller.
+public final class SendOnceInterceptor implements Interceptor {
+    private static final int CHUNK = 8192;
+
+    /// Maximum size of a stored answer, in bytes. The rest is read and discarded, because closing the connection would
+    /// abort the reload.
+    public static final int KEPT = 8 * 1024 * 1024;
+
+    @Override
+    public Response intercept(Chain chain) throws IOException {
+        SendState sent = chain.request().tag(SendState.class);
+        if (sent == null) {
+            throw new IOException("a request without its mark is not sent");
+        }
+        if (!sent.begin()) {
+            throw new IOException("a second send was refused");
+        }
+        Response response = chain.proceed(chain.request());
+        sent.sign();
+        try (InputStream in = response.body().byteStream()) {
+            ByteArrayOutputStream kept = new ByteArrayOutputStream();
+            byte[] chunk = new byte[CHUNK];
+            for (int n = in.read(chunk); n >= 0; n = in.read(chunk)) {
+                int room = KEPT - kept.size();
+                kept.write(chunk, 0, Math.min(n, room));
+                if (n > room) {
+                    sent.overflows();
+                } else {
+                    sent.sign();
+                }
+            }
+            sent.answered(response.code(), response.headers(), ByteString.of(kept.toByteArray()));
+        }
+        // The answer is stored. The replacement gives OkHttp no reason for a second attempt.
+        return response.newBuilder()
+                .code(200)
+                .headers(Headers.of())
+                .body(ResponseBody.create(new byte[0], null))
+                .build();
+    }
+}

@@ -1,0 +1,80 @@
+package dev.reseat.client.login;
+
+import dev.reseat.client.http.ConnectionAttempt;
+import dev.reseat.client.http.FailureParser;
+import dev.reseat.client.http.ReadClient;
+import dev.reseat.client.http.ReadRequest;
+import dev.reseat.client.http.ReadResponse;
+import dev.reseat.client.http.RequestFailedException;
+import dev.reseat.client.http.TlsErrors;
+import dev.reseat.client.http.TlsFacts;
+import dev.reseat.client.nodes.ServerFacts;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.address.ServerCertificate;
+import dev.reseat.vault.answer.SealStatus;
+import dev.reseat.vault.answer.VaultFailure;
+import dev.reseat.vault.signin.SignIn.Greeting;
+import dev.reseat.vault.snapshot.NodeRole;
+import dev.reseat.vault.traits.TraitsTable;
+import java.util.List;
+import tools.jackson.databind.JsonNode;
+
+/// Inspects a server without a token.
+public record ServerProbe(ReadClient client, ConnectionAttempt attempt) {
+    /// Reads seal status and health. Every server answers the request for its seal status in every state.
+    public Greeting greet(NodeAddress at) {
+        try {
+            ReadResponse reply = client.askOpenly(ReadRequest.get(at, "sys/seal-status"));
+            JsonNode seal = reply.json();
+            if (TlsErrors.wantsHttps(reply.body().utf8())) {
+                return notMet(TlsErrors.plain(reply.question().tried()));
+            }
+            if (!reply.ok()) {
+                return notMet(FailureParser.of(reply));
+            }
+            if (!seal.has("sealed") || !seal.has("initialized")) {
+                return notMet(reply.notVault());
+            }
+            return met(at, seal, reply);
+        } catch (RequestFailedException u) {
+            // With TLS 1.3 a client is refused after the handshake, and the reason is often lost.
+            return notMet(
+                    u.why() instanceof VaultFailure.Unreachable f
+                                    && client.handshakes().askedForCertificate(at)
+                            ? TlsErrors.wantsCertificate(f.tried(), f.words(), client.handshakes())
+                            : u.why());
+        }
+    }
+
+    private Greeting notMet(VaultFailure why) {
+        return new Greeting.NotMet(why, attempt.steps(why));
+    }
+
+    private Greeting met(NodeAddress at, JsonNode seal, ReadResponse reply)
+            throws RequestFailedException {
+        JsonNode health = client.health(at);
+        SealStatus status = ServerFacts.seal(seal);
+        NodeRole role = ServerFacts.role(health);
+        if (status == SealStatus.UNSEALED) {
+            client.leader(at);
+        }
+        return new Greeting.Met(
+                TraitsTable.of(ServerFacts.product(seal, health), ServerFacts.version(seal)),
+                status,
+                role,
+                seal.path("cluster_name").asString(""),
+                TlsFacts.version(reply.handshake()),
+                certificates(at, reply),
+                attempt.latency(),
+                at,
+                seal.path("cluster_id").asString(health.path("cluster_id").asString("")));
+    }
+
+    /// Returns the verified chain. A pinned certificate has none.
+    private List<ServerCertificate> certificates(NodeAddress at, ReadResponse reply) {
+        List<ServerCertificate> verified = TlsFacts.certificates(reply.handshake());
+        return verified.isEmpty()
+                ? client.handshakes().shownBy(at).map(TlsFacts::certificate).stream().toList()
+                : verified;
+    }
+}

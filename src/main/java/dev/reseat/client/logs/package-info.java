@@ -1,0 +1,2 @@
+/// Streams and parses the logs of nodes.
+package dev.reseat.client.logs;

@@ -1,0 +1,153 @@
+package dev.reseat.client.nodes;
+
+import dev.reseat.client.http.HaStatusParser;
+import dev.reseat.client.http.Parallel;
+import dev.reseat.client.http.ReadClient;
+import dev.reseat.client.http.ReadRequest;
+import dev.reseat.client.http.ReadResponse;
+import dev.reseat.client.http.RequestFailedException;
+import dev.reseat.text.HiddenCharacters;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.answer.VaultFailure;
+import dev.reseat.vault.snapshot.Node;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import tools.jackson.databind.JsonNode;
+
+/// Finds out which node answers at an address, from what servers say about themselves. Thread-safe.
+final class NodeIdentifier {
+    /// Connections that have to reach the same node before an address counts as that node's.
+    private static final int SAMPLES = 8;
+
+    private final ReadClient client;
+    private final Map<NodeAddress, Identity> steady = new ConcurrentHashMap<>();
+    private final Set<NodeAddress> balancers = ConcurrentHashMap.newKeySet();
+    private volatile boolean namesDenied;
+
+    /// A node's word about itself.
+    ///
+    /// @param leader the active node's cluster address; empty during an election
+    /// @param hostname empty unless it is a standby that tells
+    record Identity(boolean active, String leader, String hostname) {
+
+        /// Returns true if it can only have come from this node.
+        boolean identifies(Node node) {
+            if (!active) {
+                return hostname.equals(node.name());
+            }
+            return (node.clusterAddress().isEmpty() || leader.isEmpty())
+                    ? node.active()
+                    : leader.equals(node.clusterAddress());
+        }
+
+        /// Returns true if it can't have come from this node. Nodes with the same host name have their address in their name.
+        boolean excludes(Node node) {
+            if (node.clusterAddress().isEmpty()) {
+                return false;
+            }
+            boolean named =
+                    hostname.isEmpty()
+                            || node.name().equals(hostname)
+                            || node.name().startsWith(hostname + " at ");
+            return !named || (!leader.isEmpty() && active != leader.equals(node.clusterAddress()));
+        }
+
+        /// Returns a later word, with this one's name if the standby hasn't told it again.
+        Identity after(Identity later) {
+            return later.active || !later.hostname.isEmpty()
+                    ? later
+                    : new Identity(false, later.leader, hostname);
+        }
+
+        private boolean differs(Identity other) {
+            return active != other.active
+                    || (!hostname.isEmpty()
+                            && !other.hostname.isEmpty()
+                            && !hostname.equals(other.hostname));
+        }
+    }
+
+    NodeIdentifier(ReadClient client) {
+        this.client = client;
+    }
+
+    /// Asks once. Empty if the server doesn't tell who is active.
+    Optional<Identity> at(NodeAddress address) {
+        return ask(client, address);
+    }
+
+    /// Asks, and over several connections if the answer is new. Empty if different nodes answer, or if that isn't known.
+    Optional<Identity> steadily(NodeAddress address) {
+        Optional<Identity> told = balances(address) ? Optional.empty() : at(address);
+        if (told.isEmpty() || told.get().equals(steady.get(address))) {
+            return told;
+        }
+        ReadClient fresh = client.unpooled();
+        List<Identity> again =
+                Parallel.each(Collections.nCopies(SAMPLES, address), at -> ask(fresh, at)).stream()
+                        .flatMap(Optional::stream)
+                        .filter(t -> t.leader().equals(told.get().leader()))
+                        .toList();
+        if (again.size() < SAMPLES) {
+            return Optional.empty();
+        }
+        if (again.stream().anyMatch(told.get()::differs)) {
+            balancers.add(address);
+            return Optional.empty();
+        }
+        steady.put(address, told.get());
+        return told;
+    }
+
+    /// Returns true if different nodes have answered at an address while the same one was active.
+    boolean balances(NodeAddress address) {
+        return balancers.contains(address);
+    }
+
+    private Optional<Identity> ask(ReadClient through, NodeAddress address) {
+        try {
+            ReadResponse reply = through.leader(address);
+            JsonNode leader = reply.json();
+            // Standbys of OpenBao 2.6 leave out what is false.
+            if (!reply.ok() || !(leader.has("is_self") || leader.has("ha_enabled"))) {
+                return Optional.empty();
+            }
+            boolean active =
+                    leader.path("is_self").asBoolean(false)
+                            || !leader.path("ha_enabled").asBoolean(true);
+            String header = reply.headers().get("X-Vault-Hostname");
+            return Optional.of(
+                    new Identity(
+                            active,
+                            HaStatusParser.hostAndPort(
+                                    leader.path("leader_cluster_address").asString("")),
+                            active
+                                    ? ""
+                                    : header == null
+                                            ? hostname(through, address)
+                                            : HiddenCharacters.inName(header)));
+        } catch (RequestFailedException _) {
+            return Optional.empty();
+        }
+    }
+
+    /// Standbys that forward requests answer with a redirect, also where Reseat lets them forward.
+    private String hostname(ReadClient through, NodeAddress address) {
+        if (namesDenied) {
+            return "";
+        }
+        try {
+            return through.ask(ReadRequest.get(address, "sys/host-info").unforwarded())
+                    .data()
+                    .at("/host/hostname")
+                    .asString("");
+        } catch (RequestFailedException u) {
+            namesDenied = u.why() instanceof VaultFailure.Denied;
+            return "";
+        }
+    }
+}

@@ -1,0 +1,233 @@
+package dev.reseat.client.nodes;
+
+import dev.reseat.client.http.Parallel;
+import dev.reseat.client.http.PartReader;
+import dev.reseat.client.http.ReadClient;
+import dev.reseat.client.http.RequestFailedException;
+import dev.reseat.client.http.TrustedAddresses;
+import dev.reseat.client.nodes.NodeList.Listed;
+import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.answer.SealStatus;
+import dev.reseat.vault.answer.VaultFailure;
+import dev.reseat.vault.snapshot.Node;
+import dev.reseat.vault.snapshot.NodeRole;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// Finds the nodes of a cluster and checks each directly. If the node through which the cluster is read is gone, goes on
+/// through another one. Thread-safe.
+public final class NodesReader {
+    private final ReadClient client;
+    private final TrustedAddresses addresses;
+    private final NodeList list;
+    private final NodeHealth health;
+    private final NodeRoutes routes;
+    private final String clusterName;
+    private volatile boolean listedOnce;
+    private Part<List<Node>> newest = new Part.Awaited<>();
+    private Consumer<Part<List<Node>>> listener = _ -> {};
+
+    /// @param standbysPassOn true if no standby of this server version ever answers about a mount itself
+    public NodesReader(
+            ReadClient client,
+            TrustedAddresses addresses,
+            Namespace namespace,
+            String clusterName,
+            BooleanSupplier standbysPassOn) {
+        this.clusterName = clusterName;
+        this.client = client;
+        this.addresses = addresses;
+        this.list = new NodeList(client, addresses, namespace);
+        this.health = new NodeHealth(client::health);
+        this.routes = new NodeRoutes(client, addresses, health, standbysPassOn);
+    }
+
+    public NodeHealth health() {
+        return health;
+    }
+
+    /// Reads all nodes of the cluster, including those that are gone. If the token may not list them, returns a partial list
+    /// with those that every client can see. Unreadable if no known node answers.
+    public Part<List<Node>> part(InstantSource clock) {
+        try {
+            Listed found = readOrGoElsewhere();
+            return tell(
+                    found.denied() == null
+                            ? new Part.Known<>(found.nodes(), clock.instant())
+                            : new Part.Partial<>(found.nodes(), clock.instant(), found.denied()));
+        } catch (RequestFailedException u) {
+            return PartReader.unreadable(u);
+        }
+    }
+
+    /// Returns true if an address led to one node and no other when the nodes were last read.
+    public synchronized boolean leadsToOne(NodeAddress at) {
+        List<Node> there =
+                newest.known().orElse(List.of()).stream()
+                        .filter(n -> n.asked().equals(at))
+                        .toList();
+        return there.size() == 1 && there.getFirst().way() == Node.Way.OWN;
+    }
+
+    /// Returns the nodes of which one answers at an entered address, as they were last read.
+    public List<Node> at(NodeAddress entered) {
+        return routes.nodesAt(entered, known());
+    }
+
+    private synchronized List<Node> known() {
+        return newest.known().orElse(List.of());
+    }
+
+    public synchronized void onRead(Consumer<Part<List<Node>>> other) {
+        listener = other;
+    }
+
+    private synchronized Part<List<Node>> tell(Part<List<Node>> now) {
+        newest = now;
+        listener.accept(now);
+        return now;
+    }
+
+    /// Notes whether a node answered another request, without asking it again. Its role may have changed if it didn't.
+    ///
+    /// @param gone why it didn't answer; null if it did
+    public synchronized void heard(NodeAddress node, VaultFailure.@Nullable Unreachable gone) {
+        Part<List<Node>> now =
+                newest.map(all ->
+                        all.stream()
+                                .map(n -> n.asked().equals(node) ? after(n, gone) : n)
+                                .toList());
+        if (!now.equals(newest)) {
+            tell(now);
+        }
+    }
+
+    private static Node after(Node n, VaultFailure.@Nullable Unreachable gone) {
+        Node unknown = n.answered(n.asked(), NodeRole.UNKNOWN, SealStatus.UNKNOWN, n.version());
+        if (gone != null) {
+            return n.trouble() == null ? unknown.failed(gone) : n;
+        }
+        return n.trouble() instanceof VaultFailure.Unreachable ? unknown : n;
+    }
+
+    /// Stops showing a node that is gone. It returns if the cluster lists it again.
+    public void forget(NodeAddress node) {
+        list.forget(node);
+    }
+
+    private Listed readOrGoElsewhere() throws RequestFailedException {
+        try {
+            return read();
+        } catch (RequestFailedException u) {
+            Optional<NodeAddress> other = isGone(u.why()) ? elsewhere() : Optional.empty();
+            if (other.isEmpty()) {
+                if (listedOnce && u.why() instanceof VaultFailure.Sealed) {
+                    return sealed();
+                }
+                throw u;
+            }
+            addresses.enter(other.get());
+            return read();
+        }
+    }
+
+    /// Asks the known nodes for their health. A sealed server lists none, but says of itself that it is sealed.
+    private Listed sealed() {
+        List<Node> known = new ArrayList<>(list.remembered());
+        if (client.pods().isEmpty()
+                && known.stream().noneMatch(n -> n.apiAddress().equals(addresses.typed()))) {
+            known.addFirst(NodeList.unnamed(addresses.typed(), NodeRole.UNKNOWN));
+        }
+        return new Listed(Parallel.each(known, routes::ask), null);
+    }
+
+    /// Returns true if another node of the cluster may still answer.
+    public static boolean isGone(VaultFailure why) {
+        return why instanceof VaultFailure.Unreachable
+                || why instanceof VaultFailure.TimedOut
+                || why instanceof VaultFailure.Sealed;
+    }
+
+    /// Finds another node that answers, preferably the active one. The cluster has named each, or the user has entered it.
+    private Optional<NodeAddress> elsewhere() {
+        List<Node> others = new ArrayList<>(list.remembered());
+        others.addFirst(NodeList.unnamed(addresses.typed(), NodeRole.UNKNOWN));
+        addresses.others().stream()
+                .filter(this::isOfThisCluster)
+                .forEach(a -> others.add(NodeList.unnamed(a, NodeRole.UNKNOWN)));
+        others.removeIf(
+                n -> addresses.given(n.name()).orElse(n.apiAddress()).equals(addresses.entry()));
+        return Parallel.each(others, routes::ask).stream()
+                .filter(n -> n.trouble() == null && n.seal() == SealStatus.UNSEALED)
+                .min(Comparator.comparing(n -> !n.active()))
+                .map(Node::asked);
+    }
+
+    /// Returns false if a mistyped address leads to another cluster, or if nothing answers there.
+    private boolean isOfThisCluster(NodeAddress entered) {
+        try {
+            String name = health.of(entered).path("cluster_name").asString("");
+            return !name.isEmpty() && name.equals(clusterName);
+        } catch (RequestFailedException u) {
+            return false;
+        }
+    }
+
+    private Listed read() throws RequestFailedException {
+        health.requireAnswering(addresses.entry());
+        checkOwnCluster();
+        Listed listed = list.read();
+        List<Node> reached = oneActive(routes.reach(listed.nodes()));
+        listedOnce = true;
+        return new Listed(reached, listed.denied());
+    }
+
+    /// Treats all but one active node as standbys. A node that was stopped for a while can go on calling itself active (Vault
+    /// 2.0), so the one that took over last counts.
+    private List<Node> oneActive(List<Node> all) {
+        List<Node> active = all.stream().filter(n -> n.active() && n.trouble() == null).toList();
+        if (active.size() < 2) {
+            return all;
+        }
+        Node last =
+                Collections.max(
+                        active,
+                        Comparator.comparing(
+                                n -> client.activeSince(n.asked()).orElse(Instant.MIN)));
+        return all.stream()
+                .map(n ->
+                        active.contains(n) && !n.equals(last)
+                                ? n.answered(n.asked(), NodeRole.STANDBY, n.seal(), n.version())
+                                : n)
+                .toList();
+    }
+
+    /// Checks a local address before the token goes there, because a forward can have been restarted to another cluster.
+    public void checkOwnCluster() {
+        NodeAddress entry = addresses.entry();
+        if (entry.local() || addresses.isForeign(entry)) {
+            health.checkBriefly(entry);
+        }
+    }
+
+    /// Reads the nodes unless that was done, so that their routes are known.
+    public void findRoutes() {
+        if (!listedOnce) {
+            try {
+                read();
+            } catch (RequestFailedException _) {
+                // The refresh reads them too, and tells why that fails.
+            }
+        }
+    }
+}

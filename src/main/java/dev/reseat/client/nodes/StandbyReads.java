@@ -1,0 +1,60 @@
+package dev.reseat.client.nodes;
+
+import dev.reseat.client.http.Parallel;
+import dev.reseat.client.http.ReadClient;
+import dev.reseat.client.http.ReadRequest;
+import dev.reseat.client.http.RequestFailedException;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.answer.SealStatus;
+import dev.reseat.vault.snapshot.Node;
+import dev.reseat.vault.snapshot.NodeRole;
+import dev.reseat.vault.traits.ServerTraits;
+import dev.reseat.vault.traits.ServerTraits.Standbys;
+import java.util.List;
+
+/// Checks if standbys that could answer for themselves do so. An administrator can disable it, and a standby whose setup
+/// failed never starts to. Both then forward everything (recorded as "forwarding-standby-mounts-no-forwarding"), and only
+/// the active node runs plugins.
+public record StandbyReads(ReadClient client) {
+    /// Returns the corrected traits. Changes them only if all reachable standbys forward requests. Without a standby there
+    /// is no evidence.
+    public ServerTraits correct(ServerTraits byVersion, List<Node> nodes, NodeAddress entry) {
+        if (byVersion.standbys() != Standbys.ANSWER_FOR_THEMSELVES) {
+            return byVersion;
+        }
+        List<Node> standbys =
+                nodes.stream()
+                        .filter(n ->
+                                n.role() == NodeRole.STANDBY && n.seal() == SealStatus.UNSEALED)
+                        .toList();
+        // Without a route to any node, the cluster is read through a standby that doesn't tell its
+        // name.
+        boolean unnamed =
+                !nodes.isEmpty() && nodes.stream().allMatch(Node::unrouted) && isStandby(entry);
+        List<Boolean> passOn =
+                Parallel.each(
+                        unnamed ? List.of(entry) : standbys.stream().map(Node::asked).toList(),
+                        this::passesOn);
+        boolean all = !passOn.isEmpty() && passOn.stream().allMatch(b -> b);
+        return all ? byVersion.withStandbys(Standbys.RUN_NO_PLUGINS) : byVersion;
+    }
+
+    private boolean isStandby(NodeAddress at) {
+        try {
+            return ServerFacts.role(client.health(at)) == NodeRole.STANDBY;
+        } catch (RequestFailedException _) {
+            return false;
+        }
+    }
+
+    /// Returns true if the standby would forward a request. Sends no token, because a standby redirects before it checks
+    /// one.
+    private boolean passesOn(NodeAddress standby) {
+        try {
+            ReadRequest q = ReadRequest.get(standby, "sys/internal/ui/mounts").unforwarded();
+            return client.askOpenly(q).status() == 307;
+        } catch (RequestFailedException u) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,59 @@
+package dev.reseat.client.read;
+
+import dev.reseat.vault.plugins.Catalog;
+import dev.reseat.vault.plugins.EntrySource;
+import dev.reseat.vault.plugins.Plugin;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/// What is kept between refreshes. To forget it, use new ones: a reading in progress then can't bring old data back.
+///
+/// @param arguments never forgotten, so that a change is noticed
+/// @param files names of plugin files by catalog row; empty for one that the token may not read
+/// @param sources replaced whenever a file name is read, but never forgotten, so that a declared row stays marked meanwhile
+public record Caches(
+        DatabaseCache connections,
+        ExternalMountsCache external,
+        MountProbes probes,
+        ArgumentsTracker arguments,
+        Map<Plugin, String> files,
+        Map<Plugin, EntrySource> sources) {
+    public Caches(InstantSource clock) {
+        this(clock, new MountProbes(clock), new ArgumentsTracker(), new ConcurrentHashMap<>());
+    }
+
+    private Caches(
+            InstantSource clock,
+            MountProbes probes,
+            ArgumentsTracker arguments,
+            Map<Plugin, EntrySource> sources) {
+        this(
+                new DatabaseCache(clock),
+                new ExternalMountsCache(clock),
+                probes,
+                arguments,
+                new ConcurrentHashMap<>(),
+                sources);
+    }
+
+    /// Returns caches with which everything is read again.
+    public Caches forgotten(InstantSource clock) {
+        return new Caches(clock, probes.again(), arguments, sources);
+    }
+
+    /// Forgets rows that have left the catalog, because one that returns may have another source.
+    void keepOnly(Catalog listed) {
+        Set<Plugin> rows = Set.copyOf(listed.plugins());
+        files.keySet().retainAll(rows);
+        sources.keySet().retainAll(rows);
+    }
+
+    /// Adds what single entries have told to the list of the catalog.
+    Catalog complete(Catalog listed) {
+        return listed.with(files, arguments.changed())
+                .withSources(sources)
+                .withLaunches(arguments.launches());
+    }
+}

@@ -1,0 +1,201 @@
+package dev.reseat.client.read;
+
+import dev.reseat.client.http.Parallel;
+import dev.reseat.client.nodes.NodeList;
+import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.answer.VaultFailure;
+import dev.reseat.vault.plugins.Mount;
+import dev.reseat.vault.plugins.MountLocation;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.ExternalMounts;
+import dev.reseat.vault.snapshot.ExternalMounts.Host;
+import dev.reseat.vault.snapshot.ExternalMounts.Row;
+import dev.reseat.vault.snapshot.Node;
+import dev.reseat.vault.snapshot.NodeRole;
+import dev.reseat.vault.traits.ServerTraits;
+import dev.reseat.vault.traits.ServerTraits.Standbys;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/// Reads external mounts of many namespaces, as each node that runs plugins lists them. Create a new reader for each
+/// reading.
+public final class ExternalMountsReader {
+    private final HttpConnection connection;
+    private final ServerTraits traits;
+    private final InstantSource clock;
+    private final Set<String> gaps = new ConcurrentSkipListSet<>();
+    private final Map<String, String> nodeByGap = new ConcurrentHashMap<>();
+    private final Set<String> forbidden = ConcurrentHashMap.newKeySet();
+    private final Set<NodeAddress> silent = ConcurrentHashMap.newKeySet();
+
+    /// The first reason why a list of a node is missing, by its address.
+    private final Map<NodeAddress, String> unlisted = new ConcurrentHashMap<>();
+
+    private record Place(Node node, Namespace namespace) {}
+
+    public ExternalMountsReader(
+            HttpConnection connection, ServerTraits traits, InstantSource clock) {
+        this.connection = connection;
+        this.traits = traits;
+        this.clock = clock;
+    }
+
+    /// Reads all lists. Never fails: unreadable lists become gaps.
+    public ExternalMounts read(Part<List<Node>> nodes) {
+        return read(nodes, this::tables);
+    }
+
+    /// Reads all lists but those of the active node that a refresh has just read.
+    ///
+    /// @param at where the refresh has read its mount tables
+    ExternalMounts read(ClusterSnapshot refresh, NodeAddress at) {
+        List<Part<List<Mount>>> known = List.of(refresh.secrets(), refresh.auths());
+        return read(
+                refresh.nodes(),
+                place ->
+                        place.node().active()
+                                        && place.node().asked().equals(at)
+                                        && place.namespace().equals(refresh.namespace())
+                                ? known
+                                : tables(place));
+    }
+
+    private ExternalMounts read(
+            Part<List<Node>> nodes, Function<Place, List<Part<List<Mount>>>> tables) {
+        List<Node> asked = asked(nodes);
+        List<Place> places = new ArrayList<>();
+        for (Namespace n : new NamespacesInReach(connection, gaps, forbidden).find(traits)) {
+            asked.forEach(node -> places.add(new Place(node, n)));
+        }
+        List<List<Row>> rows =
+                Parallel.few(
+                        NamespaceReader.AT_ONCE,
+                        places,
+                        place ->
+                                silent.contains(place.node().asked())
+                                        ? List.of()
+                                        : tables.apply(place).stream()
+                                                .flatMap(table -> rows(place, table))
+                                                .toList());
+        return new ExternalMounts(
+                rows.stream().flatMap(List::stream).toList(),
+                List.copyOf(gaps),
+                nodeByGap,
+                0,
+                forbidden,
+                hosts(asked, nodes));
+    }
+
+    /// Lists the nodes that were asked, and those that serve but can't be asked.
+    private List<Host> hosts(List<Node> asked, Part<List<Node>> nodes) {
+        List<Host> hosts = new ArrayList<>();
+        asked.forEach(n ->
+                hosts.add(new Host(n.name(), n.asked(), unlisted.getOrDefault(n.asked(), ""))));
+        for (Node n : nodes.known().orElse(List.of())) {
+            if (own() && !n.absent()) {
+                n.troubled().ifPresent(why -> hosts.add(new Host(n.name(), null, why.brief())));
+            }
+        }
+        return hosts;
+    }
+
+    private boolean own() {
+        return traits.standbys() == Standbys.ANSWER_FOR_THEMSELVES;
+    }
+
+    private List<Node> asked(Part<List<Node>> part) {
+        List<Node> asked =
+                part.known().orElse(List.of()).stream()
+                        .filter(n -> own() ? runsPlugins(n) : n.active())
+                        .toList();
+        if (own() && part instanceof Part.Partial<List<Node>> p) {
+            gaps.add("other nodes: " + p.why().brief());
+        }
+        return asked.isEmpty()
+                ? List.of(NodeList.unnamed(connection.at(), NodeRole.UNKNOWN))
+                : asked;
+    }
+
+    private void unread(Node node, VaultFailure why) {
+        String gap = node.name() + ": " + why.brief();
+        gaps.add(gap);
+        nodeByGap.put(gap, node.name());
+    }
+
+    private boolean runsPlugins(Node node) {
+        node.troubled().ifPresent(why -> unread(node, why));
+        return node.troubled().isEmpty() && !node.seal().closed();
+    }
+
+    private List<Part<List<Mount>>> tables(Place place) {
+        MountTableReader lists =
+                new MountTableReader(
+                        connection.client(), place.node()::asked, place.namespace(), own());
+        return List.of(lists.secrets(clock), lists.auths(clock));
+    }
+
+    private Stream<Row> rows(Place place, Part<List<Mount>> table) {
+        switch (table) {
+            case Part.Unreadable<List<Mount>> u -> missed(place, u.why());
+            case Part.Partial<List<Mount>> p -> missed(place, p.why());
+            case Part.Known<List<Mount>> _, Part.Awaited<List<Mount>> _ -> {}
+        }
+        return table.known().stream()
+                .flatMap(List::stream)
+                .filter(Mount::external)
+                .map(m -> row(place, m));
+    }
+
+    private static Row row(Place place, Mount mount) {
+        return new Row(
+                place.node().asked(),
+                new MountLocation(place.namespace(), mount.path()),
+                mount.plugin(),
+                Objects.requireNonNull(mount.running()));
+    }
+
+    private void missed(Place place, VaultFailure why) {
+        NodeAddress node = place.node().asked();
+        switch (why) {
+            case VaultFailure.Standby s when own() && !s.hint().isEmpty() -> {
+                // It runs no plugins now, so a reload misses nothing there. But it may have failed
+                // to start them.
+                silent.add(node);
+                unlisted.putIfAbsent(
+                        node, "the node forwards requests instead of answering for itself");
+            }
+            case VaultFailure.Unreachable _,
+                    VaultFailure.TimedOut _,
+                    VaultFailure.Untrusted _,
+                    VaultFailure.TlsFailed _,
+                    VaultFailure.TokenRefused _,
+                    VaultFailure.NotAccepted _,
+                    VaultFailure.TokenWithheld _,
+                    VaultFailure.RateLimited _ -> {
+                silent.add(node);
+                unlisted.putIfAbsent(node, why.brief());
+                unread(place.node(), why);
+            }
+            default -> {
+                String gap = place.namespace().label() + ": " + why.brief();
+                gaps.add(gap);
+                if (why instanceof VaultFailure.Denied
+                        && !place.namespace().equals(connection.namespace())) {
+                    forbidden.add(gap);
+                } else {
+                    unlisted.putIfAbsent(node, why.brief());
+                }
+            }
+        }
+    }
+}

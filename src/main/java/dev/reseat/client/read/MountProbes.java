@@ -1,0 +1,184 @@
+package dev.reseat.client.read;
+
+import dev.reseat.client.http.Parallel;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.answer.Probe;
+import dev.reseat.vault.plugins.MountLocation;
+import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.snapshot.ExternalMounts;
+import dev.reseat.vault.snapshot.ExternalMounts.Row;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/// Reads and probes external mounts one by one at each node. That finds mounts that serve no requests, which no list of a
+/// server shows, and repairs by others between two readings of the lists. New, changed and suspicious mounts come first, and
+/// the others in turn.
+final class MountProbes {
+    /// Limits the probes of one refresh, because each adds lines to the audit log.
+    static final int MOST = 300;
+
+    /// Number of mounts in one refresh that are down, gave no clear answer, or differ between nodes.
+    static final int SUSPICIOUS = 30;
+
+    /// Number of mounts without a cause in one refresh. All get their turn.
+    static final int USUAL = 10;
+
+    /// Refreshes between failed probes where each leaves a process behind.
+    static final int PATIENCE = 20;
+
+    private static final int AT_ONCE = 8;
+
+    /// Time after which a refresh starts no further probe. Plugins that hang answer none, and each waits for its limit.
+    private static final Duration LONGEST = Duration.ofSeconds(10);
+
+    private final InstantSource clock;
+    private final Map<Place, Result> results = new ConcurrentHashMap<>();
+    private long refreshes;
+
+    MountProbes(InstantSource clock) {
+        this.clock = clock;
+    }
+
+    /// Returns new ones that probe every mount again, first those that are down. Until then the earlier results hold.
+    MountProbes again() {
+        MountProbes again = new MountProbes(clock);
+        results.forEach(
+                (at, known) -> again.results.put(at, new Result(known.listed(), known.row(), 0)));
+        return again;
+    }
+
+    /// @param running null if it is as listed, or could not be read
+    record Found(@Nullable PluginBuild running, Probe probe) {}
+
+    private record Place(NodeAddress node, MountLocation mount) {
+        static Place of(Row row) {
+            return new Place(row.node(), row.mount());
+        }
+    }
+
+    /// @param listed the build in the node's list at that time
+    /// @param refresh number of the refresh; 0 to probe it again at once
+    private record Result(PluginBuild listed, Row row, long refresh) {}
+
+    /// Returns the rows with the newest results. Blocks.
+    ///
+    /// @param again true to probe what is down in each refresh; false where each failure leaves a process behind
+    synchronized ExternalMounts check(
+            ExternalMounts listed, boolean again, Function<Row, Found> probe) {
+        refreshes++;
+        Instant end = clock.instant().plus(LONGEST);
+        Parallel.few(
+                AT_ONCE,
+                due(listed.rows(), again),
+                row -> {
+                    if (clock.instant().isBefore(end)) {
+                        results.put(Place.of(row), result(row, probe.apply(row)));
+                    }
+                    return row;
+                });
+        Set<Place> places = new HashSet<>();
+        listed.rows().forEach(r -> places.add(Place.of(r)));
+        // a node that was away is probed again when it returns
+        results.keySet().retainAll(places);
+        int unprobed = (int) listed.rows().stream().filter(r -> current(r).isEmpty()).count();
+        return new ExternalMounts(
+                listed.rows().stream().map(this::newest).toList(),
+                listed.gaps(),
+                listed.nodeByGap(),
+                unprobed,
+                listed.forbidden(),
+                listed.hosts());
+    }
+
+    private Row newest(Row row) {
+        return current(row).orElseGet(() -> row.withUnanswered("no probe has been sent yet"));
+    }
+
+    /// Returns the result about the build that is listed now.
+    private Optional<Row> current(Row row) {
+        return Optional.ofNullable(results.get(Place.of(row)))
+                .filter(known -> known.listed().equals(row.running()))
+                .map(Result::row);
+    }
+
+    private List<Row> due(List<Row> rows, boolean again) {
+        Set<MountLocation> mixed = mixed(rows);
+        List<Row> due = new ArrayList<>();
+        List<Result> suspicious = new ArrayList<>();
+        List<Result> rest = new ArrayList<>();
+        for (Row row : rows) {
+            Result known = results.get(Place.of(row));
+            if (known == null || known.refresh() == 0 || !known.listed().equals(row.running())) {
+                due.add(row);
+            } else if (!known.row().down().isEmpty()) {
+                if (again || refreshes - known.refresh() >= PATIENCE) {
+                    suspicious.add(known);
+                }
+            } else {
+                boolean open = mixed.contains(row.mount()) || !known.row().unanswered().isEmpty();
+                (open ? suspicious : rest).add(known);
+            }
+        }
+        due.sort(
+                Comparator.comparing((Row row) -> newest(row).down().isEmpty())
+                        .thenComparing(Row::mount));
+        addOldest(suspicious, SUSPICIOUS, due);
+        addOldest(rest, USUAL, due);
+        return due.subList(0, Math.min(MOST, due.size()));
+    }
+
+    private static void addOldest(List<Result> known, int most, List<Row> due) {
+        known.stream()
+                .sorted(Comparator.comparingLong(Result::refresh))
+                .limit(most)
+                .forEach(r -> due.add(r.row().withRunning(r.listed())));
+    }
+
+    /// Mounts that don't run the same build at all nodes.
+    private Set<MountLocation> mixed(List<Row> rows) {
+        Map<MountLocation, PluginBuild> first = new HashMap<>();
+        Set<MountLocation> mixed = new HashSet<>();
+        for (Row row : rows) {
+            PluginBuild running = newest(row).running();
+            PluginBuild other = first.putIfAbsent(row.mount(), running);
+            if (other != null && !other.equals(running)) {
+                mixed.add(row.mount());
+            }
+        }
+        return mixed;
+    }
+
+    /// A probe without a clear answer takes back that a mount responds, but not that it is down or can't save.
+    private Result result(Row row, Found found) {
+        Result known = results.get(Place.of(row));
+        Row before = known == null ? row : known.row();
+        PluginBuild running = found.running();
+        Row now =
+                switch (found.probe()) {
+                    case Probe.Serves _ -> row.withDown("");
+                    case Probe.Down d ->
+                            row.withDown(d.words().isEmpty() ? "status " + d.status() : d.words());
+                    case Probe.CannotSave _ -> row.withCannotSave();
+                    case Probe.CannotTell _ when !before.down().isEmpty() || before.cannotSave() ->
+                            before;
+                    // A server's text may end with a period, and a clause has none.
+                    case Probe.CannotTell c -> row.withUnanswered(c.why().replaceFirst("\\.$", ""));
+                };
+        return new Result(
+                row.running(),
+                now.withRunning(running == null ? row.running() : running),
+                refreshes);
+    }
+}

@@ -1,0 +1,213 @@
+package dev.reseat.client.read;
+
+import dev.reseat.client.http.ErrorBody;
+import dev.reseat.client.http.FailureParser;
+import dev.reseat.client.http.ReadClient;
+import dev.reseat.client.http.ReadRequest;
+import dev.reseat.client.http.ReadResponse;
+import dev.reseat.client.http.RequestFailedException;
+import dev.reseat.client.nodes.NodesReader;
+import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.answer.MountReading;
+import dev.reseat.vault.answer.Probe;
+import dev.reseat.vault.answer.VaultFailure;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.PluginBuild;
+import java.util.Set;
+import tools.jackson.databind.JsonNode;
+
+/// Reads one mount at one node. Uses paths that don't wait for a reload, and prevents the node from forwarding the request.
+public record NodeMountReader(ReadClient client, Namespace namespace) {
+    public MountReading read(NodeAddress node, MountPath mount) {
+        MountReading seen = read(node, "sys/mounts/" + mount.bare());
+        if (seen instanceof MountReading.NotReadable(var why) && why.byPolicy()) {
+            // This path also answers a token that may use the mount but not read the mount table.
+            MountReading touchable = read(node, "sys/internal/ui/mounts/" + mount.bare());
+            return switch (touchable) {
+                case MountReading.Own _,
+                        // These may pass, but the refusal lasts.
+                        MountReading.NotReadable(VaultFailure.Unreachable _),
+                        MountReading.NotReadable(VaultFailure.TimedOut _),
+                        MountReading.NotReadable(VaultFailure.RateLimited _) ->
+                        touchable;
+                default -> seen;
+            };
+        }
+        return seen;
+    }
+
+    private MountReading read(NodeAddress node, String path) {
+        try {
+            return reading(client.ask(ReadRequest.get(node, path).in(namespace).unforwarded()));
+        } catch (RequestFailedException u) {
+            return new MountReading.NotReadable(u.why());
+        }
+    }
+
+    private static MountReading reading(ReadResponse reply) throws RequestFailedException {
+        if (reply.status() == 307) {
+            return new MountReading.Forwarded();
+        }
+        if (reply.status() == 400) {
+            ErrorBody errors = reply.errors();
+            if (errors.has("No secret engine mount at") || errors.has("No auth engine at")) {
+                return new MountReading.NoMount();
+            }
+        }
+        if (!reply.ok()) {
+            VaultFailure why = FailureParser.of(reply);
+            // Vault before 1.10 has no such path and never reports what runs.
+            return why instanceof VaultFailure.NotOffered
+                    ? new MountReading.NotTold()
+                    : new MountReading.NotReadable(why);
+        }
+        JsonNode data = reply.data();
+        if (!data.has("running_plugin_version")) {
+            return data.has("type")
+                    ? new MountReading.NotTold()
+                    : new MountReading.NotReadable(reply.notVault());
+        }
+        PluginBuild running =
+                PluginBuild.reported(
+                        data.path("type").asString(""),
+                        data.path("running_plugin_version").asString(""),
+                        data.path("running_sha256").asString(""));
+        return new MountReading.Own(
+                running,
+                data.path("plugin_version").asString(""),
+                data.path("accessor").asString(""));
+    }
+
+    /// Requests the mount's help text once. Any valid token may do this, and the plugin itself answers.
+    public Probe probe(NodeAddress node, MountPath mount) {
+        try {
+            ReadRequest q =
+                    ReadRequest.get(node, mount.value())
+                            .query("help", "1")
+                            .in(namespace)
+                            .unforwarded();
+            return probe(client.askOnce(q));
+        } catch (RequestFailedException u) {
+            return u.why() instanceof VaultFailure.TimedOut late
+                            && answers(node, mount)
+                            && !reloads(node)
+                    ? new Probe.Down(
+                            0,
+                            "no answer within %s s, although the node answers other requests"
+                                    .formatted(late.limit().toSeconds()))
+                    : Probe.CannotTell.of(u.why());
+        }
+    }
+
+    /// Returns true if the node itself answers about the mount. Vault from 1.21 does that only after the mount's reload.
+    private boolean answers(NodeAddress node, MountPath mount) {
+        return switch (read(node, mount)) {
+            case MountReading.Own _, MountReading.NotTold _ -> true;
+            case MountReading.NotReadable(var why) -> why.byPolicy();
+            case MountReading.Forwarded _, MountReading.NoMount _ -> false;
+        };
+    }
+
+    /// Returns true if a probe may have waited for a reload. A token without the right can't find out.
+    private boolean reloads(NodeAddress node) {
+        try {
+            return !RunningReloadReader.read(client, node).isEmpty();
+        } catch (RequestFailedException u) {
+            return NodesReader.isGone(u.why());
+        }
+    }
+
+    private static Probe probe(ReadResponse reply) {
+        int status = reply.status();
+        if (status == 307) {
+            return new Probe.CannotTell("this node would have forwarded the request");
+        }
+        ErrorBody errors = reply.errors();
+        if (reply.ok()) {
+            return reply.json().has("help")
+                    ? new Probe.Serves()
+                    : new Probe.CannotTell("the answer isn’t a help text");
+        }
+        if (!errors.shaped()) {
+            return new Probe.CannotTell(
+                    "status " + status + " from something other than the server");
+        }
+        if (status == 429) {
+            return Probe.LIMITED;
+        }
+        if (ownWords(errors)) {
+            return new Probe.Down(status, errors.words());
+        }
+        return switch (status) {
+            case 404 -> notFound(errors);
+            case 403 -> forbidden(errors);
+            case 500 -> broken(errors);
+            default -> unclear(status, errors);
+        };
+    }
+
+    /// Returns true for the error of a plugin that didn't start, which Vault from 1.19 gives the status of a refusal. Any token
+    /// may ask for help, and every plugin answers. The server's own errors of these kinds have no frame.
+    private static boolean ownWords(ErrorBody errors) {
+        return errors.framed()
+                && Set.of(
+                                "permission denied",
+                                "unsupported path",
+                                "invalid request",
+                                "Vault is sealed")
+                        .contains(errors.bare());
+    }
+
+    /// A mount without a backend is down, and so is a tainted one.
+    private static Probe notFound(ErrorBody errors) {
+        if (errors.has("backend is nil") || Probe.Down.tainted(errors.text())) {
+            return new Probe.Down(404, errors.words());
+        }
+        return errors.has("route entry not found")
+                ? new Probe.CannotTell("there is no such mount")
+                : unclear(404, errors);
+    }
+
+    /// Quotes an answer whose meaning Reseat doesn't know.
+    private static Probe unclear(int status, ErrorBody errors) {
+        return new Probe.CannotTell(
+                "status " + status + (errors.bare().isEmpty() ? "" : ": " + errors.words()));
+    }
+
+    /// A plugin that isn't executable also causes a 403, with the operating system's error in the text.
+    private static Probe forbidden(ErrorBody errors) {
+        if (errors.has("fork/exec")) {
+            return new Probe.Down(403, errors.words());
+        }
+        return errors.has("permission denied") || errors.has("token")
+                ? new Probe.CannotTell("the server doesn’t accept the token for this")
+                : unclear(403, errors);
+    }
+
+    /// A plugin that is being restarted drops its connections. This says nothing about the mount.
+    private static boolean restarting(ErrorBody errors) {
+        return errors.has("the client connection is closing") || errors.has("context canceled");
+    }
+
+    private static boolean elsewhere(ErrorBody errors) {
+        return errors.has("please forward to the active node")
+                || errors.has("error performing token check")
+                || errors.has("local node not active but active cluster node not found")
+                || errors.has("error during forwarding RPC request");
+    }
+
+    /// Returns true for errors that pass by themselves and say nothing about the mount.
+    static boolean passing(ErrorBody errors) {
+        return restarting(errors) || elsewhere(errors);
+    }
+
+    private static Probe broken(ErrorBody errors) {
+        if (restarting(errors)) {
+            return new Probe.CannotTell("it was being restarted: " + errors.words());
+        }
+        return elsewhere(errors)
+                ? new Probe.CannotTell("this node can’t answer by itself: " + errors.words())
+                : new Probe.Down(500, errors.words());
+    }
+}

@@ -1,0 +1,60 @@
+package dev.reseat.client.read;
+
+import dev.reseat.client.http.ReadClient;
+import dev.reseat.client.http.ReadRequest;
+import dev.reseat.client.http.ReadResponse;
+import dev.reseat.client.http.RequestFailedException;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.answer.VaultFailure;
+import dev.reseat.vault.plugins.EntrySource;
+import dev.reseat.vault.plugins.PluginProgram;
+import dev.reseat.vault.plugins.PluginType;
+import tools.jackson.databind.JsonNode;
+
+/// Reads which program a node would start for a version of a plugin.
+public final class ProgramReader {
+    private ProgramReader() {}
+
+    /// Reads the row at exactly this node. All namespaces share the catalog of the root.
+    ///
+    /// @throws RequestFailedException if there is no such row, or the node has no such file (OpenBao from 2.7)
+    public static PluginProgram read(
+            ReadClient client, NodeAddress node, PluginType type, String plugin, String version)
+            throws RequestFailedException {
+        String path = "sys/plugins/catalog/" + type.word() + "/" + plugin;
+        ReadRequest question =
+                ReadRequest.get(node, path)
+                        .query("version", version)
+                        .needs("sudo and read on " + path)
+                        .unforwarded();
+        // What is shortened or redacted would start another program.
+        JsonNode row = client.ask(question).exactData();
+        String command = row.path("command").asString("");
+        String image = row.path("oci_image").asString("");
+        if (command.isEmpty() && image.isEmpty()) {
+            throw new RequestFailedException(
+                    new VaultFailure.NotFound(question.tried(), "the row names no program"));
+        }
+        return new PluginProgram(
+                command,
+                ReadResponse.texts(row.path("args")),
+                row.path("sha256").asString(""),
+                image,
+                row.path("runtime").asString(""),
+                source(row));
+    }
+
+    /// Returns true if asking again won't help: the token may not read the row, or the node lacks its file.
+    static boolean withheld(VaultFailure why) {
+        return why instanceof VaultFailure.Denied
+                || (why instanceof VaultFailure.Rejected r && PluginProgram.missing(r.words()));
+    }
+
+    private static EntrySource source(JsonNode row) {
+        boolean image = row.path("oci").asBoolean(false);
+        if (row.path("declarative").asBoolean(false)) {
+            return image ? EntrySource.DECLARED_IMAGE : EntrySource.DECLARED_FILE;
+        }
+        return image ? EntrySource.REGISTERED_IMAGE : EntrySource.API;
+    }
+}

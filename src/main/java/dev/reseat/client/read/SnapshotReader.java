@@ -1,0 +1,306 @@
+package dev.reseat.client.read;
+
+import dev.reseat.client.http.Parallel;
+import dev.reseat.client.http.PartReader;
+import dev.reseat.client.http.RequestFailedException;
+import dev.reseat.client.login.TokenReader;
+import dev.reseat.client.nodes.MountTableNode;
+import dev.reseat.client.nodes.NodesReader;
+import dev.reseat.client.nodes.ServerFacts;
+import dev.reseat.client.nodes.StandbyReads;
+import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.answer.MountReading;
+import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.answer.VaultFailure;
+import dev.reseat.vault.plugins.Catalog;
+import dev.reseat.vault.plugins.Mount;
+import dev.reseat.vault.plugins.Plugin;
+import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.plugins.PluginProgram;
+import dev.reseat.vault.snapshot.Capabilities;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.Databases;
+import dev.reseat.vault.snapshot.ExternalMounts;
+import dev.reseat.vault.snapshot.Node;
+import dev.reseat.vault.traits.ServerTraits;
+import dev.reseat.vault.traits.ServerTraits.AfterFailure;
+import dev.reseat.vault.traits.ServerVersion;
+import dev.reseat.vault.traits.TraitsTable;
+import java.time.InstantSource;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/// Reads all parts of a snapshot in parallel. Corrects the traits if the server behaves differently than its version
+/// suggests.
+public record SnapshotReader(
+        HttpConnection connection,
+        AtomicReference<ServerTraits> sharedTraits,
+        InstantSource clock,
+        NodesReader nodes,
+        RevivedMounts revived) {
+    /// Maximum number of programs to ask about in one refresh.
+    private static final int FILES = 20;
+
+    /// Reads the cluster, and publishes each part as it arrives.
+    ///
+    /// @param timed true if a timer asks, and no person
+    public void read(Consumer<ClusterSnapshot> partly, Caches caches, boolean timed) {
+        SnapshotPublisher out =
+                new SnapshotPublisher(
+                        ClusterSnapshot.awaited(
+                                traits(), connection.clusterName(), namespace(), clock.instant()),
+                        partly);
+        MountTableNode at = connection.mountTables(traits(), nodes);
+        MountTableReader lists = new MountTableReader(connection.client(), at::node, namespace());
+        TokenReader token = connection.tokenReader();
+        RaftReader raft = new RaftReader(connection.client(), connection.at(), clock);
+        ReplicationReader replication = new ReplicationReader(connection.client(), connection.at());
+        DatabaseReader databases =
+                new DatabaseReader(
+                        connection.client(), at::node, namespace(), caches.connections());
+        // Each request uses up a limited token, so what is left of it is known only after the
+        // others.
+        boolean tokenLast = connection.renewal().limited();
+        AtomicReference<Part<Catalog>> withoutPins = new AtomicReference<>();
+        Parallel.all(
+                List.<Callable<Part<?>>>of(
+                        () -> {
+                            Part<Catalog> catalog = part(() -> readCatalog(caches));
+                            if (!tokenLast
+                                    && catalog.known().flatMap(Catalog::pinsUnread).isPresent()) {
+                                withoutPins.set(catalog);
+                                return catalog;
+                            }
+                            return add(out, catalog, ClusterSnapshot::withCatalog);
+                        },
+                        () -> add(out, nodesAndTheirWays(), ClusterSnapshot::withNodes),
+                        () -> add(out, part(raft::read), ClusterSnapshot::withRaft),
+                        () ->
+                                traits().globalScope() == ServerTraits.GlobalScope.DISPATCHED
+                                        ? add(
+                                                out,
+                                                part(replication::read),
+                                                ClusterSnapshot::withReplication)
+                                        : new Part.Awaited<>(),
+                        () ->
+                                tokenLast
+                                        ? new Part.Awaited<>()
+                                        : add(out, part(token::facts), ClusterSnapshot::withToken),
+                        () -> add(out, lists.auths(clock), ClusterSnapshot::withAuths),
+                        () -> {
+                            // Database connections belong to mounts, which therefore come first.
+                            Part<List<Mount>> secrets = shown(lists.secrets(clock));
+                            add(out, secrets, ClusterSnapshot::withSecrets);
+                            Part<Databases> found = databases.read(secrets, clock, timed);
+                            return add(out, found, ClusterSnapshot::withDatabases);
+                        }));
+        Part<Catalog> held = withoutPins.get();
+        if (held != null) {
+            // The mounts can tell their pins, so the catalog comes after them.
+            PinReader pins = new PinReader(connection.client(), connection.at(), namespace());
+            out.publish(s ->
+                    s.withCatalog(held.map(c -> pins.withPinsOfMounts(c, s.mounts())))
+                            .withTraits(traits()));
+        }
+        ClusterSnapshot seen = out.current();
+        if (!tokenLast
+                && seen.parts().stream().allMatch(p -> p.known().isEmpty())
+                && seen.nodes() instanceof Part.Unreadable<List<Node>>(VaultFailure why)
+                && NodesReader.isGone(why)) {
+            // No node answers, so each further request would only delay that news.
+            out.publish(s -> s.withRights(new Part.Unreadable<>(why)));
+            return;
+        }
+        out.publish(s -> {
+            ClusterSnapshot entitled =
+                    s.withRights(part(() -> token.rights(external(s), externalRows(s))));
+            return tokenLast ? entitled : withFiles(entitled, caches);
+        });
+        if (tokenLast) {
+            add(out, part(token::facts), ClusterSnapshot::withToken);
+        }
+        out.publish(s -> s.withExternal(readExternal(s, at, caches)));
+    }
+
+    /// Adds what only single entries tell: file names, sources and launches. Two versions can't share a file, and standbys that run no
+    /// plugins may need it.
+    private ClusterSnapshot withFiles(ClusterSnapshot snapshot, Caches caches) {
+        NodeAddress active = snapshot.active().map(Node::asked).orElse(connection.at());
+        Set<String> mounted =
+                external(snapshot).stream()
+                        .map(m -> Capabilities.entry(m.path().type(), m.plugin()))
+                        .collect(Collectors.toSet());
+        Optional<Capabilities> rights = snapshot.rights().known();
+        // Plugins without mounts here come last.
+        List<Plugin> asked =
+                externalRows(snapshot).stream()
+                        .filter(p -> !caches.files().containsKey(p))
+                        .filter(p -> mounted.contains(entry(p)) || rights.isPresent())
+                        .filter(p ->
+                                rights.filter(r ->
+                                                r.lacks("read", entry(p))
+                                                        || r.lacks("sudo", entry(p)))
+                                        .isEmpty())
+                        .sorted(Comparator.comparing(p -> !mounted.contains(entry(p))))
+                        .limit(FILES)
+                        .toList();
+        Parallel.few(
+                NamespaceReader.AT_ONCE,
+                asked,
+                row -> {
+                    readEntry(row, active, caches, mounted.contains(entry(row)));
+                    return row;
+                });
+        return asked.isEmpty()
+                ? snapshot
+                : snapshot.withCatalog(snapshot.catalog().map(caches::complete));
+    }
+
+    /// Keeps an empty file name if the next refresh needn't ask again.
+    ///
+    /// @param mounted true to ask again for a file that is missing, because somebody may be copying it
+    private void readEntry(Plugin row, NodeAddress active, Caches caches, boolean mounted) {
+        try {
+            PluginProgram program =
+                    ProgramReader.read(
+                            connection.client(),
+                            active,
+                            row.type(),
+                            row.name(),
+                            row.build().version());
+            caches.arguments().read(row, program);
+            caches.sources().put(row, program.source());
+            caches.files().put(row, program.command());
+        } catch (RequestFailedException e) {
+            if (mounted
+                    ? e.why() instanceof VaultFailure.Denied
+                    : ProgramReader.withheld(e.why())) {
+                caches.files().put(row, "");
+            }
+        }
+    }
+
+    private static String entry(Plugin row) {
+        return Capabilities.entry(row.type(), row.name());
+    }
+
+    private static List<Plugin> externalRows(ClusterSnapshot snapshot) {
+        return snapshot.catalog().known().stream()
+                .flatMap(c -> c.plugins().stream())
+                .filter(p -> !p.builtin())
+                .toList();
+    }
+
+    private static List<Mount> external(ClusterSnapshot snapshot) {
+        return snapshot.mounts().stream().filter(Mount::external).toList();
+    }
+
+    /// Reads and probes external mounts last, so that they delay nothing. Skips them during a reload, and for a token with a
+    /// limited number of uses.
+    private Part<ExternalMounts> readExternal(
+            ClusterSnapshot rest, MountTableNode at, Caches caches) {
+        boolean limited = rest.token().known().filter(t -> t.usesLeft() > 0).isPresent();
+        if (limited || connection.reloads().held()) {
+            return new Part.Awaited<>();
+        }
+        ExternalMountsReader reader = new ExternalMountsReader(connection, traits(), clock);
+        ExternalMountsCache kept = caches.external();
+        Optional<ExternalMounts> earlier = kept.fresh(rest);
+        ExternalMounts listed =
+                earlier.orElseGet(() -> kept.keep(rest, () -> reader.read(rest, at.node())));
+        boolean again = traits().afterFailure() == AfterFailure.STAYS_DEAD;
+        return new Part.Known<>(
+                caches.probes()
+                        .check(
+                                listed,
+                                again,
+                                row ->
+                                        new MountProbes.Found(
+                                                earlier.isPresent() ? running(row) : null,
+                                                revived.probe(row.node(), row.mount()))),
+                clock.instant());
+    }
+
+    /// Reads what a mount runs now, because the list of its node is older.
+    private @Nullable PluginBuild running(ExternalMounts.Row row) {
+        NodeMountReader mounts = new NodeMountReader(connection.client(), row.mount().namespace());
+        return mounts.read(row.node(), row.mount().path()) instanceof MountReading.Own own
+                ? own.running()
+                : null;
+    }
+
+    private ServerTraits traits() {
+        return sharedTraits.get();
+    }
+
+    private Namespace namespace() {
+        return connection.namespace();
+    }
+
+    private <T> Part<T> part(PartReader<T> reading) {
+        return reading.part(clock);
+    }
+
+    private <T> Part<T> add(
+            SnapshotPublisher out,
+            Part<T> part,
+            BiFunction<ClusterSnapshot, Part<T>, ClusterSnapshot> with) {
+        out.publish(s -> with.apply(s, part).withTraits(traits()));
+        return part;
+    }
+
+    private Catalog readCatalog(Caches caches) throws RequestFailedException {
+        CatalogReader reader = new CatalogReader(connection.client(), connection.at(), namespace());
+        Catalog catalog = reader.read(traits().pins());
+        for (Plugin p : catalog.plugins()) {
+            if (p.builtin()) {
+                correct(p.build().version());
+            }
+        }
+        caches.keepOnly(catalog);
+        return caches.complete(catalog);
+    }
+
+    private Part<List<Mount>> shown(Part<List<Mount>> mounts) {
+        for (Mount m : mounts.known().orElse(List.of())) {
+            if (m.running() != null && m.builtin()) {
+                correct(m.running().version());
+            }
+        }
+        return mounts;
+    }
+
+    /// Corrects the product by a builtin's version. Also sets the server's version if that was hidden.
+    private void correct(String builtin) {
+        ServerTraits now = traits();
+        ServerFacts.byBuiltin(builtin, now.product())
+                .ifPresent(product -> {
+                    boolean hidden = now.version().hidden();
+                    String core = builtin.substring(0, builtin.indexOf('+'));
+                    ServerVersion version = hidden ? ServerVersion.of(core) : now.version();
+                    if (product != now.product() || hidden) {
+                        sharedTraits.compareAndSet(now, TraitsTable.of(product, version));
+                    }
+                });
+    }
+
+    private Part<List<Node>> nodesAndTheirWays() {
+        Part<List<Node>> found = nodes.part(clock);
+        ServerTraits now = traits();
+        ServerTraits byVersion = TraitsTable.of(now.product(), now.version());
+        sharedTraits.compareAndSet(
+                now,
+                new StandbyReads(connection.client())
+                        .correct(byVersion, found.known().orElse(List.of()), connection.at()));
+        return found;
+    }
+}

@@ -1,0 +1,65 @@
+package dev.reseat.client.read;
+
+import dev.reseat.client.http.FailureParser;
+import dev.reseat.client.http.ReadClient;
+import dev.reseat.client.http.ReadRequest;
+import dev.reseat.client.http.ReadResponse;
+import dev.reseat.client.http.RequestFailedException;
+import dev.reseat.vault.TestRead;
+import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.answer.TestResult;
+import dev.reseat.vault.answer.VaultFailure;
+import java.util.List;
+import tools.jackson.databind.JsonNode;
+
+/// Sends the read that a user named for a mount. Keeps the form of the answer, but none of its values.
+public record TestReadSender(ReadClient client, Namespace namespace) {
+    /// Limits what a journal stores of an answer.
+    private static final int MOST_FIELDS = 50;
+
+    /// Sends it once to one node, which doesn't forward it.
+    public TestResult read(NodeAddress node, TestRead read) {
+        try {
+            ReadRequest request =
+                    ReadRequest.get(node, read.path())
+                            .needs((read.lists() ? "list on " : "read on ") + read.path())
+                            .in(namespace)
+                            .unforwarded();
+            return result(client.askOnce(read.lists() ? request.query("list", "true") : request));
+        } catch (RequestFailedException e) {
+            return TestResult.Unclear.of(e.why());
+        }
+    }
+
+    private static TestResult result(ReadResponse reply) {
+        if (reply.ok()) {
+            return form(reply);
+        }
+        VaultFailure why = FailureParser.of(reply);
+        boolean refused = why instanceof VaultFailure.Rejected || !why.leavesOpen();
+        if (!refused || NodeMountReader.passing(reply.errors())) {
+            return TestResult.Unclear.of(why);
+        }
+        return new TestResult.Fails(
+                reply.status(), why.words().isEmpty() ? why.brief() : why.words());
+    }
+
+    private static TestResult form(ReadResponse reply) {
+        JsonNode json = reply.json();
+        if (!json.path("lease_id").asString("").isEmpty() || json.path("auth").isObject()) {
+            return new TestResult.Unclear("each read of this path creates new credentials");
+        }
+        JsonNode data = json.path("data");
+        if (data.path("keys").isArray()) {
+            return new TestResult.Works(List.of(), data.path("keys").size());
+        }
+        return new TestResult.Works(
+                data.propertyNames().stream()
+                        .sorted()
+                        .limit(MOST_FIELDS)
+                        .map(reply.redactor()::fit)
+                        .toList(),
+                0);
+    }
+}

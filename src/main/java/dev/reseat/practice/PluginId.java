@@ -1,7 +1,0 @@
-package dev.reseat.practice;
-
-/// Key of a catalog row.
-///
-/// @param type `auth`, `secret` or `database`
-/// @param version with its `v`; empty for a row without one
-record PluginId(String type, String name, String version) {}

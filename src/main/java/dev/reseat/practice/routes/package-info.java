@@ -1,0 +1,2 @@
+/// Answers the API's requests at a practice node, beginning in [RequestFilter].
+package dev.reseat.practice.routes;

@@ -1,0 +1,2 @@
+/// Simulates the nodes, catalog, mounts and plugin processes of a practice cluster.
+package dev.reseat.practice.state;

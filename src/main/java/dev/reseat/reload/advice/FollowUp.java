@@ -1,0 +1,6 @@
+package dev.reseat.reload.advice;
+
+/// A change that the user can plan after a run: of mounts or the active node, or of database connections.
+public sealed interface FollowUp permits NextStep, NextConnectionMove {
+    NextStep.Kind kind();
+}

@@ -1,0 +1,134 @@
+package dev.reseat.reload.advice;
+
+import dev.reseat.reload.ConnectionResult;
+import dev.reseat.reload.PlannedConnection;
+import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.ReloadTarget.Connections;
+import dev.reseat.reload.ReloadTarget.Connections.Config;
+import dev.reseat.reload.Step;
+import dev.reseat.reload.advice.NextStep.Kind;
+import dev.reseat.reload.state.ConnectionResults;
+import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.reload.state.StepState;
+import dev.reseat.vault.answer.Answer;
+import dev.reseat.vault.plugins.Catalog;
+import dev.reseat.vault.plugins.Plugin;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// A move of database connections that the user can plan after a run, to finish or to undo it. Pure.
+///
+/// @param without the connection at which the run has stopped, if this move leaves it out
+public record NextConnectionMove(Kind kind, Connections target, Optional<Config> without)
+        implements FollowUp {
+    /// Returns the moves that make sense after a run.
+    ///
+    /// @param catalog as read since; without it there is no way back
+    public static List<NextConnectionMove> after(ReloadRun run, Optional<Catalog> catalog) {
+        List<NextConnectionMove> moves = new ArrayList<>();
+        ReloadPlan plan = run.plan();
+        if (!(plan.choice().target() instanceof Connections move)) {
+            Set<Config> checked =
+                    ConnectionResults.of(run).all().stream()
+                            .map(ConnectionResults.AtNode::result)
+                            .filter(r -> r.state() != ConnectionResult.State.BUILTIN)
+                            .map(ConnectionResult::connection)
+                            .collect(Collectors.toSet());
+            catalog.ifPresent(c ->
+                    goBack(
+                            plan.connections().stream()
+                                    .filter(p -> p.changes() && checked.contains(p.config()))
+                                    .toList(),
+                            c,
+                            moves));
+            return moves;
+        }
+        // Older plans didn't keep what the connections used.
+        if (plan.connections().size() != move.connections().size()) {
+            return moves;
+        }
+        Map<Config, PlannedConnection> changed = new LinkedHashMap<>();
+        move.earlier().forEach(c -> changed.put(c.config(), c));
+        List<Config> stoppedAt = new ArrayList<>();
+        List<Config> rest = new ArrayList<>();
+        for (Step step : plan.steps()) {
+            if (step instanceof Step.MoveConnection s) {
+                PlannedConnection c = plan.connections().get(s.connection());
+                StepState state = run.steps().get(s.number());
+                boolean kept =
+                        state instanceof StepState.Ended(_, Answer.Failed _)
+                                && c.pinned().isEmpty();
+                if (state.touched() && !kept && c.changes()) {
+                    changed.putIfAbsent(c.config(), c);
+                }
+                if (!(state instanceof StepState.Ended(_, Answer.Done _))) {
+                    (state instanceof StepState.Pending ? rest : stoppedAt).add(c.config());
+                }
+            }
+        }
+        List<PlannedConnection> earlier = List.copyOf(changed.values());
+        if (!stoppedAt.isEmpty()) {
+            moves.add(
+                    new NextConnectionMove(
+                            Kind.RETRY,
+                            new Connections(
+                                    move.plugin(),
+                                    move.version(),
+                                    joined(stoppedAt, rest),
+                                    move.leftOut(),
+                                    earlier,
+                                    move.back()),
+                            Optional.empty()));
+        }
+        if (!rest.isEmpty()) {
+            moves.add(
+                    new NextConnectionMove(
+                            Kind.CONTINUE,
+                            new Connections(
+                                    move.plugin(),
+                                    move.version(),
+                                    rest,
+                                    joined(move.leftOut(), stoppedAt),
+                                    earlier,
+                                    move.back()),
+                            stoppedAt.stream().findFirst()));
+        }
+        if (!move.back() && catalog.isPresent()) {
+            goBack(earlier, catalog.get(), moves);
+            if (earlier.isEmpty()
+                    && plan.steps().getFirst() instanceof Step.PinConnections
+                    && run.steps().getFirst().touched()) {
+                moves.add(back(move.plugin(), plan.connections().getFirst().pinned(), List.of()));
+            }
+        }
+        return moves;
+    }
+
+    private static void goBack(
+            List<PlannedConnection> changed, Catalog catalog, List<NextConnectionMove> moves) {
+        Map<Plugin, List<Config>> ways = new LinkedHashMap<>();
+        changed.forEach(c ->
+                c.wayBack(catalog)
+                        .ifPresent(row ->
+                                ways.computeIfAbsent(row, _ -> new ArrayList<>()).add(c.config())));
+        ways.forEach((row, configs) -> moves.add(back(row.name(), row.build().version(), configs)));
+    }
+
+    private static NextConnectionMove back(
+            String plugin, String version, List<Config> connections) {
+        return new NextConnectionMove(
+                Kind.GO_BACK,
+                new Connections(plugin, version, connections, List.of(), List.of(), true),
+                Optional.empty());
+    }
+
+    private static List<Config> joined(List<Config> first, List<Config> second) {
+        return Stream.concat(first.stream(), second.stream()).toList();
+    }
+}

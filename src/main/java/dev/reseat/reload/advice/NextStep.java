@@ -1,0 +1,552 @@
+package dev.reseat.reload.advice;
+
+import dev.reseat.reload.ExpectedBuild;
+import dev.reseat.reload.FailoverCandidates;
+import dev.reseat.reload.PlannedMount;
+import dev.reseat.reload.PlannedNode;
+import dev.reseat.reload.ReloadChoice.Pinning;
+import dev.reseat.reload.ReloadEvent;
+import dev.reseat.reload.ReloadEvent.CellRef;
+import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.ReloadScope;
+import dev.reseat.reload.state.CellState;
+import dev.reseat.reload.state.ConnectionResults;
+import dev.reseat.reload.state.Damage;
+import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.reload.verdict.AttentionNeeded;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.answer.Probe;
+import dev.reseat.vault.plugins.Mount;
+import dev.reseat.vault.plugins.MountLocation;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.Plugin;
+import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.Assessment.Assessed;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.FailedReload;
+import dev.reseat.vault.snapshot.MountState;
+import dev.reseat.vault.snapshot.NextStart;
+import dev.reseat.vault.snapshot.Node;
+import dev.reseat.vault.traits.ServerTraits;
+import dev.reseat.vault.traits.ServerTraits.Standbys;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// A reload that the user can plan after a run, to repair or to finish it.
+///
+/// @param mounts the mounts to select for the new plan
+/// @param scope the scope of the new plan
+/// @param nodes the nodes to reload one after the other, or the one that steps down; empty for the active one or the whole
+///     cluster
+/// @param version the version to set; null to reload what is configured
+/// @param byBatch as in `ReloadChoice`: true if it goes on with a move to a version that hasn't run yet
+/// @param pinning how it changes the pin of the mounts' plugin
+/// @param together true to reload all mounts in one request, because all are down and a canary would protect none
+/// @param earlier as in `ReloadChoice`
+public record NextStep(
+        Kind kind,
+        List<MountPath> mounts,
+        ReloadScope scope,
+        List<PlannedNode> nodes,
+        @Nullable String version,
+        boolean byBatch,
+        Pinning pinning,
+        boolean together,
+        List<PlannedMount> earlier)
+        implements FollowUp {
+    public enum Kind {
+        /// Reloads what is down, at the nodes where it is, and nothing else.
+        HEAL,
+        /// Makes another node active, so that mounts can save again.
+        STEP_DOWN,
+        /// Reloads again what failed without being down.
+        RETRY,
+        /// Sets the version that ran before, and reloads.
+        GO_BACK,
+        /// Reloads what the run didn't get to.
+        CONTINUE
+    }
+
+    public NextStep {
+        mounts = List.copyOf(mounts);
+        nodes = List.copyOf(nodes);
+        earlier = List.copyOf(earlier);
+    }
+
+    /// Creates a step that follows no other run.
+    public NextStep(
+            Kind kind,
+            List<MountPath> mounts,
+            ReloadScope scope,
+            List<PlannedNode> nodes,
+            @Nullable String version,
+            boolean byBatch,
+            Pinning pinning) {
+        this(kind, mounts, scope, nodes, version, byBatch, pinning, false, List.of());
+    }
+
+    private NextStep following(List<PlannedMount> moved, Set<MountPath> down) {
+        boolean allDown = kind == Kind.GO_BACK && mounts.size() > 1 && down.containsAll(mounts);
+        return new NextStep(
+                kind,
+                mounts,
+                scope,
+                nodes,
+                version,
+                byBatch,
+                pinning,
+                allDown,
+                kind == Kind.STEP_DOWN ? List.of() : moved);
+    }
+
+    /// Creates a step that sets a version on all mounts first, or none.
+    public NextStep(
+            Kind kind,
+            List<MountPath> mounts,
+            ReloadScope scope,
+            List<PlannedNode> nodes,
+            @Nullable String version) {
+        this(kind, mounts, scope, nodes, version, false, Pinning.KEEP);
+    }
+
+    /// Returns what repairs a mount at single nodes: a reload, or a step-down if it can't save. Empty if the whole cluster needs a
+    /// reload, or if it wouldn't help.
+    public static Optional<NextStep> heal(Assessment now, Assessed mount) {
+        ServerTraits traits = now.snapshot().traits();
+        boolean unsaved = mount.state() instanceof MountState.CannotSave;
+        List<String> names =
+                switch (mount.state()) {
+                    case MountState.Down d when !d.everywhere() && !d.tainted() -> d.nodes();
+                    case MountState.Differs d when traits.standbyLearnsTune() -> d.nodes();
+                    case MountState.LastReloadFailed _ ->
+                            clearingNodes(now, now.failuresOf(mount.location()));
+                    default -> List.of();
+                };
+        List<PlannedNode> nodes =
+                now.snapshot().nodes().known().orElse(List.of()).stream()
+                        .filter(n -> unsaved ? n.active() : names.contains(n.name()))
+                        .map(PlannedNode::of)
+                        .toList();
+        return nodes.isEmpty()
+                        || mount.elsewhere()
+                        || (unsaved && !new FailoverCandidates(now.snapshot()).any())
+                ? Optional.empty()
+                : Optional.of(
+                        new NextStep(
+                                unsaved ? Kind.STEP_DOWN : Kind.HEAL,
+                                List.of(mount.mount().path()),
+                                ReloadScope.LOCAL,
+                                nodes,
+                                null));
+    }
+
+    /// Names the nodes whose reload ends these failures of one mount. Empty if the usual reload does that best.
+    public static List<String> clearingNodes(Assessment now, List<FailedReload> failures) {
+        ClusterSnapshot snapshot = now.snapshot();
+        List<String> names =
+                failures.stream()
+                        .filter(f -> f.node().alone())
+                        .flatMap(f -> f.node().in(snapshot).stream())
+                        .map(Node::name)
+                        .distinct()
+                        .sorted()
+                        .toList();
+        boolean everywhere = names.size() == snapshot.nodes().known().orElse(List.of()).size();
+        return !snapshot.traits().offersNodeByNode()
+                        || (everywhere && snapshot.traits().offersGlobal())
+                ? List.of()
+                : names;
+    }
+
+    /// Returns the way out of a mount that is down, or that can't start again because the catalog lacks its version. Whoever broke
+    /// it: it returns to a version that it ran, or moves to one that is registered in place of its own.
+    ///
+    /// @param ranWell builds that it is known to have run, the newest first
+    public static Optional<NextStep> revive(
+            Assessment now, Assessed mount, List<PluginBuild> ranWell) {
+        boolean gone = mount.next() instanceof NextStart.NoRow;
+        Stream<PluginBuild> builds =
+                Stream.concat(
+                        ranWell.stream(),
+                        gone ? successors(now, mount.mount()).stream() : Stream.empty());
+        return !(mount.down() || gone) || mount.tainted() || mount.elsewhere()
+                ? Optional.empty()
+                : builds.flatMap(build -> WayBack.to(now, mount.mount(), build).stream())
+                        .findFirst()
+                        .map(version ->
+                                new NextStep(
+                                        Kind.GO_BACK,
+                                        List.of(mount.mount().path()),
+                                        now.snapshot().traits().offersGlobal()
+                                                ? ReloadScope.GLOBAL
+                                                : ReloadScope.LOCAL,
+                                        List.of(),
+                                        version));
+    }
+
+    /// The registered versions of a mount's plugin, the highest first.
+    private static List<PluginBuild> successors(Assessment now, Mount mount) {
+        return now.snapshot().catalog().known().stream()
+                .flatMap(c -> c.plugins().reversed().stream())
+                .filter(p ->
+                        p.type() == mount.path().type()
+                                && p.name().equals(mount.plugin())
+                                && !p.builtin())
+                .map(Plugin::build)
+                .toList();
+    }
+
+    /// Returns the steps that make sense after a run, the most urgent first.
+    ///
+    /// @param now the cluster as read since; without it there is no way back
+    public static List<NextStep> after(ReloadRun run, Optional<Assessment> now) {
+        return after(RunSeries.of(run), now);
+    }
+
+    /// Returns the steps that make sense after a series of runs, with what its earlier ones have left to do.
+    public static List<NextStep> after(RunSeries series, Assessment now) {
+        return after(series, Optional.of(now));
+    }
+
+    private static List<NextStep> after(RunSeries series, Optional<Assessment> now) {
+        ReloadRun run = series.last();
+        List<NextStep> steps = new ArrayList<>();
+        Optional<PlannedNode> active = now.flatMap(a -> active(a, run));
+        for (int n = 0; n < run.nodes().size(); n++) {
+            if (canBeAsked(run, n)) {
+                boolean follows = run.plan().followsActive();
+                PlannedNode node = run.nodes().get(n);
+                heal(steps, follows ? active.orElse(node) : node, down(run, node.name()));
+            }
+        }
+        now.ifPresent(a -> healOthers(steps, run, a));
+        now.ifPresent(a -> healEarlier(steps, series, a));
+        now.ifPresent(a -> healFollowers(steps, series, a));
+        // What the reload itself broke comes first, then what went down beside it.
+        Set<MountPath> planned =
+                run.plan().mounts().stream().map(PlannedMount::path).collect(Collectors.toSet());
+        steps.sort(Comparator.comparing(s -> Collections.disjoint(s.mounts(), planned)));
+        BitSet stuck = new BitSet();
+        failed(run, run::cannotSave).forEach(stuck::or);
+        if (!stuck.isEmpty()) {
+            // A reload would only bring back what is down until it can't save either.
+            steps.addFirst(
+                    new NextStep(
+                            Kind.STEP_DOWN,
+                            paths(run.plan(), stuck),
+                            ReloadScope.LOCAL,
+                            List.of(active.orElseGet(() -> PlannedNode.activeOf(run.nodes()))),
+                            null));
+        }
+        addNewest(steps, Kind.RETRY, series, r -> stillFailed(series, r, now), now);
+        now.ifPresent(a -> healHalfStarted(steps, series, a));
+        now.ifPresent(a -> goBack(steps, series, a));
+        addNewest(steps, Kind.CONTINUE, series, series::stillPending, now);
+        List<PlannedMount> moved = steps.isEmpty() ? List.of() : WayBack.moved(series);
+        Set<MountPath> down = Set.copyOf(down(run, _ -> true));
+        return steps.stream().map(s -> s.following(moved, down)).toList();
+    }
+
+    /// Returns the reload that opens the database connections again which a reload of their engines has left down.
+    public static Optional<NextStep> reopening(ReloadRun run) {
+        ReloadPlan plan = run.plan();
+        List<MountPath> engines =
+                ConnectionResults.of(run).down().stream()
+                        .map(d -> d.result().connection().engine())
+                        .distinct()
+                        .toList();
+        return engines.isEmpty() || plan.changesSettings()
+                ? Optional.empty()
+                : Optional.of(
+                        new NextStep(
+                                Kind.RETRY,
+                                engines,
+                                plan.choice().scope(),
+                                plan.choice().nodes().isEmpty() ? List.of() : plan.nodes(),
+                                null));
+    }
+
+    /// Adds the work of the newest run that has left any of a kind. Older work follows once that is done.
+    private static void addNewest(
+            List<NextStep> steps,
+            Kind kind,
+            RunSeries series,
+            Function<ReloadRun, List<BitSet>> work,
+            Optional<Assessment> now) {
+        int before = steps.size();
+        List<ReloadRun> runs = kind == Kind.CONTINUE ? series.runs() : series.current();
+        for (ReloadRun run : runs.reversed()) {
+            List<BitSet> needed = work.apply(run);
+            BitSet useless = useless(run, now, series.isLast(run));
+            needed.forEach(mounts -> mounts.andNot(useless));
+            addAll(steps, kind, run, needed);
+            if (steps.size() > before) {
+                return;
+            }
+        }
+    }
+
+    /// Finds the tainted mounts. For an earlier run, also those that have been moved or replaced since.
+    private static BitSet useless(ReloadRun run, Optional<Assessment> now, boolean last) {
+        BitSet useless = new BitSet();
+        ReloadPlan plan = run.plan();
+        for (int m = 0; now.isPresent() && m < plan.mounts().size(); m++) {
+            PlannedMount then = plan.mounts().get(m);
+            Optional<Assessed> is = now.get().mount(then.path());
+            useless.set(
+                    m,
+                    is.filter(Assessed::tainted).isPresent()
+                            || (!last && is.filter(a -> waits(plan, then, a)).isEmpty()));
+        }
+        return useless;
+    }
+
+    private static boolean waits(ReloadPlan plan, PlannedMount then, Assessed is) {
+        Mount mount = is.mount();
+        boolean arrived =
+                then.expectation() instanceof ExpectedBuild.Changes(var to)
+                        && to.equals(mount.running())
+                        && is.state() instanceof MountState.InOrder;
+        return !arrived
+                && mount.accessor().equals(then.accessor())
+                && List.of(then.configuredVersion(), plan.startsAfter(then))
+                        .contains(mount.configuredVersion());
+    }
+
+    /// Leaves out the mounts of an earlier run that were reloaded since, or that are in order again.
+    private static List<BitSet> stillFailed(
+            RunSeries series, ReloadRun run, Optional<Assessment> now) {
+        Set<MountPath> reloaded = series.reloadedSince(run);
+        boolean last = series.isLast(run);
+        return failed(
+                run,
+                place -> {
+                    MountPath path = run.plan().mounts().get(place.mount()).path();
+                    boolean well =
+                            now.flatMap(a -> a.mount(path))
+                                    .filter(a -> a.state() instanceof MountState.InOrder)
+                                    .isPresent();
+                    return !run.cannotSave(place) && (last || !(well || reloaded.contains(path)));
+                });
+    }
+
+    /// Heals what an earlier run has left down, because a repair looks only at its own nodes and mounts.
+    private static void healEarlier(List<NextStep> steps, RunSeries series, Assessment now) {
+        if (!steps.isEmpty()) {
+            return;
+        }
+        boolean anyNode = series.last().plan().followsActive();
+        List<Damage.Place> places =
+                series.earlier().stream().flatMap(r -> series.stillDown(r).stream()).toList();
+        for (Node node : now.snapshot().nodes().known().orElse(List.of())) {
+            heal(
+                    steps,
+                    PlannedNode.of(node),
+                    places.stream()
+                            .filter(p -> anyNode ? node.active() : p.node().equals(node.name()))
+                            .map(p -> p.mount().path())
+                            .distinct()
+                            .filter(path ->
+                                    now.mount(path)
+                                            .filter(a -> a.down() && !a.tainted())
+                                            .isPresent())
+                            .toList());
+        }
+    }
+
+    /// Extends a repair that has worked to the nodes where the same mount's failure still stands, such as standbys that followed a
+    /// failed initialization. Waits for that repair, because a failure would take the mount down there.
+    private static void healFollowers(List<NextStep> steps, RunSeries series, Assessment now) {
+        ReloadRun run = series.last();
+        if (!steps.isEmpty() || series.earlier().isEmpty() || AttentionNeeded.after(run)) {
+            return;
+        }
+        for (Node node : now.snapshot().nodes().known().orElse(List.of())) {
+            heal(
+                    steps,
+                    PlannedNode.of(node),
+                    run.plan().mounts().stream()
+                            .filter(m ->
+                                    now.failuresOf(run.plan().locate(m)).stream()
+                                            .anyMatch(f -> f.node().alone() && f.node().is(node)))
+                            .map(PlannedMount::path)
+                            .toList());
+        }
+    }
+
+    /// Reloads neighbors whose start failed. Waits for other repairs, because these restart the same process.
+    private static void healHalfStarted(List<NextStep> steps, RunSeries series, Assessment now) {
+        if (!steps.isEmpty()) {
+            return;
+        }
+        ReloadPlan plan = series.last().plan();
+        List<ReloadEvent.DownMount> open = series.halfStarted();
+        boolean standbysRun = plan.traits().othersRunPlugins();
+        for (Node node : now.snapshot().nodes().known().orElse(List.of())) {
+            heal(
+                    steps,
+                    PlannedNode.of(node),
+                    open.stream()
+                            // Another active node has started them anew.
+                            .filter(d ->
+                                    d.node().equals(node.name()) && (standbysRun || node.active()))
+                            .filter(d -> d.mount().namespace().equals(plan.origin().namespace()))
+                            .map(d -> d.mount().path())
+                            .filter(path -> now.mount(path).isPresent())
+                            .toList());
+        }
+    }
+
+    /// The node that is active by the cluster's own list. Empty if the run has seen a newer change.
+    private static Optional<PlannedNode> active(Assessment now, ReloadRun run) {
+        Part<List<Node>> nodes = now.snapshot().nodes();
+        boolean old =
+                run.takenOver()
+                        .filter(t -> nodes.whenRead().filter(t.at()::isBefore).isEmpty())
+                        .isPresent();
+        return old
+                ? Optional.empty()
+                : nodes.known().orElse(List.of()).stream()
+                        .filter(Node::active)
+                        .map(PlannedNode::of)
+                        .findFirst();
+    }
+
+    /// Heals mounts that are down at nodes outside the plan, for example after a step-down.
+    private static void healOthers(List<NextStep> steps, ReloadRun run, Assessment now) {
+        if (run.plan().followsActive()) {
+            return;
+        }
+        boolean standbys = run.plan().traits().standbys() == Standbys.ANSWER_FOR_THEMSELVES;
+        Set<NodeAddress> planned =
+                run.plan().nodes().stream().map(PlannedNode::asked).collect(Collectors.toSet());
+        for (Node node : now.snapshot().nodes().known().orElse(List.of())) {
+            if ((standbys || node.active()) && !planned.contains(node.asked())) {
+                heal(steps, PlannedNode.of(node), down(run, node.name()));
+            }
+        }
+    }
+
+    private static void heal(List<NextStep> steps, PlannedNode node, List<MountPath> mounts) {
+        if (mounts.isEmpty()) {
+            return;
+        }
+        List<PlannedNode> nodes = new ArrayList<>(List.of(node));
+        // nodes that need the same take turns in one reload
+        steps.stream()
+                .filter(s -> s.mounts().equals(mounts))
+                .findFirst()
+                .ifPresent(s -> {
+                    steps.remove(s);
+                    nodes.addAll(0, s.nodes());
+                });
+        steps.add(new NextStep(Kind.HEAL, mounts, ReloadScope.LOCAL, nodes, null));
+    }
+
+    private static void goBack(List<NextStep> steps, RunSeries series, Assessment now) {
+        ReloadRun run = series.last();
+        ReloadScope scope =
+                run.plan().traits().offersGlobal() ? ReloadScope.GLOBAL : ReloadScope.LOCAL;
+        WayBack.after(series, now)
+                .forEach((to, mounts) ->
+                        steps.add(
+                                new NextStep(
+                                        Kind.GO_BACK,
+                                        List.copyOf(mounts),
+                                        scope,
+                                        List.of(),
+                                        to.version(),
+                                        false,
+                                        to.pinning())));
+    }
+
+    /// Adds one step, or with chosen nodes one for all nodes that need the same mounts.
+    ///
+    /// @param needed the mounts that each node needs, by its index
+    private static void addAll(
+            List<NextStep> steps, Kind kind, ReloadRun run, List<BitSet> needed) {
+        ReloadPlan plan = run.plan();
+        Map<BitSet, List<PlannedNode>> together = new LinkedHashMap<>();
+        if (plan.choice().nodes().isEmpty()) {
+            BitSet anywhere = new BitSet();
+            needed.forEach(anywhere::or);
+            together.put(anywhere, List.of());
+        } else {
+            for (int n = 0; n < needed.size(); n++) {
+                together.computeIfAbsent(needed.get(n), _ -> new ArrayList<>())
+                        .add(plan.nodes().get(n));
+            }
+        }
+        together.forEach((mounts, nodes) -> {
+            if (!mounts.isEmpty()) {
+                steps.add(
+                        new NextStep(
+                                kind,
+                                paths(plan, mounts),
+                                plan.choice().scope(),
+                                nodes,
+                                plan.choice().version(),
+                                plan.choice().byBatch(),
+                                plan.choice().pinning()));
+            }
+        });
+    }
+
+    private static List<MountPath> paths(ReloadPlan plan, BitSet mounts) {
+        return mounts.stream().mapToObj(m -> plan.mounts().get(m).path()).toList();
+    }
+
+    /// A standby reloads by itself only if it runs plugins.
+    private static boolean canBeAsked(ReloadRun run, int node) {
+        return run.nodes().get(node).unseen() == null
+                && (node == 0 || run.plan().traits().standbys() == Standbys.ANSWER_FOR_THEMSELVES);
+    }
+
+    /// Mounts of the plan and others of its namespace, if a reload may cure them.
+    private static List<MountPath> down(ReloadRun run, String node) {
+        return down(run, p -> run.plan().followsActive() || p.node().equals(node));
+    }
+
+    private static List<MountPath> down(ReloadRun run, Predicate<Damage.Place> where) {
+        return Damage.of(run).places().stream()
+                .filter(where)
+                .filter(p -> !Probe.Down.tainted(p.words()))
+                .map(Damage.Place::mount)
+                .filter(m -> m.namespace().equals(run.plan().origin().namespace()))
+                .map(MountLocation::path)
+                .distinct()
+                .toList();
+    }
+
+    /// A mount that answers but can't save isn't helped by another reload, only by another active node.
+    private static List<BitSet> failed(ReloadRun run, Predicate<CellRef> which) {
+        List<BitSet> failed = new ArrayList<>();
+        for (int n = 0; n < run.plan().nodes().size(); n++) {
+            BitSet here = new BitSet();
+            boolean any = run.cells().countsOf(n).failed() > 0;
+            for (int m = 0; any && m < run.plan().mounts().size(); m++) {
+                CellRef place = new CellRef(m, n);
+                if (run.cells().at(place).state() instanceof CellState.Failed
+                        && which.test(place)) {
+                    here.set(m);
+                }
+            }
+            failed.add(here);
+        }
+        return failed;
+    }
+}

@@ -1,0 +1,117 @@
+package dev.reseat.reload.advice;
+
+import dev.reseat.reload.PlannedMount;
+import dev.reseat.reload.PlannedNode;
+import dev.reseat.reload.ReloadEvent;
+import dev.reseat.reload.state.CellState;
+import dev.reseat.reload.state.Damage;
+import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.reload.state.StepState;
+import dev.reseat.vault.answer.Answer;
+import dev.reseat.vault.answer.Probe;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.snapshot.NodeRole;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// Finds what has failed in a run, where, and with which words. Pure.
+public record RunFailures(ReloadRun run, Damage damage) {
+    /// Returns the first mount of the plan that is down or failed.
+    public Optional<PlannedMount> broken() {
+        Set<MountPath> down =
+                damage.places().stream()
+                        .filter(p -> p.part() != Damage.Part.NOT_PLANNED)
+                        .map(p -> p.mount().path())
+                        .collect(Collectors.toSet());
+        List<PlannedMount> mounts = run.plan().mounts();
+        return IntStream.range(0, mounts.size())
+                .filter(m ->
+                        down.contains(mounts.get(m).path())
+                                || run.cells().countsOfMount(m).failed() > 0)
+                .mapToObj(mounts::get)
+                .findFirst();
+    }
+
+    /// Returns true if the reloaded mounts that are down have started their build, and all are silent.
+    public boolean hangs() {
+        return run.cells().counts().down() > 0
+                && run.placedCells()
+                        .map(ReloadRun.Placed::cell)
+                        .filter(c -> c.state() instanceof CellState.Down)
+                        .allMatch(c -> c.probe() instanceof Probe.Down d && d.silent());
+    }
+
+    /// Returns the first broken mount if its new build can be why mounts are down.
+    public Optional<PlannedMount> suspect() {
+        return broken().filter(m -> !damage.none() && m.changes() && !downAsBefore(m));
+    }
+
+    /// Returns true if the run can't be why a mount doesn't work: it answers again but can't save, or the run went back and didn't
+    /// get to it.
+    private boolean downAsBefore(PlannedMount mount) {
+        int m = run.plan().mounts().indexOf(mount);
+        return IntStream.range(0, run.nodes().size())
+                .mapToObj(n -> new ReloadEvent.CellRef(m, n))
+                .anyMatch(p ->
+                        run.cannotSave(p)
+                                || (!run.touched(m)
+                                        && run.cells().at(p).probeBefore() instanceof Probe.Down));
+    }
+
+    /// Returns the standbys that a write to a mount which is down there can crash (OpenBao 2.7).
+    public List<String> endangered() {
+        if (!run.plan().traits().hazards().failureRestartsNode() || hangs()) {
+            return List.of();
+        }
+        String newActive = run.takenOver().map(ReloadEvent.TakenOver::node).orElse("");
+        return run.nodes().stream()
+                .filter(n ->
+                        newActive.isEmpty()
+                                ? n.role() != NodeRole.ACTIVE
+                                : !n.name().equals(newActive))
+                .map(PlannedNode::name)
+                .filter(n -> damage.at(n) > 0)
+                .toList();
+    }
+
+    /// Returns the first error that a node has logged for a mount that is down or failed.
+    public Optional<String> loggedCause() {
+        return run.logs().events().isEmpty()
+                ? Optional.empty()
+                : run.placedCells()
+                        .map(ReloadRun.Placed::cell)
+                        .filter(c -> c.state().bad() && !c.log().cause().isEmpty())
+                        .map(c -> c.log().cause())
+                        .findFirst();
+    }
+
+    public List<String> failedNodes() {
+        return IntStream.range(0, run.nodes().size())
+                .filter(n -> run.cells().countsOf(n).failed() > 0)
+                .mapToObj(n -> run.nodes().get(n).name())
+                .toList();
+    }
+
+    /// Returns the server's words about what is down or failed, each once.
+    public List<String> messages() {
+        Stream<String> answers =
+                run.steps().stream()
+                        .map(s -> s instanceof StepState.Ended(_, Answer.Failed f) ? f : null)
+                        .filter(Objects::nonNull)
+                        .map(f -> f.items().isEmpty() ? f.words() : f.items().getFirst().cause());
+        return Stream.concat(damage.places().stream().map(Damage.Place::words), answers)
+                .filter(w -> !w.isBlank())
+                .distinct()
+                .toList();
+    }
+
+    /// Returns the messages without those that only follow from another failure.
+    public List<String> causes() {
+        return messages().stream().filter(w -> !w.contains("backend is nil")).toList();
+    }
+}

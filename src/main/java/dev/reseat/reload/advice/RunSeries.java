@@ -1,0 +1,341 @@
+package dev.reseat.reload.advice;
+
+import dev.reseat.reload.Pace;
+import dev.reseat.reload.PlannedMount;
+import dev.reseat.reload.ReloadChoice;
+import dev.reseat.reload.ReloadEvent.CellRef;
+import dev.reseat.reload.ReloadEvent.DownMount;
+import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.ReloadTarget;
+import dev.reseat.reload.Verdict;
+import dev.reseat.reload.state.CellState;
+import dev.reseat.reload.state.Damage;
+import dev.reseat.reload.state.PendingVersions;
+import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.reload.verdict.AttentionNeeded;
+import dev.reseat.vault.answer.Probe;
+import dev.reseat.vault.plugins.MountLocation;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.ExternalMounts;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// A run and the earlier ones that it repairs, continues or undoes. Their mounts connect them, so a repair belongs to its move
+/// however the user has started it. Pure.
+///
+/// @param runs the oldest first; never empty
+public record RunSeries(List<ReloadRun> runs) {
+    public RunSeries {
+        runs = List.copyOf(runs);
+    }
+
+    public static RunSeries of(ReloadRun alone) {
+        return new RunSeries(List.of(alone));
+    }
+
+    /// Finds the series that ends with a run.
+    ///
+    /// @param before earlier runs of the same cluster and namespace, the oldest first
+    public static RunSeries of(List<ReloadRun> before, ReloadRun last) {
+        List<ReloadRun> series = new ArrayList<>();
+        for (ReloadRun run : related(before, last)) {
+            if (!series.isEmpty() && !new RunSeries(series).goesOnWith(run)) {
+                series.clear();
+            }
+            series.add(run);
+        }
+        return new RunSeries(series);
+    }
+
+    private static List<ReloadRun> related(List<ReloadRun> before, ReloadRun last) {
+        List<ReloadRun> related = new ArrayList<>(List.of(last));
+        Set<MountPath> mounts = concerned(last);
+        // A step-down names no mounts. It follows the run before it.
+        boolean any = last.plan().stepsDown();
+        for (ReloadRun run : before.reversed()) {
+            Set<MountPath> its = concerned(run);
+            if (run.verdict().isPresent()
+                    && !run.plan().mounts().isEmpty()
+                    && (any || !Collections.disjoint(its, mounts))) {
+                related.add(run);
+                mounts.addAll(its);
+                any = false;
+            }
+        }
+        return related.reversed();
+    }
+
+    private static Set<MountPath> concerned(ReloadRun run) {
+        return Stream.concat(
+                        run.plan().mounts().stream().map(PlannedMount::path),
+                        Stream.concat(
+                                        Damage.of(run).mounts().stream(),
+                                        run.outside().halfStarted().stream().map(DownMount::mount))
+                                .filter(m -> m.namespace().equals(run.plan().origin().namespace()))
+                                .map(m -> m.path()))
+                .collect(Collectors.toCollection(HashSet::new));
+    }
+
+    /// A move to another version begins a new series. So does any run after one that has left nothing to do.
+    private boolean goesOnWith(ReloadRun next) {
+        ReloadChoice choice = next.plan().choice();
+        boolean otherMove =
+                choice.changesVersions()
+                        && !WayBack.goesBack(choice)
+                        && current().stream().noneMatch(r -> setsTheSame(r, next));
+        return !otherMove && (AttentionNeeded.after(last()) || !last().finished() || leftWork());
+    }
+
+    private boolean leftWork() {
+        return earlier().stream().anyMatch(r -> !stillDown(r).isEmpty())
+                || !halfStarted().isEmpty()
+                || runs.stream()
+                        .anyMatch(r -> stillPending(r).stream().anyMatch(m -> !m.isEmpty()));
+    }
+
+    private static boolean setsTheSame(ReloadRun one, ReloadRun other) {
+        ReloadChoice a = one.plan().choice();
+        ReloadChoice b = other.plan().choice();
+        return Objects.equals(a.version(), b.version()) && a.pinning() == b.pinning();
+    }
+
+    public ReloadRun last() {
+        return runs.getLast();
+    }
+
+    public List<ReloadRun> earlier() {
+        return runs.subList(0, runs.size() - 1);
+    }
+
+    boolean isLast(ReloadRun run) {
+        return run.plan().id().equals(last().plan().id());
+    }
+
+    /// Returns true if the user has given up the move.
+    public boolean wentBack() {
+        return runs.stream().anyMatch(r -> WayBack.goesBack(r.plan().choice()));
+    }
+
+    /// Returns true if the user has rehearsed the move, or the way back once that is taken.
+    public boolean rehearsed() {
+        return current().stream()
+                .flatMap(r -> r.plan().checks().stream())
+                .anyMatch(c -> c.rehearsal() != null);
+    }
+
+    /// Returns the pace of the newest run that has left mounts to continue with. A reload by plugin has none.
+    public Optional<Pace> pace() {
+        return runs.reversed().stream()
+                .filter(r -> stillPending(r).stream().anyMatch(m -> !m.isEmpty()))
+                .findFirst()
+                .map(r -> r.plan().choice())
+                .filter(c -> c.target() instanceof ReloadTarget.OfMounts)
+                .map(ReloadChoice::pace);
+    }
+
+    /// Returns the runs since the user last went back, with that one.
+    List<ReloadRun> current() {
+        int from = runs.size() - 1;
+        while (from > 0 && !WayBack.goesBack(runs.get(from).plan().choice())) {
+            from--;
+        }
+        return runs.subList(from, runs.size());
+    }
+
+    /// Returns the mounts that a run didn't get to and no later one has taken over, for each of its nodes. Going back gives up
+    /// the rest of that plugin, but not that of others.
+    List<BitSet> stillPending(ReloadRun run) {
+        List<Reach> later =
+                after(run).filter(r -> setsTheSame(r, run)).map(Reach::planned).toList();
+        Set<String> givenUp =
+                after(run)
+                        .filter(r -> WayBack.goesBack(r.plan().choice()))
+                        .flatMap(r -> r.plan().mounts().stream())
+                        .map(PlannedMount::plugin)
+                        .collect(Collectors.toSet());
+        List<BitSet> pending = new ArrayList<>();
+        BitSet lost = neverArrived(run);
+        ReloadPlan plan = run.plan();
+        for (int n = 0; n < plan.nodes().size(); n++) {
+            String node = plan.nodes().get(n).name();
+            BitSet rest = new BitSet();
+            rest.set(0, plan.mounts().size());
+            rest.andNot(run.mountsTouchedAt(n));
+            rest.or(lost);
+            // A request that fails at the active node isn't passed on, so the standbys still need
+            // it after the repair.
+            boolean behind = !isLast(run) && run.cells().countsOf(n).unseen() > 0;
+            for (int m = 0; behind && m < plan.mounts().size(); m++) {
+                rest.set(m, rest.get(m) || run.behind(new CellRef(m, n)));
+            }
+            for (int m = rest.nextSetBit(0); m >= 0; m = rest.nextSetBit(m + 1)) {
+                MountPath path = plan.mounts().get(m).path();
+                rest.set(
+                        m,
+                        !givenUp.contains(plan.mounts().get(m).plugin())
+                                && later.stream().noneMatch(r -> r.has(path, node)));
+            }
+            pending.add(rest);
+        }
+        return pending;
+    }
+
+    /// Finds the mounts that are still only set to their version, by a check after a lost answer.
+    private static BitSet neverArrived(ReloadRun run) {
+        BitSet lost = new BitSet();
+        if (run.checkedAgain().isPresent()
+                && run.verdict().filter(v -> v.word() == Verdict.Word.UNKNOWN).isPresent()) {
+            Set<MountPath> onlySet =
+                    PendingVersions.of(run).entries().stream()
+                            .filter(e -> e.pending() && e.by() != PendingVersions.By.SOMEBODY_ELSE)
+                            .map(PendingVersions.Entry::mount)
+                            .collect(Collectors.toSet());
+            for (int m = 0; m < run.plan().mounts().size(); m++) {
+                lost.set(m, onlySet.contains(run.plan().mounts().get(m).path()));
+            }
+        }
+        return lost;
+    }
+
+    /// Returns what a run has left down in its namespace, and no later one has reloaded.
+    List<Damage.Place> stillDown(ReloadRun run) {
+        List<Reach> later = after(run).map(Reach::reloaded).toList();
+        return Damage.of(run).places().stream()
+                .filter(p -> p.mount().namespace().equals(run.plan().origin().namespace()))
+                .filter(p -> later.stream().noneMatch(r -> r.has(p.mount().path(), p.node())))
+                .toList();
+    }
+
+    /// Returns the mounts that a run has restarted as neighbors, whose start failed, and that no request has named since.
+    public List<DownMount> halfStarted() {
+        Map<DownMount.Key, DownMount> open = new LinkedHashMap<>();
+        for (ReloadRun run : runs) {
+            run.outside().halfStarted().forEach(d -> open.put(d.key(), d));
+            if (!open.isEmpty()) {
+                Reach reloaded = Reach.reloaded(run);
+                open.values()
+                        .removeIf(d ->
+                                d.mount().namespace().equals(run.plan().origin().namespace())
+                                        && reloaded.has(d.mount().path(), d.node()));
+            }
+        }
+        return List.copyOf(open.values());
+    }
+
+    /// Returns the mounts of other namespaces that the series has left down, and that a reload may cure.
+    ///
+    /// @param now tells which mounts of the earlier runs are still down
+    public List<MountLocation> downElsewhere(Assessment now) {
+        Set<MountLocation> down =
+                now.snapshot().external().rows().stream()
+                        .filter(r -> !r.down().isEmpty())
+                        .map(ExternalMounts.Row::mount)
+                        .collect(Collectors.toSet());
+        Stream<MountLocation> damaged =
+                Stream.concat(
+                                Damage.of(last()).places().stream(),
+                                earlier().stream()
+                                        .flatMap(r -> Damage.of(r).places().stream())
+                                        .filter(p -> down.contains(p.mount())))
+                        .filter(p -> !Probe.Down.tainted(p.words()))
+                        .map(Damage.Place::mount);
+        return Stream.concat(damaged, halfStarted().stream().map(DownMount::mount))
+                .filter(m -> !m.namespace().equals(last().plan().origin().namespace()))
+                .distinct()
+                .toList();
+    }
+
+    /// Returns the mounts of a run that a later one has reloaded.
+    Set<MountPath> reloadedSince(ReloadRun run) {
+        return after(run)
+                .flatMap(r -> Reach.reloaded(r).mounts().stream())
+                .collect(Collectors.toSet());
+    }
+
+    private Stream<ReloadRun> after(ReloadRun run) {
+        return runs.stream().dropWhile(r -> !r.plan().id().equals(run.plan().id())).skip(1);
+    }
+
+    /// Mounts at the nodes of a run.
+    private record Reach(Set<MountPath> mounts, ReloadPlan plan) {
+        static Reach planned(ReloadRun run) {
+            return new Reach(
+                    run.plan().mounts().stream()
+                            .map(PlannedMount::path)
+                            .collect(Collectors.toSet()),
+                    run.plan());
+        }
+
+        static Reach reloaded(ReloadRun run) {
+            Set<MountPath> mounts = new HashSet<>();
+            for (int m = 0; m < run.plan().mounts().size(); m++) {
+                if (run.touched(m)) {
+                    mounts.add(run.plan().mounts().get(m).path());
+                }
+            }
+            return new Reach(mounts, run.plan());
+        }
+
+        boolean has(MountPath mount, String node) {
+            return mounts.contains(mount)
+                    && (plan.followsActive()
+                            || plan.nodes().stream().anyMatch(n -> n.name().equals(node)));
+        }
+    }
+
+    /// Returns true if the last run has reloaded a mount that had failed before, and it has failed with the same words.
+    public boolean failedAgain() {
+        ReloadRun last = last();
+        Set<Spot> now = failures(last, true);
+        Set<String> words = causes(last);
+        return current().stream()
+                .filter(r -> !isLast(r))
+                .filter(r -> !Collections.disjoint(failures(r, false), now))
+                .map(RunSeries::causes)
+                // A standby often tells no cause at first.
+                .anyMatch(then ->
+                        then.isEmpty() || words.isEmpty() || !Collections.disjoint(then, words));
+    }
+
+    /// @param node empty if only the active node runs plugins
+    private record Spot(MountPath mount, String node) {}
+
+    private static Set<Spot> failures(ReloadRun run, boolean onlyReloaded) {
+        boolean named = run.plan().traits().othersRunPlugins();
+        Set<Spot> spots = new HashSet<>();
+        Damage.of(run).places().stream()
+                .filter(p -> !onlyReloaded || p.part() == Damage.Part.RELOADED)
+                .forEach(p -> spots.add(new Spot(p.mount().path(), named ? p.node() : "")));
+        for (int n = 0; n < run.nodes().size(); n++) {
+            boolean any = run.cells().countsOf(n).failed() > 0;
+            for (int m = 0; any && m < run.plan().mounts().size(); m++) {
+                CellRef place = new CellRef(m, n);
+                if (run.cells().at(place).state() instanceof CellState.Failed
+                        && !run.cannotSave(place)) {
+                    spots.add(
+                            new Spot(
+                                    run.plan().mounts().get(m).path(),
+                                    named ? run.nodes().get(n).name() : ""));
+                }
+            }
+        }
+        return spots;
+    }
+
+    /// Leaves out numbers, because process IDs, ports and temporary files differ at each start.
+    private static Set<String> causes(ReloadRun run) {
+        return new RunFailures(run, Damage.of(run))
+                .causes().stream().map(w -> w.replaceAll("\\d+", "")).collect(Collectors.toSet());
+    }
+}

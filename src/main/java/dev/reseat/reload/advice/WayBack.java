@@ -1,0 +1,277 @@
+package dev.reseat.reload.advice;
+
+import dev.reseat.reload.ExpectedBuild;
+import dev.reseat.reload.PlannedMount;
+import dev.reseat.reload.ReloadChoice;
+import dev.reseat.reload.ReloadChoice.Pinning;
+import dev.reseat.reload.ReloadEvent;
+import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.reload.state.StepState;
+import dev.reseat.reload.verdict.AttentionNeeded;
+import dev.reseat.vault.plugins.Catalog;
+import dev.reseat.vault.plugins.Mount;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.Assessment.Assessed;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/// Finds the version to which a mount can return after a reload. Pure.
+public final class WayBack {
+    private static final Comparator<To> ORDER =
+            Comparator.comparing((To to) -> Objects.requireNonNullElse(to.version(), ""))
+                    .thenComparing(To::pinning);
+
+    private WayBack() {}
+
+    /// What a plan sets to go back. A changed pin returns to what it was, because it decides for all mounts of its plugin.
+    ///
+    /// @param version null if the pin is removed, so that each mount starts its own version again
+    public record To(@Nullable String version, Pinning pinning) {}
+
+    /// Returns the mounts that a move has set or changed so far, as they were before it. A move is one errand, however many runs
+    /// continue or repair it.
+    static List<PlannedMount> moved(RunSeries series) {
+        Map<MountPath, PlannedMount> moved = new LinkedHashMap<>();
+        for (ReloadRun run : series.runs()) {
+            ReloadPlan plan = run.plan();
+            plan.choice().earlier().forEach(m -> moved.putIfAbsent(m.path(), m));
+            if (goesBack(plan.choice())) {
+                break;
+            }
+            BitSet set = run.mountsSet(StepState::touched);
+            for (int m = 0; m < plan.mounts().size(); m++) {
+                PlannedMount mount = plan.mounts().get(m);
+                if (mount.before() != null && mount.changes() && (run.touched(m) || set.get(m))) {
+                    moved.putIfAbsent(mount.path(), mount);
+                }
+            }
+        }
+        return List.copyOf(moved.values());
+    }
+
+    static boolean goesBack(ReloadChoice choice) {
+        return choice.changesVersions() && !choice.byBatch();
+    }
+
+    /// Returns the mounts that a plan takes back to what they ran before their move.
+    public static Set<MountPath> returning(ReloadPlan plan) {
+        Map<MountPath, PlannedMount> earlier = new HashMap<>();
+        plan.choice().earlier().forEach(m -> earlier.put(m.path(), m));
+        return plan.mounts().stream()
+                .filter(m ->
+                        earlier.containsKey(m.path())
+                                && m.expectation() instanceof ExpectedBuild.Changes(var to)
+                                && to.equals(earlier.get(m.path()).before()))
+                .map(PlannedMount::path)
+                .collect(Collectors.toSet());
+    }
+
+    /// Returns the mounts of a plan that somebody else has set to another version since the earlier runs of its move.
+    public static List<PlannedMount> overwritten(ReloadPlan plan) {
+        Map<MountPath, PlannedMount> earlier = new HashMap<>();
+        plan.choice().earlier().forEach(m -> earlier.put(m.path(), m));
+        return plan.mounts().stream()
+                .filter(m -> {
+                    PlannedMount then = earlier.get(m.path());
+                    String now = ReloadPlan.startsBefore(m);
+                    return then != null
+                            && then.expectation() instanceof ExpectedBuild.Changes(var to)
+                            && !List.of(
+                                            to.version(),
+                                            ReloadPlan.startsBefore(then),
+                                            plan.startsAfter(m))
+                                    .contains(now);
+                })
+                .toList();
+    }
+
+    /// Returns the mounts that can go back after a run: those that its move set or changed, and those that are down since. Once the
+    /// user has gone back, only those that are still set to the version that was given up.
+    public static Map<To, Set<MountPath>> after(RunSeries series, Assessment now) {
+        Map<To, Set<MountPath>> ways = new TreeMap<>(ORDER);
+        // A repair doesn't know how its move has changed the pin.
+        ReloadPlan plan =
+                series.runs().stream()
+                        .map(ReloadRun::plan)
+                        .filter(p -> p.choice().changesVersions())
+                        .findFirst()
+                        .orElse(series.last().plan());
+        Optional<Catalog> catalog = now.snapshot().catalog().known();
+        if (catalog.isEmpty()) {
+            return ways;
+        }
+        if (series.wentBack()) {
+            addStillSet(ways, series, now, catalog.get());
+            return ways;
+        }
+
+        Map<Start, PluginBuild> replaced = new HashMap<>();
+        Map<String, To> pins = new HashMap<>();
+        for (PlannedMount planned : moved(series)) {
+            PluginBuild before = planned.before();
+            if (before != null && planned.expectation() instanceof ExpectedBuild.Changes(var to)) {
+                replaced.put(new Start(planned.plugin(), to.version()), before);
+                replaced.putIfAbsent(
+                        new Start(planned.plugin(), planned.configuredVersion()), before);
+                now.mount(planned.path())
+                        .map(Assessed::mount)
+                        .filter(is -> is.accessor().equals(planned.accessor()))
+                        .ifPresent(is -> {
+                            boolean set = plan.choice().pinning() == Pinning.SET;
+                            if (restoresPin(catalog.get(), plan.choice(), planned)
+                                    && catalog.get().pin(is).isPresent() == set) {
+                                To pin =
+                                        set
+                                                ? new To(null, Pinning.REMOVE)
+                                                : new To(planned.pinned(), Pinning.SET);
+                                pins.put(planned.plugin(), pin);
+                                add(ways, pin, is);
+                            } else if (wasLatest(catalog.get(), planned) && !is.followsLatest()) {
+                                add(ways, new To(Mount.LATEST, Pinning.KEEP), is);
+                            } else {
+                                add(ways, catalog.get(), is, before);
+                            }
+                        });
+            }
+        }
+        for (ReloadEvent.DownMount d : series.last().outside().down()) {
+            if (d.mount().namespace().equals(plan.origin().namespace())) {
+                now.mount(d.mount().path())
+                        .map(Assessed::mount)
+                        .ifPresent(is -> {
+                            if (pins.containsKey(is.plugin())) {
+                                add(ways, pins.get(is.plugin()), is);
+                            } else {
+                                add(ways, catalog.get(), is, before(catalog.get(), is, replaced));
+                            }
+                        });
+            }
+        }
+        return ways;
+    }
+
+    /// A mount that was set to the version before its move began would start it at the next restart.
+    private static void addStillSet(
+            Map<To, Set<MountPath>> ways, RunSeries series, Assessment now, Catalog catalog) {
+        ReloadRun first = series.runs().getFirst();
+        if (goesBack(first.plan().choice()) || AttentionNeeded.after(series.last())) {
+            return;
+        }
+        Set<MountPath> reloaded = series.reloadedSince(first);
+        Set<String> plugins =
+                series.current().getFirst().plan().mounts().stream()
+                        .map(PlannedMount::plugin)
+                        .collect(Collectors.toSet());
+        for (PlannedMount then : first.plan().mounts()) {
+            if (then.expectation() instanceof ExpectedBuild.Changes(var to)
+                    && plugins.contains(then.plugin())
+                    && !reloaded.contains(then.path())) {
+                now.mount(then.path())
+                        .map(Assessed::mount)
+                        .filter(is -> is.configuredVersion().equals(to.version()))
+                        .filter(is -> Objects.equals(is.running(), then.before()))
+                        .ifPresent(is -> add(ways, catalog, is, then.before()));
+            }
+        }
+    }
+
+    /// What a mount starts: the version that it is set to.
+    private record Start(String plugin, String version) {}
+
+    /// A mount that isn't set to what it runs can return to that. One that ran the bad version already returns to what that
+    /// version replaced elsewhere.
+    private static @Nullable PluginBuild before(
+            Catalog catalog, Mount mount, Map<Start, PluginBuild> replaced) {
+        PluginBuild running = mount.running();
+        String set =
+                catalog.resolved(mount.path().type(), mount.plugin(), mount.configuredVersion());
+        return running != null && !running.version().equals(set)
+                ? running
+                : replaced.get(new Start(mount.plugin(), set));
+    }
+
+    /// Returns true if a mount was set to `latest`, and that still stands for what it ran.
+    private static boolean wasLatest(Catalog catalog, PlannedMount mount) {
+        return mount.configuredVersion().equals(Mount.LATEST)
+                && catalog.row(mount.path().type(), mount.plugin(), Mount.LATEST)
+                        .filter(row -> row.build().equals(mount.before()))
+                        .isPresent();
+    }
+
+    private static void add(
+            Map<To, Set<MountPath>> ways,
+            Catalog catalog,
+            Mount mount,
+            @Nullable PluginBuild before) {
+        if (before != null && leads(catalog, mount, before)) {
+            add(ways, new To(before.version(), Pinning.KEEP), mount);
+        }
+    }
+
+    private static void add(Map<To, Set<MountPath>> ways, To to, Mount mount) {
+        ways.computeIfAbsent(to, _ -> new TreeSet<>()).add(mount.path());
+    }
+
+    /// Returns true if a plan sets or removes a pin, and the mount starts the same as before once that is undone.
+    public static boolean restoresPin(Catalog catalog, ReloadChoice choice, PlannedMount mount) {
+        boolean set = choice.pinning() == Pinning.SET;
+        return (set || (choice.changesPin(mount.pinned()) && choice.version() == null))
+                && catalog.row(
+                                mount.path().type(),
+                                mount.plugin(),
+                                set ? mount.configuredVersion() : mount.pinned())
+                        .filter(row -> row.build().equals(mount.before()))
+                        .isPresent();
+    }
+
+    /// Returns the version with which a mount starts a build again. Empty if it starts that anyway, if it can't, or if
+    /// a later version has the same file.
+    static Optional<String> to(Assessment now, Mount mount, PluginBuild build) {
+        return now.snapshot()
+                .catalog()
+                .known()
+                .filter(c -> leads(c, mount, build))
+                .filter(c -> !overwritten(c, mount, build))
+                .map(_ -> build.version());
+    }
+
+    private static boolean overwritten(Catalog catalog, Mount mount, PluginBuild build) {
+        String next =
+                catalog.pin(mount).map(Catalog.Pin::version).orElse(mount.configuredVersion());
+        return catalog.row(mount.path().type(), mount.plugin(), build.version())
+                .filter(row ->
+                        new SharedFiles(catalog).afterMove(row, next) == SharedFiles.State.SHARED)
+                .isPresent();
+    }
+
+    private static boolean leads(Catalog catalog, Mount mount, PluginBuild before) {
+        String next =
+                catalog.pin(mount).map(Catalog.Pin::version).orElse(mount.configuredVersion());
+        return !before.version().equals(catalog.resolved(mount.path().type(), mount.plugin(), next))
+                && inCatalog(catalog, mount.path(), mount.plugin(), before);
+    }
+
+    /// Returns true if the catalog still has the version with the same sha256. A mount can't be set back to no version: every
+    /// server refuses that.
+    public static boolean inCatalog(
+            Catalog catalog, MountPath mount, String plugin, PluginBuild before) {
+        return !before.version().isEmpty()
+                && catalog.row(mount.type(), plugin, before.version())
+                        .filter(row -> row.build().equals(before))
+                        .isPresent();
+    }
+}

@@ -1,0 +1,164 @@
+package dev.reseat.reload.execute;
+
+import dev.reseat.reload.PlannedNode;
+import dev.reseat.reload.ReloadEvent;
+import dev.reseat.reload.Step;
+import dev.reseat.reload.state.CellState;
+import dev.reseat.reload.state.Cells;
+import dev.reseat.reload.state.StepState;
+import dev.reseat.vault.Cluster;
+import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.answer.VaultFailure;
+import dev.reseat.vault.snapshot.Node;
+import dev.reseat.vault.snapshot.NodeRole;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+
+/// Finds the node that is active after a change. Where standbys run no plugins, the results of a run follow it.
+record ActiveNodeTracker(Cluster cluster, EventRecorder recorder, RunClock clock) {
+    private static final Duration LIMIT = Duration.ofSeconds(30);
+    private static final Duration PAUSE = Duration.ofSeconds(1);
+
+    /// Waits until another node is active, or until the user stops watching. A node that was elected just before can answer
+    /// with success and stay active (OpenBao 2.6.2).
+    void awaitOther(BooleanSupplier watching) {
+        clock.pause(PAUSE);
+        PlannedNode former = recorder.run().plan().nodes().getFirst();
+        record(await(n -> !former.is(n), watching).or(this::active));
+    }
+
+    /// Follows the active node at the end of a run. Waits before, because a reload ends before a step-down that was requested
+    /// meanwhile.
+    boolean followToTheEnd(Executor threads, BooleanSupplier watching) {
+        boolean mayChange =
+                recorder.run().plan().followsActive()
+                        && sent()
+                        && cluster.readNodes().known().orElse(List.of()).size() > 1;
+        if (mayChange && watching.getAsBoolean()) {
+            clock.pause(WaitTimes.FOR_STANDBYS);
+        }
+        return follow(threads, watching);
+    }
+
+    /// Reads and probes what the run touched until the node that is active has answered for all of it. Returns true if
+    /// another node has become active.
+    boolean follow(Executor threads, BooleanSupplier watching) {
+        boolean follows = recorder.run().plan().followsActive() && sent();
+        boolean changed = false;
+        Duration since = clock.elapsed();
+        while (follows && watching.getAsBoolean() && !isTokenRefused()) {
+            Optional<Node> active = await(_ -> true, watching);
+            if (active.isEmpty() || !isShown(active.get())) {
+                record(active);
+                changed = true;
+                since = clock.elapsed();
+            }
+            List<Step> open = active.isEmpty() ? List.of() : open();
+            if (open.isEmpty()) {
+                return changed;
+            }
+            look(open, since, threads, watching);
+            if (!open().isEmpty()) {
+                clock.pause(PAUSE);
+            }
+        }
+        return changed;
+    }
+
+    /// Records a change of the active node where standbys run plugins too. The new one has restarted them all. Returns true if
+    /// there was one.
+    boolean noticeChange(BooleanSupplier watching) {
+        Optional<PlannedNode> planned =
+                recorder.run().plan().nodes().stream()
+                        .filter(n -> n.role() == NodeRole.ACTIVE)
+                        .findFirst();
+        if (planned.isEmpty() || new RateLimit(clock).part(cluster::readNodes).known().isEmpty()) {
+            return false;
+        }
+        Optional<Node> active = await(_ -> true, watching);
+        if (active.filter(planned.get()::is).isPresent()) {
+            return false;
+        }
+        record(active);
+        return true;
+    }
+
+    /// A refused token says nothing about which node is active, and waiting doesn't help.
+    private boolean isTokenRefused() {
+        return cluster.readNodes()
+                instanceof Part.Unreadable<List<Node>>(VaultFailure.TokenRefused _);
+    }
+
+    private boolean sent() {
+        return recorder.run().steps().stream()
+                .anyMatch(s -> !(s instanceof StepState.Pending) && !s.neverLeft());
+    }
+
+    /// Returns true if the run's cells are about this node. After a time without an active node they are about none.
+    boolean isShown(Node active) {
+        if (recorder.run().takenOver().filter(t -> t.asked() == null).isPresent()) {
+            return false;
+        }
+        return recorder.run().nodes().getFirst().is(active);
+    }
+
+    /// Steps with mounts that the active node hasn't answered for.
+    private List<Step> open() {
+        Cells cells = recorder.run().cells();
+        return recorder.run().plan().steps().stream()
+                .filter(s ->
+                        s.mounts().stream()
+                                .anyMatch(
+                                        m -> cells.at(m, 0).state() instanceof CellState.Reloading))
+                .toList();
+    }
+
+    private void look(
+            List<Step> steps, Duration since, Executor threads, BooleanSupplier watching) {
+        Runnable task =
+                () ->
+                        steps.forEach(s ->
+                                new NodeWatcher(cluster, recorder, clock, threads, s, 0)
+                                        .follow(watching, () -> since));
+        recorder.perform(threads, List.of(task));
+    }
+
+    private Optional<Node> await(Predicate<Node> wanted, BooleanSupplier watching) {
+        Duration end = clock.elapsed().plus(LIMIT);
+        Optional<Node> found = active().filter(wanted);
+        while (found.isEmpty() && watching.getAsBoolean() && clock.elapsed().compareTo(end) < 0) {
+            clock.pause(PAUSE);
+            found = active().filter(wanted);
+        }
+        return found;
+    }
+
+    Optional<Node> active() {
+        return cluster.readNodes().known().orElse(List.of()).stream()
+                .filter(n ->
+                        n.active()
+                                && (n.unrouted()
+                                        || n.troubled()
+                                                .filter(ActiveNodeTracker::isGone)
+                                                .isEmpty()))
+                .findFirst();
+    }
+
+    static boolean isGone(VaultFailure why) {
+        return why instanceof VaultFailure.Unreachable || why instanceof VaultFailure.TimedOut;
+    }
+
+    /// @param active empty if there was none in time
+    void record(Optional<Node> active) {
+        recorder.record((n, at) ->
+                new ReloadEvent.TakenOver(
+                        n,
+                        at,
+                        active.map(Node::name).orElse(""),
+                        active.map(Node::asked).orElse(null)));
+    }
+}

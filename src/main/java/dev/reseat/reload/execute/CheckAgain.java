@@ -1,0 +1,458 @@
+package dev.reseat.reload.execute;
+
+import dev.reseat.reload.ConnectionResult;
+import dev.reseat.reload.PlannedMount;
+import dev.reseat.reload.PlannedNode;
+import dev.reseat.reload.ReloadEvent;
+import dev.reseat.reload.ReloadEvent.CellRef;
+import dev.reseat.reload.ReloadEvent.DownMount;
+import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.journal.Journal;
+import dev.reseat.reload.state.CellState;
+import dev.reseat.reload.state.Cells;
+import dev.reseat.reload.state.ConnectionResults;
+import dev.reseat.reload.state.Damage;
+import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.reload.state.StepState;
+import dev.reseat.reload.verdict.ReloadResults;
+import dev.reseat.text.Plurals;
+import dev.reseat.vault.Cluster;
+import dev.reseat.vault.TestRead;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.answer.MountReading;
+import dev.reseat.vault.answer.Probe;
+import dev.reseat.vault.answer.TestResult;
+import dev.reseat.vault.plugins.MountLocation;
+import dev.reseat.vault.snapshot.FailedReload;
+import dev.reseat.vault.snapshot.Node;
+import dev.reseat.vault.snapshot.NodeRole;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Reads and probes once more what a run touched, at each node. The verdict doesn't change. Sends nothing that changes the
+/// server.
+public final class CheckAgain {
+    private final Cluster cluster;
+    private final EventRecorder recorder;
+    private final RunClock clock;
+
+    /// The last reloads that failed, by mount.
+    private final Map<MountLocation, List<FailedReload>> failed;
+
+    /// What is down, by its place. What was down before counts until it answers.
+    private final Map<DownMount.Key, DownMount> down = new ConcurrentHashMap<>();
+
+    private final Queue<String> untold = new ConcurrentLinkedQueue<>();
+    private final Queue<String> impaired = new ConcurrentLinkedQueue<>();
+
+    /// Mounts whose probes told nothing, by node and reason.
+    private final Map<String, Set<String>> silent = new ConcurrentHashMap<>();
+
+    /// Number of probes that told something.
+    private final AtomicInteger looked = new AtomicInteger();
+
+    private CheckAgain(
+            Cluster cluster, EventRecorder recorder, RunClock clock, List<FailedReload> failed) {
+        this.failed = failed.stream().collect(Collectors.groupingBy(FailedReload::mount));
+        this.cluster = cluster;
+        this.recorder = recorder;
+        this.clock = clock;
+    }
+
+    /// Checks an ended run that no other has followed. Blocks.
+    public static List<ReloadEvent> of(
+            ReloadRun run, Cluster cluster, RunClock clock, Executor threads) {
+        return of(run, ReloadResults.of(run).failed(), cluster, clock, threads);
+    }
+
+    /// Checks an ended run. Blocks.
+    ///
+    /// @param failed the last reloads that failed by the history, of this run or another
+    /// @return the events to append to the run
+    public static List<ReloadEvent> of(
+            ReloadRun run,
+            List<FailedReload> failed,
+            Cluster cluster,
+            RunClock clock,
+            Executor threads) {
+        InMemory log = new InMemory(new ArrayList<>());
+        new CheckAgain(cluster, new EventRecorder(run, log, clock, _ -> {}), clock, failed)
+                .perform(threads);
+        return List.copyOf(log.events());
+    }
+
+    private record InMemory(List<ReloadEvent> events) implements Journal.RunLog {
+        @Override
+        public void append(ReloadEvent event, boolean durable) {
+            events.add(event);
+        }
+
+        @Override
+        public void close() {}
+    }
+
+    void perform(Executor threads) {
+        Damage.of(recorder.run()).places().stream()
+                .map(p -> new DownMount(p.mount(), p.node(), p.words()))
+                .forEach(d -> down.put(d.key(), d));
+        List<PlannedNode> nodes = nodes();
+        List<Node> listed = cluster.readNodes().known().orElse(List.of());
+        NodeRestarts restarts = new NodeRestarts(cluster, listed, clock::now);
+        LagCheck lag = new LagCheck(cluster, recorder, clock, listed);
+        List<Runnable> tasks = new ArrayList<>();
+        for (int i = 0; i < nodes.size(); i++) {
+            int column = i;
+            PlannedNode node = nodes.get(i);
+            if (node.unseen() == null) {
+                routed(node, listed)
+                        .ifPresentOrElse(
+                                now -> tasks.add(() -> node(column, now, restarts, lag, threads)),
+                                () ->
+                                        untold.add(
+                                                node.name()
+                                                        + ": Reseat can’t tell whether it still answers at "
+                                                        + node.asked()));
+            } else {
+                tasks.add(() -> unseen(node, threads));
+            }
+        }
+        others(listed).forEach(other -> tasks.add(() -> other(other, threads)));
+        String unlisted = recorder.run().plan().origin().unlisted();
+        if (!unlisted.isEmpty()) {
+            untold.add("other nodes: " + unlisted);
+        }
+        List<DownMount> outside = recorder.run().outside().down();
+        if (!outside.isEmpty() && !nodes.isEmpty()) {
+            tasks.add(() -> outside(outside, nodes.getFirst(), threads));
+        }
+        recorder.perform(threads, tasks);
+        if (activeOnly() && !nodes.isEmpty()) {
+            // Another active node has started every mount by itself.
+            down.values().removeIf(d -> !d.node().equals(nodes.getFirst().name()));
+        }
+        connections(
+                nodes.stream()
+                        .flatMap(
+                                n -> n.unseen() == null ? routed(n, listed).stream() : Stream.of(n))
+                        .toList());
+        List<DownMount> found = down.values().stream().sorted(DownMount.BY_NODE).toList();
+        silent.forEach((why, mounts) ->
+                untold.add(
+                        (mounts.size() == 1
+                                        ? mounts.iterator().next()
+                                        : Plurals.of(mounts.size(), "mount"))
+                                + why));
+        List<String> gaps = untold.stream().distinct().sorted().toList();
+        List<String> faults = impaired.stream().distinct().sorted().toList();
+        List<ReloadEvent.Setting> settings =
+                new SettingsReader(cluster, recorder.run(), clock, threads).read(listed).read();
+        if (!settings.isEmpty()) {
+            recorder.record((n, at) ->
+                    new ReloadEvent.Inspected(
+                            n,
+                            at,
+                            settings,
+                            recorder.run()
+                                    .inspected()
+                                    .map(ReloadEvent.Inspected::unconfirmed)
+                                    .orElse(List.of())));
+        }
+        recorder.record(
+                (n, at) -> new ReloadEvent.CheckedAgain(n, at, looked.get(), found, gaps, faults));
+    }
+
+    /// Finds a node's present route, because a forward can lead to another node by now. Empty if its old address may do so.
+    public static Optional<PlannedNode> routed(PlannedNode node, List<Node> listed) {
+        Optional<Node> now = listed.stream().filter(node::is).findFirst();
+        if (now.isPresent() && (!node.unnamedStandby() || now.get().name().equals(node.name()))) {
+            boolean kept = now.get().asked().equals(node.asked());
+            return kept || (now.get().trouble() == null && now.get().way() == Node.Way.OWN)
+                    ? Optional.of(
+                            new PlannedNode(node.name(), now.get().asked(), node.role(), null))
+                    : Optional.empty();
+        }
+        return node.unnamedStandby()
+                        || listed.stream().anyMatch(n -> n.asked().equals(node.asked()))
+                ? Optional.empty()
+                : Optional.of(node);
+    }
+
+    private void connections(List<PlannedNode> nodes) {
+        if (!recorder.run().plan().changesSettings()) {
+            new ConnectionWatcher(cluster, recorder, clock, () -> true).again(nodes);
+        } else if (!nodes.isEmpty()) {
+            new ConnectionMoveWatcher(cluster, recorder, new RateLimit(clock))
+                    .again(nodes.getFirst());
+        }
+        ConnectionResults results = ConnectionResults.of(recorder.run());
+        results.untold().forEach(engine -> untold.add("connections of " + engine));
+        for (ConnectionResults.AtNode at : results.all()) {
+            ConnectionResult r = at.result();
+            if (r.open()) {
+                untold.add(r.connection().toString());
+            } else {
+                looked.incrementAndGet();
+            }
+            if (r.down()) {
+                impaired.add(r.connection() + " is down on " + at.node());
+            }
+        }
+    }
+
+    /// Returns true if only the active node knows what is down, because standbys run no plugins.
+    private boolean activeOnly() {
+        return !recorder.run().plan().traits().othersRunPlugins();
+    }
+
+    /// The nodes to ask: where standbys run no plugins, the one that is active now. If another was active and left anything
+    /// open, the cells are about this one from now on. Otherwise they keep what the verdict says.
+    private List<PlannedNode> nodes() {
+        ReloadRun run = recorder.run();
+        if (!activeOnly()) {
+            return run.nodes();
+        }
+        ActiveNodeTracker succession = new ActiveNodeTracker(cluster, recorder, clock);
+        Optional<Node> active = succession.active();
+        if (active.isEmpty()) {
+            untold.add(CellState.NO_ACTIVE_NODE);
+            return List.of();
+        }
+        if (leftOpen(run) && !succession.isShown(active.get())) {
+            succession.record(active);
+        }
+        return List.of(PlannedNode.of(active.get()));
+    }
+
+    private static boolean leftOpen(ReloadRun run) {
+        Cells.Counts counts = run.cells().counts();
+        return counts.unseen() + counts.down() > 0;
+    }
+
+    /// Checks what was reloaded at a node, and what was only set: the node may have started that by itself since.
+    private void node(
+            int column, PlannedNode node, NodeRestarts restarts, LagCheck lag, Executor threads) {
+        if (!lag.caughtUp(column, node.asked())) {
+            untold.add(node.name() + ": it hasn’t shown that it has received the reload");
+        }
+        ReloadRun run = recorder.run();
+        BitSet set = run.mountsSet(StepState::touched);
+        set.or(run.mountsTouchedAt(column));
+        Map<MountLocation, Integer> mounts = new LinkedHashMap<>();
+        set.stream().forEach(m -> mounts.put(run.plan().locate(run.plan().mounts().get(m)), m));
+        new ProbeRound(cluster, clock, threads)
+                .each(
+                        List.copyOf(mounts.keySet()),
+                        node.name(),
+                        untold,
+                        (_, mount) ->
+                                cell(
+                                        run,
+                                        new CellRef(
+                                                Objects.requireNonNull(mounts.get(mount)), column),
+                                        node,
+                                        restarts));
+    }
+
+    /// The nodes without cells that have started the mounts too: the reload spread there, or they have returned or become active.
+    private List<Node> others(List<Node> listed) {
+        ReloadRun run = recorder.run();
+
+        boolean reached = run.plan().reachesAll() || (!activeOnly() && run.takenOver().isPresent());
+        // A node that takes over starts all mounts, also if the run has ended before that.
+        boolean hadLead =
+                !activeOnly() && run.nodes().stream().anyMatch(n -> n.role() == NodeRole.ACTIVE);
+        return listed.stream()
+                .filter(n -> reached || (hadLead && n.active()))
+                .filter(n -> !n.absent() && run.nodes().stream().noneMatch(p -> p.is(n)))
+                .toList();
+    }
+
+    private void other(Node node, Executor threads) {
+        ReloadPlan plan = recorder.run().plan();
+        node.troubled()
+                .ifPresentOrElse(
+                        why -> untold.add(node.name() + ": " + why.brief()),
+                        () ->
+                                new ProbeRound(cluster, clock, threads)
+                                        .each(
+                                                plan.mounts().stream()
+                                                        .filter(PlannedMount::external)
+                                                        .map(plan::locate)
+                                                        .toList(),
+                                                node.name(),
+                                                untold,
+                                                (there, mount) ->
+                                                        probe(
+                                                                there,
+                                                                mount,
+                                                                node.name(),
+                                                                node.asked())));
+    }
+
+    /// Asks only about what was found down at this address, because no other answer says anything about the node.
+    private void unseen(PlannedNode node, Executor threads) {
+        untold.add(node.name() + ": " + node.unseen());
+        List<MountLocation> mounts =
+                down.keySet().stream()
+                        .filter(k -> k.node().equals(node.name()))
+                        .map(DownMount.Key::mount)
+                        .toList();
+        new ProbeRound(cluster, clock, threads)
+                .each(
+                        mounts,
+                        node.name(),
+                        untold,
+                        (there, mount) -> probe(there, mount, node.name(), node.asked()));
+    }
+
+    private Probe cell(ReloadRun run, CellRef place, PlannedNode node, NodeRestarts restarts) {
+        PlannedMount mount = run.plan().mounts().get(place.mount());
+        MountReading seen = cluster.readMount(node.asked(), mount.path());
+        boolean open = open(run, place, seen);
+        boolean another = seen instanceof MountReading.Own own && mount.isNot(own);
+        if (open) {
+            recorder.record(NodeReader.event(place, mount, seen, 0));
+        }
+        MountLocation here = run.plan().locate(mount);
+        if (another || seen instanceof MountReading.NoMount) {
+            forget(here, node.name());
+            return new Probe.CannotTell(NodeReader.NO_MOUNT);
+        }
+        Probe probe = probe(cluster, here, node.name(), node.asked());
+        if (open) {
+            recorder.record((n, at) -> new ReloadEvent.Probed(n, at, place, probe, 0));
+        }
+        if (probe instanceof Probe.Serves) {
+            failed.getOrDefault(here, List.of()).stream()
+                    .filter(f -> !f.node().alone() || f.node().is(node.name(), node.asked()))
+                    .filter(f ->
+                            !f.endedBy(seen, run.plan().traits())
+                                    && !f.endedBy(probe)
+                                    && !restarts.since(f))
+                    .findFirst()
+                    .map(f -> f.suspected() ? " may have failed" : " failed")
+                    .ifPresent(did ->
+                            impaired.add(
+                                    mount.path() + did + " its last reload on " + node.name()));
+        }
+        TestRead read = mount.testRead();
+        if (read != null
+                && probe instanceof Probe.Serves
+                && run.cells().at(place).tests().before() instanceof TestResult.Works) {
+            switch (cluster.test(node.asked(), read)) {
+                case TestResult.Works _ -> {}
+                case TestResult.Fails _ -> impaired.add(read + " fails on " + node.name());
+                case TestResult.Unclear u ->
+                        untold.add(read + " on " + node.name() + ": " + u.why());
+            }
+        }
+        return probe;
+    }
+
+    private void forget(MountLocation mount, String node) {
+        down.remove(new DownMount.Key(mount, node));
+    }
+
+    /// Returns true if a cell can still be decided: it was unknown, or down and not set to another version since.
+    private static boolean open(ReloadRun run, CellRef place, MountReading seen) {
+        ReloadPlan plan = run.plan();
+        return switch (run.cells().at(place).state()) {
+            case CellState.Unknown _ -> true;
+            case CellState.Down _ ->
+                    seen instanceof MountReading.Own own
+                            && own.configuredVersion()
+                                    .equals(
+                                            plan.versionAt(
+                                                    plan.steps().get(run.stepOf(place)),
+                                                    plan.mounts().get(place.mount())));
+            case CellState.Waiting _,
+                    CellState.Reloading _,
+                    CellState.Verified _,
+                    CellState.Unverified _,
+                    CellState.Failed _ ->
+                    false;
+        };
+    }
+
+    /// Returns true if a run touched anything that can be checked again.
+    public static boolean finds(ReloadRun run) {
+        return !run.outside().down().isEmpty()
+                || !run.connectionChecks().isEmpty()
+                || run.plan().steps().stream()
+                        .anyMatch(s ->
+                                !s.checked().isEmpty() && run.steps().get(s.number()).touched());
+    }
+
+    private Probe probe(Cluster at, MountLocation mount, String node, NodeAddress address) {
+        Probe probe = new RateLimit(clock).probe(() -> at.probe(address, mount.path()));
+        String name = mount.seenFrom(recorder.run().plan().origin().namespace());
+        if (!(probe instanceof Probe.CannotTell)) {
+            looked.incrementAndGet();
+            forget(mount, node);
+        }
+        switch (probe) {
+            case Probe.Serves _ -> {}
+            case Probe.CannotSave _ -> impaired.add(name + " can’t save on " + node);
+            case Probe.Down d ->
+                    down.put(new DownMount.Key(mount, node), new DownMount(mount, node, d.words()));
+            case Probe.CannotTell c ->
+                    silent.computeIfAbsent(
+                                    " on " + node + ": " + c.why(),
+                                    _ -> new ConcurrentSkipListSet<>())
+                            .add(name);
+        }
+        return probe;
+    }
+
+    /// Mounts outside the plan, which can lie on nodes that the plan doesn't list.
+    ///
+    /// @param active asked for all of them where standbys run no plugins
+    private void outside(List<DownMount> mounts, PlannedNode active, Executor threads) {
+        Map<String, NodeAddress> addresses = new HashMap<>();
+        if (!activeOnly()) {
+            cluster.readNodes()
+                    .known()
+                    .orElse(List.of())
+                    .forEach((Node n) -> addresses.put(n.name(), n.asked()));
+        }
+        Map<String, List<MountLocation>> byNode =
+                mounts.stream()
+                        .collect(
+                                Collectors.groupingBy(
+                                        d -> activeOnly() ? active.name() : d.node(),
+                                        Collectors.mapping(DownMount::mount, Collectors.toList())));
+        byNode.forEach((node, there) -> {
+            NodeAddress address = activeOnly() ? active.asked() : addresses.get(node);
+            if (address == null) {
+                untold.add(node + ": no longer listed");
+                return;
+            }
+            new ProbeRound(cluster, clock, threads)
+                    .each(there, node, untold, (at, mount) -> outside(at, mount, node, address));
+        });
+    }
+
+    private Probe outside(Cluster at, MountLocation mount, String node, NodeAddress address) {
+        Probe probe = probe(at, mount, node, address);
+        if (probe instanceof Probe.CannotTell
+                && at.readMount(address, mount.path()) instanceof MountReading.NoMount) {
+            forget(mount, node);
+        }
+        return probe;
+    }
+}

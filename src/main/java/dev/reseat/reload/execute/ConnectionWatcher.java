@@ -1,0 +1,391 @@
+package dev.reseat.reload.execute;
+
+import dev.reseat.reload.ConnectionResult;
+import dev.reseat.reload.ConnectionResult.State;
+import dev.reseat.reload.PlannedConnection;
+import dev.reseat.reload.PlannedMount;
+import dev.reseat.reload.PlannedNode;
+import dev.reseat.reload.PlannedRequests;
+import dev.reseat.reload.ReloadEvent;
+import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.ReloadTarget.Connections.Config;
+import dev.reseat.reload.Step;
+import dev.reseat.reload.state.ConnectionResults;
+import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.text.Plurals;
+import dev.reseat.vault.Cluster;
+import dev.reseat.vault.answer.Answer;
+import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.answer.PlannedRequest;
+import dev.reseat.vault.answer.Probe;
+import dev.reseat.vault.answer.VaultFailure;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.PluginProgram;
+import dev.reseat.vault.plugins.PluginType;
+import dev.reseat.vault.snapshot.Capabilities;
+import dev.reseat.vault.snapshot.DatabaseConnection;
+import dev.reseat.vault.snapshot.NodeRole;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/// Checks the connections of reloaded database engines.
+///
+/// A reading shows on Vault whether a versioned plugin runs, and otherwise nothing. Only a *reset* shows more. It closes a
+/// connection and opens it, so it is sent only right after a reload has closed them all, and only for one of each plugin version.
+final class ConnectionWatcher {
+    /// Limits the connections that are read of one engine. On Vault, each reading can start a process.
+    static final int MOST = 256;
+
+    /// Limits the failed readings of an engine, and the resets of a plugin version. Each can take as long as the server allows.
+    private static final int TRIES = 3;
+
+    /// Tells errors of a plugin's start from those of its database (Vault 2.0.1, OpenBao 2.7.2).
+    private static final Pattern NO_START =
+            Pattern.compile("unable to create database instance|invalid database version");
+
+    private final Cluster cluster;
+    private final EventRecorder recorder;
+    private final RateLimit limit;
+    private final BooleanSupplier watching;
+    private final ReloadPlan plan;
+    private final Map<Config, PlannedConnection> planned = new HashMap<>();
+
+    /// The planned connections by what they are set to. Others with the same setting start the same build.
+    private final Map<List<String>, PlannedConnection> alike = new HashMap<>();
+
+    ConnectionWatcher(
+            Cluster cluster, EventRecorder recorder, RunClock clock, BooleanSupplier watching) {
+        this.cluster = cluster;
+        this.recorder = recorder;
+        this.limit = new RateLimit(clock);
+        this.watching = watching;
+        this.plan = recorder.run().plan();
+        for (PlannedConnection c : plan.connections()) {
+            planned.put(c.config(), c);
+            alike.put(List.of(c.plugin(), c.configured()), c);
+        }
+    }
+
+    /// Checks the engines of a step that has ended.
+    ///
+    /// @param stopped true once the run must change nothing more
+    void after(Step step, BooleanSupplier stopped) {
+        ReloadRun run = recorder.run();
+        // After any other answer, connections may still be open, and a reset could take them down.
+        boolean closed =
+                run.answer(step.number()).orElse(null) instanceof Answer.Done
+                        && run.takenOver().isEmpty();
+        List<PlannedNode> nodes = step.nodes().stream().map(run.nodes()::get).toList();
+        for (int m : step.mounts()) {
+            PlannedMount mount = plan.mounts().get(m);
+            // Requests to an engine that doesn't respond would only wait.
+            boolean responds =
+                    step.nodes().stream()
+                            .anyMatch(n -> run.cells().at(m, n).probe() instanceof Probe.Serves);
+            if (mount.hasConnections() && responds && run.steps().get(step.number()).touched()) {
+                engine(mount.path(), nodes, () -> closed && !stopped.getAsBoolean(), Map.of());
+            }
+        }
+    }
+
+    /// Checks the engines of an ended run again. Only reads, so a result stays unless a reading contradicts it.
+    void again(List<PlannedNode> nodes) {
+        Map<Config, ConnectionResult> earlier = new HashMap<>();
+        for (ReloadEvent.ConnectionsChecked check : recorder.run().connectionChecks()) {
+            if (plan.followsActive()
+                    || plan.nodes().stream()
+                            .anyMatch(n -> n.name().equals(check.node()) && opens(n))) {
+                check.results().forEach(r -> earlier.put(r.connection(), r));
+            }
+        }
+        ConnectionResults.engines(recorder.run())
+                .forEach(e -> engine(e, nodes, () -> false, earlier));
+    }
+
+    private boolean opens(PlannedNode node) {
+        return plan.followsActive()
+                || node.role() == NodeRole.ACTIVE
+                || (plan.nodes().size() == 1 && plan.choice().nodes().isEmpty());
+    }
+
+    private void engine(
+            MountPath engine,
+            List<PlannedNode> nodes,
+            BooleanSupplier mayReset,
+            Map<Config, ConnectionResult> earlier) {
+        if (nodes.isEmpty() || !watching.getAsBoolean()) {
+            return;
+        }
+        PlannedNode asked = nodes.stream().filter(this::opens).findFirst().orElse(nodes.getFirst());
+        Part<List<String>> listed =
+                limit.part(() -> cluster.listConnections(asked.asked(), engine));
+        List<String> names = listed.known().orElse(List.of());
+        List<ConnectionResult> unread = new ArrayList<>();
+        Map<List<String>, List<DatabaseConnection>> bySetting = new LinkedHashMap<>();
+        int tried = 0;
+        for (;
+                tried < Math.min(names.size(), MOST)
+                        && unread.size() < TRIES
+                        && watching.getAsBoolean();
+                tried++) {
+            String name = names.get(tried);
+            Part<DatabaseConnection> read =
+                    limit.part(() -> cluster.readConnection(asked.asked(), engine, name));
+            read.known()
+                    .filter(DatabaseConnection::read)
+                    .ifPresentOrElse(
+                            c ->
+                                    bySetting
+                                            .computeIfAbsent(
+                                                    List.of(c.plugin(), c.version()),
+                                                    _ -> new ArrayList<>())
+                                            .add(c),
+                            () ->
+                                    unread.add(
+                                            new ConnectionResult(
+                                                    new Config(engine, name),
+                                                    "",
+                                                    "",
+                                                    State.UNKNOWN,
+                                                    why(read))));
+        }
+        String untold =
+                listed.known().isEmpty()
+                        ? why(listed)
+                        : tried < names.size()
+                                ? Plurals.of(names.size() - tried, "connection") + " not read"
+                                : "";
+        for (PlannedNode node : nodes) {
+            if (node.equals(asked) || node.unseen() == null) {
+                Map<Config, ConnectionResult> results = new LinkedHashMap<>();
+                bySetting.values().stream()
+                        .flatMap(same ->
+                                (opens(node)
+                                                ? atActive(same, node, mayReset, earlier)
+                                                : atStandby(same, node))
+                                        .stream())
+                        .forEach(r -> results.put(r.connection(), r));
+                unread.forEach(r -> results.put(r.connection(), r));
+                keepDown(engine, node, listed.known().map(Set::copyOf), results);
+                recorder.record((n, at) ->
+                        new ReloadEvent.ConnectionsChecked(
+                                n, at, engine, node.name(), List.copyOf(results.values()), untold));
+            }
+        }
+    }
+
+    /// A connection that was down counts as down until a reading shows otherwise, or it is deleted.
+    private void keepDown(
+            MountPath engine,
+            PlannedNode node,
+            Optional<Set<String>> listed,
+            Map<Config, ConnectionResult> results) {
+        recorder.run().connectionChecks().reversed().stream()
+                .filter(c -> c.engine().equals(engine) && c.node().equals(node.name()))
+                .limit(1)
+                .flatMap(c -> c.results().stream())
+                .filter(r ->
+                        r.down()
+                                && listed.filter(l -> !l.contains(r.connection().name())).isEmpty())
+                .forEach(r ->
+                        results.merge(
+                                r.connection(),
+                                r,
+                                (now, was) -> now.plugin().isEmpty() ? was : now));
+    }
+
+    /// Judges connections with the same plugin and version.
+    private List<ConnectionResult> atActive(
+            List<DatabaseConnection> same,
+            PlannedNode node,
+            BooleanSupplier mayReset,
+            Map<Config, ConnectionResult> earlier) {
+        if (builtin(same.getFirst())) {
+            return same.stream().map(c -> result(c, State.BUILTIN, "")).toList();
+        }
+        Map<DatabaseConnection, ConnectionResult> opened = open(same, node, mayReset);
+        Optional<ConnectionResult> last = opened.values().stream().reduce((_, later) -> later);
+        Optional<ConnectionResult> shown = last.filter(r -> r.state() != State.UNKNOWN);
+        Optional<String> missing =
+                shown.isEmpty() && !same.stream().allMatch(ConnectionWatcher::runs)
+                        ? missing(program(same.getFirst(), node))
+                        : Optional.empty();
+        List<ConnectionResult> results = new ArrayList<>();
+        for (DatabaseConnection c : same) {
+            ConnectionResult own = opened.get(c);
+            ConnectionResult was = earlier.get(config(c));
+            boolean stays =
+                    was != null && was.version().equals(version(c)) && was.state() != State.UNKNOWN;
+            if (own != null && own.state() != State.UNKNOWN) {
+                results.add(own);
+            } else if (runs(c) && was != null && stays && was.state() != State.CANNOT_START) {
+                results.add(was);
+            } else if (runs(c)) {
+                // A new version can run and still fail to connect. Only a reset shows that.
+                results.add(shown.isPresent() || !changes(c) ? started(c) : untried(c, last, was));
+            } else if (shown.isPresent()) {
+                results.add(
+                        shown.get().state() == State.CANNOT_START
+                                ? result(c, State.CANNOT_START, shown.get().words())
+                                : started(c));
+            } else if (missing.isPresent() || reportedBefore(c)) {
+                results.add(
+                        result(
+                                c,
+                                State.CANNOT_START,
+                                missing.orElse(was != null && was.down() ? was.words() : "")));
+            } else {
+                results.add(was != null && stays ? was : untried(c, last, was));
+            }
+        }
+        return results;
+    }
+
+    private ConnectionResult untried(
+            DatabaseConnection c,
+            Optional<ConnectionResult> reset,
+            @Nullable ConnectionResult was) {
+        String why =
+                reset.or(() -> Optional.ofNullable(was).filter(r -> r.state() == State.UNKNOWN))
+                        .map(ConnectionResult::words)
+                        .orElse("Reseat didn’t open it, and its settings don’t show that it works");
+        return result(c, State.UNKNOWN, why);
+    }
+
+    /// Opens one of these connections, and another one if only its database fails. Skips those that are seen to run as before.
+    private Map<DatabaseConnection, ConnectionResult> open(
+            List<DatabaseConnection> same, PlannedNode node, BooleanSupplier mayReset) {
+        Map<DatabaseConnection, ConnectionResult> opened = new LinkedHashMap<>();
+        List<DatabaseConnection> doubtful =
+                same.stream()
+                        .filter(c -> !runs(c) || changes(c))
+                        .sorted(Comparator.comparing(c -> !c.verifies()))
+                        .limit(TRIES)
+                        .toList();
+        for (DatabaseConnection c : doubtful) {
+            if (!mayReset.getAsBoolean()) {
+                break;
+            }
+            PlannedRequest wire = PlannedRequests.ofReset(config(c), plan.origin().namespace());
+            String request = wire.method() + " " + wire.path();
+            recorder.record((n, at) -> new ReloadEvent.Requesting(n, at, node.asked(), request));
+            if (!recorder.recorded()) {
+                break;
+            }
+            Answer answer = cluster.send(node.asked(), wire);
+            recorder.record(
+                    (n, at) -> new ReloadEvent.Requested(n, at, node.asked(), request, answer));
+            ConnectionResult result =
+                    switch (answer) {
+                        case Answer.Done _ ->
+                                c.verifies() ? result(c, State.CONNECTS, "") : started(c);
+                        case Answer.Failed f -> result(c, failure(f), f.words());
+                        case Answer.Refused r ->
+                                result(
+                                        c,
+                                        State.UNKNOWN,
+                                        r.status() == 403
+                                                ? "the token lacks " + Capabilities.Right.of(wire)
+                                                : r.proof());
+                        case Answer.Lost l -> result(c, State.UNKNOWN, l.why());
+                    };
+            opened.put(c, result);
+            if (result.state() != State.CANNOT_CONNECT) {
+                break;
+            }
+        }
+        return opened;
+    }
+
+    static State failure(Answer.Failed reset) {
+        return NO_START.matcher(reset.words()).find() ? State.CANNOT_START : State.CANNOT_CONNECT;
+    }
+
+    /// A standby passes requests for credentials on, also without the program (OpenBao 2.7.2). It needs that once it is active, and
+    /// OpenBao from 2.7 tells whether it is there.
+    private List<ConnectionResult> atStandby(List<DatabaseConnection> same, PlannedNode node) {
+        if (builtin(same.getFirst())
+                || !(program(same.getFirst(), node) instanceof Part.Unreadable<PluginProgram> row)
+                // Without the right there was nothing to read from the start.
+                || row.why() instanceof VaultFailure.Denied) {
+            return List.of();
+        }
+        Optional<String> missing = missing(row);
+        State state = missing.isPresent() ? State.STANDBY_LACKS_FILE : State.UNKNOWN;
+        String words =
+                missing.orElse(
+                        "%s doesn’t tell whether it has the program: %s"
+                                .formatted(node.name(), why(row)));
+        return same.stream().map(c -> result(c, state, words)).toList();
+    }
+
+    private Part<PluginProgram> program(DatabaseConnection c, PlannedNode node) {
+        return limit.part(() ->
+                cluster.readProgram(node.asked(), PluginType.DATABASE, c.plugin(), version(c)));
+    }
+
+    private static Optional<String> missing(Part<PluginProgram> row) {
+        return row instanceof Part.Unreadable<PluginProgram>(VaultFailure.Rejected why)
+                        && PluginProgram.missing(why.words())
+                ? Optional.of(why.words())
+                : Optional.empty();
+    }
+
+    private static boolean runs(DatabaseConnection c) {
+        String running = c.running();
+        return running != null && !running.isEmpty();
+    }
+
+    /// Returns true if the server would name the version, had the plugin started.
+    private boolean reportedBefore(DatabaseConnection c) {
+        PlannedConnection then = planned.get(config(c));
+        return then != null && !then.running().isEmpty() && !version(c).isEmpty();
+    }
+
+    /// Returns true unless the plan has seen it with the same version.
+    private boolean changes(DatabaseConnection c) {
+        PlannedConnection then = planned.get(config(c));
+        return then == null || !then.read() || !then.before().equals(version(c));
+    }
+
+    private boolean builtin(DatabaseConnection c) {
+        PlannedConnection like = alike.get(List.of(c.plugin(), c.version()));
+        return like != null && like.builtin();
+    }
+
+    /// The version that it runs, or else the one that it should start.
+    private String version(DatabaseConnection c) {
+        PlannedConnection like = alike.get(List.of(c.plugin(), c.version()));
+        return runs(c)
+                ? Objects.requireNonNull(c.running())
+                : like == null || like.pinned().isEmpty() ? c.version() : like.pinned();
+    }
+
+    private ConnectionResult started(DatabaseConnection c) {
+        return result(c, changes(c) && !c.verifies() ? State.UNTESTED : State.STARTS, "");
+    }
+
+    private ConnectionResult result(DatabaseConnection c, State state, String words) {
+        return new ConnectionResult(config(c), c.plugin(), version(c), state, words);
+    }
+
+    private static Config config(DatabaseConnection c) {
+        return new Config(c.engine(), c.name());
+    }
+
+    static String why(Part<?> part) {
+        return part instanceof Part.Unreadable<?> u
+                ? u.why().brief()
+                : "the answer names no plugin";
+    }
+}

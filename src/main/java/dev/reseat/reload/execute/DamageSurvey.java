@@ -1,0 +1,343 @@
+package dev.reseat.reload.execute;
+
+import dev.reseat.reload.PlannedMount;
+import dev.reseat.reload.PlannedNode;
+import dev.reseat.reload.ReloadEvent;
+import dev.reseat.reload.ReloadEvent.DownMount;
+import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.Step;
+import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.reload.verdict.StopConditions;
+import dev.reseat.vault.Cluster;
+import dev.reseat.vault.answer.MountReading;
+import dev.reseat.vault.answer.Probe;
+import dev.reseat.vault.plugins.MountLocation;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.snapshot.ExternalMounts;
+import dev.reseat.vault.snapshot.Node;
+import dev.reseat.vault.snapshot.NodeRole;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/// Looks for damage beyond the mounts that a step names: neighbors in the same process, and nodes that restarted their
+/// core.
+final class DamageSurvey {
+    /// Neighbors start from the same file and fail alike, so a sample is enough.
+    private static final int NEIGHBOURS = 200;
+
+    private static final Duration LOOK_AGAIN = Duration.ofMillis(500);
+
+    private final Cluster cluster;
+    private final EventRecorder recorder;
+    private final RunClock clock;
+    private final Executor threads;
+    private final Set<String> mute = ConcurrentHashMap.newKeySet();
+
+    /// The places at which a probe of a survey has told something. Silence there is a bad sign from then on.
+    private final Set<DownMount.Key> answered = ConcurrentHashMap.newKeySet();
+
+    /// Mounts that answer although their start failed. Only one probe shows that.
+    private final Map<DownMount.Key, DownMount> halfStarted = new ConcurrentHashMap<>();
+
+    DamageSurvey(Cluster cluster, EventRecorder recorder, RunClock clock, Executor threads) {
+        this.cluster = cluster;
+        this.recorder = recorder;
+        this.clock = clock;
+        this.threads = threads;
+    }
+
+    /// Names the nodes that told nothing about a reloaded mount when they were last asked again.
+    Set<String> mute() {
+        return Set.copyOf(mute);
+    }
+
+    /// Checks the mounts that a step may have affected. After a bad sign or a change of the active node, these are all
+    /// external mounts of all nodes.
+    void after(Step step) {
+        if (!recorder.run().steps().get(step.number()).touched()) {
+            return;
+        }
+        boolean bad = step instanceof Step.StepDown || badSign(step);
+        if (!bad && (step instanceof Step.Reload || spreads())) {
+            neighbours(step.nodes().stream().map(recorder.run().nodes()::get).toList());
+            bad = badSign(step);
+        }
+        if (bad) {
+            everything();
+        }
+    }
+
+    private boolean badSign(Step step) {
+        return StopConditions.after(recorder.run(), step.number()).isPresent();
+    }
+
+    /// Where it does, setting a version alone already restarts mounts on standbys.
+    private boolean spreads() {
+        return recorder.run().plan().traits().hazards().localSpreads();
+    }
+
+    /// Probes the mounts that may share a process with planned ones.
+    void neighbours(List<PlannedNode> at) {
+        ReloadPlan plan = recorder.run().plan();
+        Set<MountLocation> mounts = new TreeSet<>(plan.interrupted());
+        List<PlannedNode> nodes;
+        if (spreads()) {
+            plan.mounts().forEach(m -> mounts.add(plan.locate(m)));
+            nodes = running();
+        } else {
+            nodes = at.stream().filter(n -> n.unseen() == null).toList();
+        }
+        look(nodes, mounts.stream().limit(NEIGHBOURS).toList(), List.of(), false);
+    }
+
+    /// Reads and probes the mounts of the earlier steps again. They were seen before the later ones were sent.
+    void before(Step last) {
+        List<PlannedNode> nodes = recorder.run().nodes();
+        recorder.perform(
+                threads,
+                IntStream.range(0, nodes.size())
+                        .filter(n -> nodes.get(n).unseen() == null)
+                        .<Runnable>mapToObj(n -> () -> lookAgain(n, last.number()))
+                        .toList());
+    }
+
+    /// Probes all external mounts at all nodes that run plugins.
+    void everything() {
+        // A node that is about to restart its core still answers for a moment.
+        clock.pause(WaitTimes.FOR_STANDBYS);
+        ExternalMounts external = cluster.readExternalMounts();
+        ReloadPlan plan = recorder.run().plan();
+        Set<MountLocation> mounts = new TreeSet<>(plan.interrupted());
+        external.rows().forEach(r -> mounts.add(r.mount()));
+        plan.mounts().stream()
+                .filter(PlannedMount::external)
+                .forEach(m -> mounts.add(plan.locate(m)));
+        look(running(), mounts, external.gaps(), true);
+    }
+
+    /// Nodes that answer and run their own plugins. Falls back to the plan's nodes if the cluster lists none.
+    private List<PlannedNode> running() {
+        boolean others = recorder.run().plan().traits().othersRunPlugins();
+        List<Node> nodes = cluster.readNodes().known().orElse(List.of());
+        List<PlannedNode> running =
+                nodes.stream()
+                        .filter(n -> others || n.role() == NodeRole.ACTIVE)
+                        .filter(n -> !n.seal().closed() && n.troubled().isEmpty())
+                        .map(PlannedNode::of)
+                        .toList();
+        return running.isEmpty()
+                ? recorder.run().nodes().stream().filter(n -> n.unseen() == null).toList()
+                : running;
+    }
+
+    /// @param again true to also check the reloaded mounts again
+    private void look(
+            List<PlannedNode> nodes,
+            Collection<MountLocation> mounts,
+            List<String> gaps,
+            boolean again) {
+        // What was down a moment ago counts until it answers.
+        Found found =
+                new Found(
+                        new ConcurrentHashMap<>(),
+                        new ConcurrentLinkedQueue<>(gaps),
+                        ConcurrentHashMap.newKeySet(),
+                        new AtomicInteger(),
+                        clock.elapsed().plus(WaitTimes.AFTER_TROUBLE));
+        boolean activeOnly = recorder.run().plan().followsActive();
+        Set<String> names = nodes.stream().map(PlannedNode::name).collect(Collectors.toSet());
+        recorder.run().outside().down().stream()
+                .filter(d -> !activeOnly || names.contains(d.node()))
+                .forEach(d -> found.down().put(d.key(), d));
+        if (spreads()) {
+            answered.stream()
+                    .map(DownMount.Key::node)
+                    .filter(n -> !names.contains(n))
+                    .forEach(found.silent()::add);
+        }
+        List<Runnable> tasks = new ArrayList<>();
+        for (PlannedNode node : nodes) {
+            int column = column(node);
+            Set<MountLocation> reloaded = column < 0 ? Set.of() : reloadedAt(column);
+            List<MountLocation> outside =
+                    mounts.stream()
+                            .filter(m ->
+                                    !reloaded.contains(m)
+                                            && (again
+                                                    || !recorder.run()
+                                                            .outside()
+                                                            .wasDown(m, node.name())))
+                            .toList();
+            tasks.add(() -> {
+                if (again) {
+                    awaitOwnWord(node, mounts);
+                }
+                if (again && column >= 0) {
+                    lookAgain(column, Integer.MAX_VALUE);
+                }
+                new ProbeRound(cluster, clock, threads)
+                        .each(
+                                outside,
+                                node.name(),
+                                found.untold(),
+                                (there, mount) -> probe(node, there, mount, found));
+            });
+        }
+        recorder.perform(threads, tasks);
+        List<DownMount> half = halfStarted.values().stream().sorted(DownMount.BY_NODE).toList();
+        half.forEach(d -> found.untold().add(halfStarted(d)));
+        if (found.looked().get() > 0 || !found.untold().isEmpty() || !found.silent().isEmpty()) {
+            recorder.record((number, at) -> found.event(number, at, half));
+        }
+    }
+
+    /// The results of one survey.
+    ///
+    /// @param until the time until which a mount that should answer is asked again, by [RunClock#elapsed()]
+    private record Found(
+            Map<DownMount.Key, DownMount> down,
+            Queue<String> untold,
+            Set<String> silent,
+            AtomicInteger looked,
+            Duration until) {
+        ReloadEvent event(long number, Instant at, List<DownMount> halfStarted) {
+            return new ReloadEvent.Surveyed(
+                    number,
+                    at,
+                    looked.get(),
+                    down.values().stream().sorted(DownMount.BY_NODE).toList(),
+                    untold.stream().distinct().sorted().toList(),
+                    silent.stream().sorted().toList(),
+                    halfStarted);
+        }
+    }
+
+    private int column(PlannedNode node) {
+        List<PlannedNode> nodes = recorder.run().nodes();
+        for (int i = 0; i < nodes.size(); i++) {
+            if (nodes.get(i).asked().equals(node.asked()) && nodes.get(i).unseen() == null) {
+                return i;
+            }
+        }
+        return -1;
+    }
+
+    /// Mounts of requests that were sent to a node. These have their own cells.
+    private Set<MountLocation> reloadedAt(int column) {
+        ReloadRun run = recorder.run();
+        return run.mountsTouchedAt(column).stream()
+                .mapToObj(m -> run.plan().locate(run.plan().mounts().get(m)))
+                .collect(Collectors.toSet());
+    }
+
+    /// A node that restarts its core forwards requests for a second or two.
+    private void awaitOwnWord(PlannedNode node, Collection<MountLocation> mounts) {
+        Duration begun = clock.elapsed();
+        Optional<MountPath> any =
+                mounts.stream()
+                        .filter(m -> m.namespace().equals(cluster.namespace()))
+                        .map(MountLocation::path)
+                        .findFirst();
+        while (any.isPresent()
+                && cluster.readMount(node.asked(), any.get()) instanceof MountReading.Forwarded
+                && clock.elapsed().minus(begun).compareTo(WaitTimes.FOR_CHANGE) < 0) {
+            clock.pause(LOOK_AGAIN);
+        }
+    }
+
+    /// @param until number of the first step that is left out
+    private void lookAgain(int column, int until) {
+        ReloadRun run = recorder.run();
+        String name = run.nodes().get(column).name();
+        mute.remove(name);
+        HangBudget patience = new HangBudget();
+        Duration end = clock.elapsed().plus(WaitTimes.AFTER_TROUBLE);
+        for (Step step : run.plan().steps()) {
+            if (step.number() < until
+                    && step.nodes().contains(column)
+                    && run.steps().get(step.number()).touched()
+                    && !new NodeWatcher(cluster, recorder, clock, threads, step, column)
+                            .again(end, patience)) {
+                mute.add(name);
+                if (!patience.lasts()
+                        || clock.elapsed().compareTo(end.plus(WaitTimes.FOR_CHANGE)) > 0) {
+                    // Each further step would wait as long.
+                    return;
+                }
+            }
+        }
+    }
+
+    private Probe probe(PlannedNode node, Cluster there, MountLocation mount, Found found) {
+        DownMount.Key key = new DownMount.Key(mount, node.name());
+        Supplier<Probe> ask =
+                () ->
+                        new RateLimit(clock)
+                                .probe(() ->
+                                        there.probe(
+                                                node.asked(),
+                                                mount.path(),
+                                                recorder.run().probeLimit()));
+        Probe probe = ask.get();
+        boolean missed =
+                probe instanceof Probe.CannotTell
+                        && shouldAnswer(key)
+                        && !(there.readMount(node.asked(), mount.path())
+                                instanceof MountReading.NoMount);
+        while (missed
+                && probe instanceof Probe.CannotTell
+                && clock.elapsed().compareTo(found.until()) < 0) {
+            clock.pause(LOOK_AGAIN);
+            probe = ask.get();
+        }
+        if (probe instanceof Probe.CannotTell c) {
+            found.untold().add(node.name() + ": " + c.why());
+            if (missed) {
+                found.silent().add(node.name());
+            }
+            return probe;
+        }
+        found.looked().incrementAndGet();
+        found.down().remove(key);
+        answered.add(key);
+        if (probe instanceof Probe.Down d) {
+            // A plugin whose initialization failed refuses one request and serves the next.
+            if (!d.noBackend() && !d.silent() && ask.get() instanceof Probe.Serves) {
+                halfStarted.put(key, new DownMount(mount, node.name(), d.words()));
+            } else {
+                found.down().put(key, new DownMount(mount, node.name(), d.words()));
+            }
+        }
+        return probe;
+    }
+
+    /// Returns true if the mount has answered there before, or if the node has become active and started it.
+    private boolean shouldAnswer(DownMount.Key place) {
+        return answered.contains(place)
+                || (place.mount().namespace().equals(cluster.namespace())
+                        && recorder.run()
+                                .takenOver()
+                                .filter(t -> t.node().equals(place.node()))
+                                .isPresent());
+    }
+
+    private String halfStarted(DownMount d) {
+        String here = d.mount().seenFrom(recorder.run().plan().origin().namespace());
+        return "%s on %s answers, but its start failed: %s".formatted(here, d.node(), d.words());
+    }
+}

@@ -1,0 +1,92 @@
+package dev.reseat.reload.execute;
+
+import dev.reseat.reload.PlannedNode;
+import dev.reseat.reload.ReloadEvent;
+import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.Step;
+import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.reload.state.UnconfirmedNodes;
+import dev.reseat.reload.verdict.StopConditions;
+import dev.reseat.vault.Cluster;
+import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.snapshot.Node;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
+
+/// Looks at the cluster as it is when a run ends, however it ends. Earlier readings can be outdated by then: another node may
+/// lead, a mount may have died, or somebody may have set another version.
+record FinalCheck(
+        Cluster cluster,
+        EventRecorder recorder,
+        RunClock clock,
+        Executor threads,
+        DamageSurvey survey) {
+
+    void take(BooleanSupplier watching) {
+        ReloadPlan plan = recorder.run().plan();
+        ActiveNodeTracker succession = new ActiveNodeTracker(cluster, recorder, clock);
+        boolean changed = succession.followToTheEnd(threads, watching);
+        Optional<Step> last =
+                plan.steps().reversed().stream()
+                        .filter(s -> recorder.run().steps().get(s.number()).touched())
+                        .findFirst();
+        if (last.isEmpty() || plan.mounts().isEmpty() || !watching.getAsBoolean()) {
+            if (changed) {
+                survey.everything();
+            }
+            return;
+        }
+        changed |= !plan.followsActive() && succession.noticeChange(watching);
+        // After a step that stops the run, everything has just been looked at.
+        boolean surveyed = StopConditions.after(recorder.run(), last.get().number()).isPresent();
+        boolean whole = recorder.run().finished() && recorder.run().cells().counts().failed() == 0;
+        if (changed || (!surveyed && !whole)) {
+            survey.everything();
+        } else if (!surveyed) {
+            survey.before(last.get());
+        }
+        inspect();
+    }
+
+    private void inspect() {
+        ReloadPlan plan = recorder.run().plan();
+        if (plan.everywhere() && !plan.lasting().isEmpty()) {
+            // After a change of the active node, the cluster lists its standbys only a moment
+            // later.
+            clock.pause(WaitTimes.FOR_STANDBYS);
+        }
+        Part<List<Node>> listed = new RateLimit(clock).part(cluster::readNodes);
+        List<Node> nodes = listed.known().orElse(List.of());
+        if (!Preconditions.joined(plan, nodes).isEmpty()) {
+            // A node that returns starts every mount as it is set.
+            survey.everything();
+        }
+        SettingsReader.Settings settings =
+                new SettingsReader(cluster, recorder.run(), clock, threads).read(nodes);
+        List<String> unconfirmed = unconfirmed(nodes, isGone(listed) || !settings.complete());
+        recorder.record((n, at) -> new ReloadEvent.Inspected(n, at, settings.read(), unconfirmed));
+    }
+
+    private static boolean isGone(Part<List<Node>> listed) {
+        return listed instanceof Part.Unreadable<List<Node>>(var why)
+                && ActiveNodeTracker.isGone(why);
+    }
+
+    /// @param gone true if the active node gives no answer, so that nothing is known about any node
+    private List<String> unconfirmed(List<Node> nodes, boolean gone) {
+        ReloadRun run = recorder.run();
+        Set<String> names = new LinkedHashSet<>(UnconfirmedNodes.nodes(run));
+        run.nodes().stream()
+                .map(PlannedNode::name)
+                .filter(name -> gone || survey.mute().contains(name))
+                .forEach(names::add);
+        names.addAll(Preconditions.left(run.plan(), nodes));
+        names.addAll(Preconditions.joined(run.plan(), nodes));
+
+        return List.copyOf(names);
+    }
+}

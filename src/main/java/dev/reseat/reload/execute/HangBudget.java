@@ -1,0 +1,28 @@
+package dev.reseat.reload.execute;
+
+import dev.reseat.vault.answer.Probe;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/// Limits how many mounts that hang are waited for, because each takes the whole time limit of a probe. Thread-safe.
+final class HangBudget {
+    /// Two rounds of a [ParallelProbes].
+    private static final int MOST = 16;
+
+    private final AtomicInteger left = new AtomicInteger(MOST);
+
+    boolean lasts() {
+        return left.get() > 0;
+    }
+
+    /// Counts a probe if its mount hangs.
+    Probe spend(Probe probe) {
+        if (probe instanceof Probe.Down d && d.silent()) {
+            left.decrementAndGet();
+        }
+        return probe;
+    }
+
+    void end() {
+        left.set(0);
+    }
+}

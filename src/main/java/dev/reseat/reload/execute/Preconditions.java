@@ -1,0 +1,186 @@
+package dev.reseat.reload.execute;
+
+import dev.reseat.reload.PlannedNode;
+import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.Step;
+import dev.reseat.reload.Stop;
+import dev.reseat.vault.Cluster;
+import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.answer.SealStatus;
+import dev.reseat.vault.answer.VaultFailure;
+import dev.reseat.vault.snapshot.Node;
+import dev.reseat.vault.snapshot.NodeRole;
+import dev.reseat.vault.snapshot.TokenFacts;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Checks before each request that the planned node is still active, all planned nodes answer and the token is valid.
+public record Preconditions(Cluster cluster, RateLimit limit, ReloadPlan plan) {
+    /// Returns why the step must not be sent now. Empty if it may be sent.
+    Optional<Stop> closed(Step step) {
+        return token().map(why -> new Stop(Stop.Code.TOKEN_REFUSED, why))
+                .or(() -> nodes(step))
+                .or(() -> CatalogFinalCheck.stop(cluster, limit, plan, step));
+    }
+
+    /// Only the server decides if the token is valid. Its expiry time is not compared, because this computer's clock may
+    /// differ.
+    private Optional<String> token() {
+        return switch (limit.part(cluster::readToken)) {
+            case Part.Unreadable<TokenFacts>(VaultFailure.TokenRefused why) ->
+                    Optional.of(why.what() + " " + why.advice());
+            case Part.Known<TokenFacts> _,
+                    Part.Partial<TokenFacts> _,
+                    Part.Unreadable<TokenFacts> _,
+                    Part.Awaited<TokenFacts> _ ->
+                    Optional.empty();
+        };
+    }
+
+    private Optional<Stop> nodes(Step step) {
+        return switch (limit.part(cluster::readNodes)) {
+            case Part.Known<List<Node>>(var nodes, _) ->
+                    asked(nodes, step)
+                            .or(() -> left(nodes))
+                            .or(() -> joined(nodes))
+                            .map(Preconditions::changed);
+            case Part.Partial<List<Node>> p -> asked(p.value(), step).map(Preconditions::changed);
+            // Without the right to list nodes nothing can be compared. The plan's checks have
+            // said so.
+            case Part.Unreadable<List<Node>>(VaultFailure.Denied _) -> Optional.empty();
+            case Part.Unreadable<List<Node>> u ->
+                    Stop.checkFailed("The list of nodes can’t be read: " + u.why().brief() + ".");
+            case Part.Awaited<List<Node>> _ ->
+                    Stop.checkFailed("The list of nodes couldn’t be read.");
+        };
+    }
+
+    private static Stop changed(String why) {
+        return new Stop(Stop.Code.NODES_CHANGED, why);
+    }
+
+    private Optional<String> asked(List<Node> nodes, Step step) {
+        PlannedNode planned = plan.nodes().get(Math.max(0, plan.askedNode(step)));
+        if (plan.choice().nodes().isEmpty() && planned.role() != NodeRole.STANDBY) {
+            return active(nodes, planned);
+        }
+        boolean unnamed =
+                planned.unnamedStandby()
+                        && nodes.stream().noneMatch(n -> n.asked().equals(step.asked()));
+        return unnamed ? Optional.empty() : chosen(nodes, step, planned);
+    }
+
+    private static Optional<String> chosen(List<Node> nodes, Step step, PlannedNode planned) {
+        Optional<Node> node =
+                nodes.stream()
+                        .filter(n -> n.asked().equals(step.asked()))
+                        .min(Comparator.comparing(n -> !planned.is(n)));
+        if (node.isEmpty() || node.get().troubled().isPresent()) {
+            return Optional.of(step.asked().value() + " doesn’t answer. Plan again when it does.");
+        }
+        if (node.get().seal() == SealStatus.SEALED) {
+            return Optional.of(node.get().name() + " is sealed.");
+        }
+        if (!planned.is(node.get())) {
+            return Optional.of(
+                    "%s now leads to %s. Review the new plan and try again."
+                            .formatted(step.asked(), node.get().name()));
+        }
+        boolean wasActive = planned.role() == NodeRole.ACTIVE;
+        return node.get().active() == wasActive
+                ? Optional.empty()
+                : Optional.of(
+                        "%s %s the active node. Review the new plan and try again."
+                                .formatted(
+                                        node.get().name(),
+                                        wasActive ? "is no longer" : "has become"));
+    }
+
+    private static Optional<String> active(List<Node> nodes, PlannedNode planned) {
+        Optional<Node> active = nodes.stream().filter(Node::active).findFirst();
+        if (active.isEmpty()) {
+            return Optional.of(
+                    "Reseat finds no active node right now. Try again in a few seconds.");
+        }
+        if (!planned.is(active.get())) {
+            return Optional.of(
+                    "The active node changed to %s. Review the new plan and try again."
+                            .formatted(active.get().name()));
+        }
+        if (active.get().seal() == SealStatus.SEALED) {
+            return Optional.of(active.get().name() + " is sealed.");
+        }
+        // A plan without a route to the active node goes through a standby.
+        boolean same =
+                active.get().unrouted()
+                        ? planned.unseen() != null || planned.asked().equals(active.get().asked())
+                        : planned.asked().equals(active.get().asked());
+        if (!same) {
+            return Optional.of(
+                    "The route to %s has changed. Review the new plan and try again."
+                            .formatted(planned.name()));
+        }
+        return Optional.empty();
+    }
+
+    /// A node that could be seen when the plan was made would be reloaded unseen, which the user hasn't accepted.
+    private Optional<String> left(List<Node> nodes) {
+        return left(plan, nodes).stream()
+                .findFirst()
+                .map(name -> name + " no longer answers. Review the new plan and try again.");
+    }
+
+    /// Names the nodes whose results the plan counts on, and that are sealed or out of reach now.
+    public static List<String> left(ReloadPlan plan, List<Node> nodes) {
+        Set<String> accepted =
+                plan.unseen().stream().flatMap(c -> c.nodes().stream()).collect(Collectors.toSet());
+        Stream<String> planned =
+                plan.nodes().stream()
+                        .filter(n ->
+                                !plan.followsActive()
+                                        && n.unseen() == null
+                                        && nodes.stream().anyMatch(now -> isLost(n, now)))
+                        .map(PlannedNode::name);
+        Stream<String> reached =
+                nodes.stream()
+                        .filter(n ->
+                                plan.reachesAll()
+                                        && n.troubled().isPresent()
+                                        && !n.absent()
+                                        && !accepted.contains(n.name()))
+                        .map(Node::name);
+        return Stream.concat(planned, reached).distinct().toList();
+    }
+
+    /// Returns true if a listed node shows that a planned one no longer answers at its address.
+    private static boolean isLost(PlannedNode planned, Node now) {
+        return now.asked().equals(planned.asked())
+                ? now.troubled().isPresent() || now.seal().closed() || !planned.is(now)
+                : planned.is(now);
+    }
+
+    /// A node that joined or returned after the review would be reloaded too, and it has no cells.
+    private Optional<String> joined(List<Node> nodes) {
+        return joined(plan, nodes).stream()
+                .findFirst()
+                .map(name ->
+                        name
+                                + " wasn’t serving when this plan was made, and would be reloaded too. Review the new plan and try again.");
+    }
+
+    /// Names the nodes that serve and that the plan reaches, although it doesn't list them.
+    static List<String> joined(ReloadPlan plan, List<Node> nodes) {
+        return nodes.stream()
+                .filter(n ->
+                        plan.everywhere()
+                                && !n.absent()
+                                && !n.unrouted()
+                                && plan.nodes().stream().noneMatch(p -> p.is(n)))
+                .map(Node::name)
+                .toList();
+    }
+}

@@ -1,0 +1,381 @@
+package dev.reseat.reload.execute;
+
+import dev.reseat.reload.PlannedNode;
+import dev.reseat.reload.ReloadEvent;
+import dev.reseat.reload.ReloadEvent.CellRef;
+import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.ReloadScope;
+import dev.reseat.reload.ReloadTarget;
+import dev.reseat.reload.SecretValues;
+import dev.reseat.reload.Step;
+import dev.reseat.reload.Stop;
+import dev.reseat.reload.state.CellState;
+import dev.reseat.reload.state.Cells;
+import dev.reseat.reload.state.Progress;
+import dev.reseat.reload.verdict.StopConditions;
+import dev.reseat.vault.Cluster;
+import dev.reseat.vault.answer.Answer;
+import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.answer.ReloadStatus;
+import dev.reseat.vault.answer.VaultFailure;
+import dev.reseat.vault.plugins.PluginProgram;
+import dev.reseat.vault.traits.ServerTraits;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
+
+/// Carries out a run. For each step it does the following:
+///
+/// 1. Check the preconditions, then read and probe the mounts.
+/// 2. Write the intent to disk.
+/// 3. Send the request once.
+/// 4. Watch every node until each cell is decided.
+/// 5. Look for bad signs. The next step follows only if the nodes have shown that this one worked.
+///
+/// However it ends, [FinalCheck] comes before the verdict.
+public final class RunExecution {
+    private static final System.Logger LOG = System.getLogger(RunExecution.class.getName());
+    private static final Duration FOLLOW_STATUS = Duration.ofMinutes(5);
+    private static final int NOBODY = -1;
+    private static final String NOT_WRITTEN =
+            "The reload history can’t be written, so nothing more is sent.";
+
+    private final Cluster cluster;
+    private final EventRecorder recorder;
+    private final RunClock clock;
+    private final Executor threads;
+    private final DamageSurvey survey;
+    private final LogWatcher logs;
+    private final SecretValues secrets;
+    private final Map<Integer, HangBudget> patience = new ConcurrentHashMap<>();
+    private final CountDownLatch ended = new CountDownLatch(1);
+    private volatile boolean stopAsked;
+    private volatile boolean stopsUnseen;
+    private volatile boolean watching = true;
+    private volatile boolean seen = true;
+
+    RunExecution(
+            Cluster cluster,
+            EventRecorder recorder,
+            RunClock clock,
+            Executor threads,
+            SecretValues secrets) {
+        this.secrets = secrets;
+        this.cluster = cluster;
+        this.recorder = recorder;
+        this.clock = clock;
+        this.threads = threads;
+        this.logs = new LogWatcher(cluster, recorder);
+        this.survey = new DamageSurvey(cluster, recorder, clock, threads);
+    }
+
+    public Progress progress() {
+        return recorder.progress();
+    }
+
+    /// Stops before the next request. Never aborts the one in flight.
+    public void stopAfterThisStep() {
+        stopAsked = true;
+    }
+
+    /// Stops watching the nodes, so undecided cells become *not seen*. The reload itself continues, and its answer is still
+    /// awaited.
+    public void stopWatching() {
+        stopAsked = true;
+        watching = false;
+        logs.leave();
+    }
+
+    /// Goes on though no window shows the run any more. If the end needs attention, it stays open until somebody is told.
+    public void goOnUnseen() {
+        seen = false;
+        logs.leave();
+    }
+
+    /// Stops before the next request, because no window shows the run any more.
+    public void leave() {
+        goOnUnseen();
+        if (!stopAsked) {
+            stopsUnseen = true;
+            stopAsked = true;
+        }
+    }
+
+    /// Returns true once the run has ended and its log is closed.
+    public boolean ended() {
+        return ended.getCount() == 0;
+    }
+
+    /// Waits until the run has ended and its log is closed.
+    ///
+    /// @throws InterruptedException if the waiting thread is interrupted; the run continues
+    public void awaitEnd() throws InterruptedException {
+        ended.await();
+    }
+
+    /// Lets [#awaitEnd()] return. Call it last, after closing the run's log.
+    void end() {
+        ended.countDown();
+    }
+
+    void carryOut() {
+        try {
+            for (Step step : recorder.run().plan().steps()) {
+                try {
+                    if (!mayGoOn(step)) {
+                        break;
+                    }
+                    send(step);
+                } finally {
+                    logs.endStep();
+                }
+            }
+            new FinalCheck(cluster, recorder, clock, threads, survey).take(() -> watching);
+        } catch (RuntimeException | Error e) {
+            // After a bug of ours the run still needs a verdict. A request without an end becomes
+            // unknown.
+            LOG.log(System.Logger.Level.ERROR, "a run ended badly", e);
+            stop(
+                    Stop.Code.PROGRAM_FAILED,
+                    "Reseat failed during this reload. See the log for details.");
+        }
+        recorder.close(clock.now(), seen);
+    }
+
+    private boolean mayGoOn(Step step) {
+        if (recorder.run().stopped().isPresent()) {
+            return false;
+        }
+        if (step.number() > 0) {
+            // Who stops the watching needn't be told that nothing was seen.
+            Optional<Stop> sign =
+                    watching
+                            ? StopConditions.after(recorder.run(), step.number() - 1)
+                            : StopConditions.badSign(recorder.run(), step.number() - 1);
+            if (sign.isPresent()) {
+                return stop(sign.get());
+            }
+        }
+        if (stopAsked) {
+            return stopByPerson(step);
+        }
+        Optional<Stop> gate =
+                new VersionWait(cluster, plan(), clock)
+                        .closed(step, () -> !stopAsked)
+                        .or(() ->
+                                new Preconditions(cluster, new RateLimit(clock), plan())
+                                        .closed(step))
+                        .or(() -> new RunningReloads(cluster, clock).closed(step, () -> !stopAsked))
+                        .or(() -> moves().closed(step))
+                        .or(() -> changed(step));
+        if (gate.isPresent()) {
+            return stop(gate.get());
+        }
+        if (step.number() == 0) {
+            survey.neighbours(plan().nodes());
+        }
+        logs.open(step, threads);
+        // Reading before a large step takes time, so check again if the user stopped the run.
+        return !stopAsked || stopByPerson(step);
+    }
+
+    private ConnectionMoveWatcher moves() {
+        return new ConnectionMoveWatcher(cluster, recorder, new RateLimit(clock));
+    }
+
+    private Optional<Stop> changed(Step step) {
+        return new DriftCheck(cluster, recorder, clock, threads, patience)
+                .closed(step, look -> atEachNode(step, plan().askedNode(step), look));
+    }
+
+    private boolean stopByPerson(Step step) {
+        String before = " before step " + (step.number() + 1);
+        return !stopsUnseen
+                ? stop(Stop.Code.BY_USER, "Stopped by you" + before + ".")
+                : stop(
+                        Stop.Code.CONNECTION_CLOSED,
+                        "Stopped" + before + ", because the connection was closing.");
+    }
+
+    private boolean stop(Stop.Code code, String why) {
+        return stop(new Stop(code, why));
+    }
+
+    private boolean stop(Stop stop) {
+        recorder.record(stop::event);
+        return false;
+    }
+
+    private void send(Step step) {
+        int number = step.number();
+        recorder.record((n, at) -> new ReloadEvent.Intended(n, at, number));
+        if (!recorder.recorded()) {
+            // The intent is not on disk, so nothing is sent. Record an end at once, or the step
+            // would count as sent.
+            Answer notSent =
+                    new Answer.Refused(0, recorder.progress().notRecorded(), "it was never sent");
+            recorder.record((n, at) -> new ReloadEvent.Answered(n, at, number, notSent));
+            stop(Stop.Code.NOT_RECORDED, NOT_WRITTEN);
+            return;
+        }
+        recorder.record((n, at) -> new ReloadEvent.Sent(n, at, number));
+        logs.sent(step);
+        List<Runnable> tasks = new ArrayList<>();
+        AtomicReference<Duration> answered = new AtomicReference<>(clock.elapsed());
+        tasks.add(() -> reload(step, answered));
+        NodeTask follow =
+                (watcher, node) -> {
+                    try {
+                        watcher.follow(() -> watching, answered::get, () -> logs.reads(node));
+                    } finally {
+                        logs.close(node);
+                    }
+                };
+        tasks.addAll(atEachNode(step, NOBODY, follow));
+        recorder.perform(threads, tasks);
+        int asked = plan().askedNode(step);
+        if (watching
+                && asked >= 0
+                && plan().nodes().stream()
+                        .noneMatch(n -> n.asked().equals(step.asked()) && n.unseen() == null)) {
+            new NodeWatcher(cluster, recorder, clock, threads, step, asked).probeBlindly();
+        }
+        if (step instanceof Step.ChangeCatalog
+                && plan().choice().target() instanceof ReloadTarget.CatalogEntry entry
+                && recorder.run().steps().get(number).touched()) {
+            list(step, entry);
+            return;
+        }
+        if (plan().choice().target() instanceof ReloadTarget.Connections) {
+            // It reloads no mount, so one that is down is no result of this run.
+            if (step instanceof Step.MoveConnection move) {
+                moves().after(move);
+            }
+            return;
+        }
+        if (step instanceof Step.StepDown && recorder.run().steps().getFirst().touched()) {
+            new ActiveNodeTracker(cluster, recorder, clock).awaitOther(() -> watching);
+        }
+        Cells cells = recorder.run().cells();
+        if (plan().followsActive()
+                && step.mounts().stream()
+                        .anyMatch(m -> cells.at(m, 0).state() instanceof CellState.Reloading)) {
+            new ActiveNodeTracker(cluster, recorder, clock).follow(threads, () -> watching);
+        }
+        if (watching) {
+            new ConnectionWatcher(cluster, recorder, clock, () -> watching)
+                    .after(step, () -> stopAsked);
+            survey.after(step);
+        } else {
+            giveUpRest(step);
+        }
+        if (!recorder.recorded()) {
+            stop(Stop.Code.NOT_RECORDED, NOT_WRITTEN);
+        }
+    }
+
+    /// Reads what the catalog has now. The server can have stored another version than the request names, if the program reports
+    /// its own.
+    private void list(Step step, ReloadTarget.CatalogEntry entry) {
+        Part<PluginProgram> row =
+                cluster.readProgram(
+                        step.asked(), entry.type(), entry.name(), entry.build().version());
+        boolean none = row instanceof Part.Unreadable<PluginProgram>(VaultFailure.NotFound _);
+        row.known()
+                .map(PluginProgram::sha256)
+                // The event can't tell an entry without a sum from none.
+                .filter(sha256 -> !sha256.isEmpty())
+                .or(() -> none ? Optional.of("") : Optional.empty())
+                .ifPresent(sha256 ->
+                        recorder.record((n, at) -> new ReloadEvent.Listed(n, at, sha256)));
+    }
+
+    private void reload(Step step, AtomicReference<Duration> answered) {
+        Answer answer = new Answer.Lost("Reseat failed while it waited for the answer");
+        Duration sent = clock.elapsed();
+        try {
+            Answer told = secrets.redact(cluster.send(step.asked(), secrets.fill(step.wire())));
+            Duration took = clock.elapsed().minus(sent);
+            answer = new RefusalCheck(cluster, recorder.run()).checked(step, told, took);
+            answer = new RunningReloads(cluster, clock).ended(step, answer, () -> watching);
+        } finally {
+            Answer end = answer;
+            answered.set(clock.elapsed());
+            recorder.record((n, at) -> new ReloadEvent.Answered(n, at, step.number(), end));
+        }
+        if (answer instanceof Answer.Done done
+                && step instanceof Step.Reload
+                && recorder.run().plan().traits().globalScope()
+                        == ServerTraits.GlobalScope.DISPATCHED
+                && recorder.run().plan().choice().scope() == ReloadScope.GLOBAL) {
+            followStatus(done.reloadId(), step);
+        }
+    }
+
+    /// Polls the status reports, which have no end marker. Between steps it polls as long as for a late node, because an
+    /// error stops the rest. After the last step it polls for five minutes, or until the user stops watching.
+    private void followStatus(String reloadId, Step step) {
+        boolean last = step.number() == recorder.run().plan().steps().size() - 1;
+        Duration end = clock.elapsed().plus(last ? FOLLOW_STATUS : WaitTimes.FOR_CHANGE);
+        Duration pause = Duration.ofSeconds(1);
+        ReloadStatus known = new ReloadStatus(List.of());
+        while (watching && clock.elapsed().compareTo(end) < 0) {
+            if (cluster.readStatus(reloadId)
+                            instanceof Part.Known<ReloadStatus>(ReloadStatus status, _)
+                    && !status.equals(known)) {
+                known = status;
+                recorder.record((n, at) -> new ReloadEvent.Reported(n, at, status));
+            }
+            clock.pause(pause);
+            pause = pause.compareTo(Duration.ofSeconds(5)) < 0 ? pause.plusSeconds(1) : pause;
+        }
+    }
+
+    private void giveUpRest(Step step) {
+        for (int m : step.mounts()) {
+            for (int node : step.nodes()) {
+                CellRef place = new CellRef(m, node);
+                if (recorder.run().cells().at(place).state() instanceof CellState.Reloading) {
+                    recorder.record((n, at) ->
+                            new ReloadEvent.NotRead(
+                                    n,
+                                    at,
+                                    place,
+                                    NodeWatcher.UNWATCHED,
+                                    ReloadEvent.Trouble.UNWATCHED));
+                    recorder.record((n, at) ->
+                            new ReloadEvent.GivenUp(n, at, place, NodeWatcher.UNWATCHED));
+                }
+            }
+        }
+    }
+
+    /// @param always a node that is read even if its answer can't count: the asked one, to detect changes by others
+    private List<Runnable> atEachNode(Step step, int always, NodeTask task) {
+        List<Runnable> tasks = new ArrayList<>();
+        List<PlannedNode> nodes = recorder.run().plan().nodes();
+        for (int node : step.nodes()) {
+            int at = node;
+            if (nodes.get(node).unseen() == null || node == always) {
+                tasks.add(() ->
+                        task.run(new NodeWatcher(cluster, recorder, clock, threads, step, at), at));
+            }
+        }
+        return tasks;
+    }
+
+    private ReloadPlan plan() {
+        return recorder.run().plan();
+    }
+
+    /// Work at one node, on its own thread.
+    interface NodeTask {
+        void run(NodeWatcher watcher, int node);
+    }
+}

@@ -1,0 +1,72 @@
+package dev.reseat.reload.execute;
+
+import dev.reseat.reload.PlannedNode;
+import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.Step;
+import dev.reseat.reload.Stop;
+import dev.reseat.vault.Cluster;
+import dev.reseat.vault.snapshot.NodeRole;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+
+/// Holds a reload back until its standbys have the versions that the plan has set. They would start the old version before.
+record VersionWait(Cluster cluster, ReloadPlan plan, RunClock clock) {
+    /// Returns why the step must not be sent. A node that gives no answer is left to the other checks.
+    Optional<Stop> closed(Step step, BooleanSupplier wanted) {
+        Optional<Step> set =
+                plan.steps().subList(0, step.number()).reversed().stream()
+                        .filter(Step.SetVersion.class::isInstance)
+                        .findFirst();
+        if (set.isEmpty() || !(step instanceof Step.Reload) || !plan.traits().othersRunPlugins()) {
+            return Optional.empty();
+        }
+        boolean justSet = set.get().number() == step.number() - 1;
+        List<PlannedNode> standbys =
+                step.nodes().stream()
+                        .map(plan.nodes()::get)
+                        .filter(n -> n.unseen() == null && n.role() != NodeRole.ACTIVE)
+                        .toList();
+        Duration begun = clock.elapsed();
+        // The change also reaches nodes that aren't asked.
+        boolean blind =
+                plan.traits().hazards().localSpreads()
+                        || step.nodes().stream()
+                                .anyMatch(n -> plan.nodes().get(n).unseen() != null);
+        if (justSet && blind) {
+            clock.pause(WaitTimes.FOR_STANDBYS);
+        }
+        // A node without an index gets its time only once.
+        Duration since = justSet ? begun : begun.minus(WaitTimes.FOR_STANDBYS);
+        for (PlannedNode standby : standbys) {
+            RaftWait wait =
+                    new RaftWait(
+                            cluster,
+                            clock,
+                            set.get().asked(),
+                            standby.asked(),
+                            since,
+                            Duration.ZERO);
+            wait.look();
+            while (!wait.begun() && wanted.getAsBoolean() && patient(wait, begun)) {
+                wait.pause(Duration.ofMillis(250));
+            }
+            if (wait.behind() && wanted.getAsBoolean()) {
+                return Optional.of(
+                        new Stop(
+                                Stop.Code.CHECK_FAILED,
+                                "Not sent, because %s lags behind the active node, and may not know the new version. Try again when it has caught up."
+                                        .formatted(standby.name())));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private boolean patient(RaftWait wait, Duration begun) {
+        return clock.elapsed()
+                        .minus(begun)
+                        .compareTo(wait.behind() ? WaitTimes.FOR_CHANGE : WaitTimes.FOR_STANDBYS)
+                < 0;
+    }
+}

@@ -1,0 +1,17 @@
+package dev.reseat.reload.execute;
+
+import java.time.Duration;
+
+/// Waiting times that several parts of a run share.
+final class WaitTimes {
+    /// Time limit for a node to show a change after a successful answer.
+    static final Duration FOR_CHANGE = Duration.ofSeconds(15);
+
+    /// Time limit for other nodes after a failed or lost answer.
+    static final Duration AFTER_TROUBLE = Duration.ofSeconds(5);
+
+    /// Time that standbys get to follow a change, where nothing shows when they have.
+    static final Duration FOR_STANDBYS = Duration.ofSeconds(2);
+
+    private WaitTimes() {}
+}

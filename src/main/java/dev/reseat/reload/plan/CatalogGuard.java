@@ -1,0 +1,63 @@
+package dev.reseat.reload.plan;
+
+import dev.reseat.reload.ReloadTarget.CatalogEntry;
+import dev.reseat.vault.plugins.Catalog;
+import dev.reseat.vault.plugins.Plugin;
+import dev.reseat.vault.snapshot.Capabilities;
+import dev.reseat.vault.traits.ServerTraits;
+import java.util.Optional;
+
+/// Forbids changes of the catalog that destroy an entry, or leave the cluster without an active node later. The planner asks
+/// with its snapshot, and the run asks again with a new reading.
+public final class CatalogGuard {
+    private CatalogGuard() {}
+
+    /// Returns why a change must not be sent, as sentences. Empty if nothing that is known forbids it.
+    public static Optional<String> forbids(
+            CatalogEntry entry, ServerTraits traits, Optional<Catalog> catalog) {
+        if (!entry.removes() && !traits.hasVersions()) {
+            return Optional.of(
+                    ("%s keeps no versions of plugins, so this would overwrite the only entry of %s,"
+                                    + " with its arguments and environment.")
+                            .formatted(traits.label(), entry.name()));
+        }
+        return catalog.filter(_ -> traits.declaresPlugins()).flatMap(c -> declared(entry, c));
+    }
+
+    private static Optional<String> declared(CatalogEntry entry, Catalog catalog) {
+        Optional<Plugin> same =
+                catalog.row(entry.type(), entry.name(), entry.build().version())
+                        .filter(p -> !p.builtin());
+        if (same.filter(catalog::declared).isPresent()) {
+            return Optional.of(
+                    entry.label()
+                            + " is declared in the server’s configuration. "
+                            + (entry.removes()
+                                    ? "Remove its plugin block on every node instead, or it comes back."
+                                    : "Registering it too would leave the cluster without an active node after"
+                                            + " the next restart or step-down. Change its plugin block instead."));
+        }
+        if (same.isPresent() && catalog.source(same.get()).isEmpty()) {
+            return Optional.of(
+                    ("%s is in the catalog, and Reseat couldn’t read whether the server’s configuration declares it."
+                                    + " If so, %s."
+                                    + " Reading needs read and sudo on %s, and its file on the active node.")
+                            .formatted(
+                                    entry.label(),
+                                    entry.removes()
+                                            ? "it would come back at the next restart"
+                                            : "registering it would leave the cluster without an active node later",
+                                    Capabilities.entry(entry.type(), entry.name())));
+        }
+        if (entry.removes()) {
+            return Optional.empty();
+        }
+        // A declared version that somebody deregistered is missing until the next start. Only its
+        // siblings show the danger.
+        return catalog.newestDeclared(entry.type(), entry.name())
+                .filter(_ -> same.isEmpty())
+                .map(sibling ->
+                        "%s is declared in the server’s configuration, so add a plugin block for %s there too."
+                                .formatted(sibling.fullName(), entry.build().version()));
+    }
+}

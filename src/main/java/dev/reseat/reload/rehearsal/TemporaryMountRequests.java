@@ -1,0 +1,189 @@
+package dev.reseat.reload.rehearsal;
+
+import dev.reseat.reload.PlannedNode;
+import dev.reseat.reload.execute.RunClock;
+import dev.reseat.vault.Cluster;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.answer.Answer;
+import dev.reseat.vault.answer.MountReading;
+import dev.reseat.vault.answer.PlannedRequest;
+import dev.reseat.vault.answer.Probe;
+import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.plugins.PluginProgram;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/// Changes one throw-away mount on the servers. Changes to the whole cluster go to the active node.
+///
+/// A standby of OpenBao 2.7.2 ends its whole process when something writes to a mount, or unmounts it, that is down there. So
+/// whatever fails goes back to the first version at once, and nothing that is down is unmounted.
+final class TemporaryMountRequests {
+    private static final Duration LATE = Duration.ofSeconds(15);
+    private static final Duration BETWEEN_READINGS = Duration.ofMillis(100);
+
+    private final Cluster cluster;
+    private final RunClock clock;
+    private final TemporaryMount mount;
+    private final List<PlannedNode> nodes;
+    private final NodeAddress active;
+    private final Sent sent;
+
+    /// True if the server has refused the first request, so that nothing has to be removed.
+    private boolean unmade;
+
+    @FunctionalInterface
+    interface Sent {
+        void add(NodeAddress node, PlannedRequest request, Answer answer);
+    }
+
+    /// @param nodes all nodes that run plugins; not empty
+    TemporaryMountRequests(
+            Cluster cluster,
+            RunClock clock,
+            TemporaryMount mount,
+            List<PlannedNode> nodes,
+            Sent sent) {
+        this.cluster = cluster;
+        this.clock = clock;
+        this.mount = mount;
+        this.nodes = nodes;
+        this.sent = sent;
+        this.active = PlannedNode.activeOf(nodes).asked();
+    }
+
+    private Answer ask(NodeAddress node, PlannedRequest request) {
+        Answer answer = cluster.send(node, request);
+        sent.add(node, request, answer);
+        return answer;
+    }
+
+    private Optional<String> send(PlannedRequest request) {
+        return trouble(ask(active, request));
+    }
+
+    /// Returns why the request may not have been carried out. Empty if it was.
+    static Optional<String> trouble(Answer answer) {
+        return switch (answer) {
+            case Answer.Done _ -> Optional.empty();
+            case Answer.Failed f ->
+                    Optional.of(f.items().isEmpty() ? f.words() : f.items().getFirst().cause());
+            case Answer.Refused r -> Optional.of(r.words());
+            case Answer.Lost l -> Optional.of(l.why());
+        };
+    }
+
+    /// Adds a version of the mount's own plugin to the catalog. Returns the server's words if it refuses.
+    Optional<String> register(String version, PluginProgram program) {
+        Answer answer = ask(active, mount.register(version, program));
+        unmade = version.equals(mount.first()) && answer instanceof Answer.Refused;
+        return trouble(answer);
+    }
+
+    Answer mount() {
+        return ask(active, mount.mount());
+    }
+
+    /// Waits until the mount serves on each node. Returns why it doesn't. Any change before that makes a standby restart its
+    /// core, because it then creates the mount twice (OpenBao 2.7.2).
+    Optional<String> awaitStarted(List<PlannedNode> all) {
+        Duration until = clock.elapsed().plus(LATE);
+        for (PlannedNode node : all) {
+            Probe probe = probe(node);
+            while (probe instanceof Probe.CannotTell && clock.elapsed().compareTo(until) < 0) {
+                clock.pause(BETWEEN_READINGS);
+                probe = probe(node);
+            }
+            String trouble =
+                    switch (probe) {
+                        case Probe.Serves _, Probe.CannotSave _ -> "";
+                        case Probe.Down down -> down.words();
+                        case Probe.CannotTell c -> c.why();
+                    };
+            if (!trouble.isEmpty()) {
+                return Optional.of("the trial didn’t begin on " + node.name() + ": " + trouble);
+            }
+        }
+        return Optional.empty();
+    }
+
+    /// Sets the mount to a version, and waits until the node knows. Returns why it doesn't.
+    Optional<String> setTo(String version, PlannedNode node) {
+        return send(mount.setTo(version)).or(() -> awaitVersion(version, node));
+    }
+
+    private Optional<String> awaitVersion(String version, PlannedNode node) {
+        Duration until = clock.elapsed().plus(LATE);
+        while (true) {
+            MountReading seen = cluster.readMount(node.asked(), mount.path());
+            if (seen instanceof MountReading.Own own && own.configuredVersion().equals(version)) {
+                return Optional.empty();
+            }
+            if (seen instanceof MountReading.Forwarded) {
+                return Optional.of("it passes questions on to the active node");
+            }
+            if (clock.elapsed().compareTo(until) > 0) {
+                return Optional.of(
+                        seen instanceof MountReading.NotReadable r
+                                ? r.why().brief()
+                                : "it didn’t hear of the trial within 15 s");
+            }
+            clock.pause(BETWEEN_READINGS);
+        }
+    }
+
+    Answer reload(PlannedNode node) {
+        return ask(node.asked(), mount.reload());
+    }
+
+    Probe probe(PlannedNode node) {
+        return cluster.probe(node.asked(), mount.path());
+    }
+
+    boolean runs(PluginBuild build, PlannedNode node) {
+        return cluster.readMount(node.asked(), mount.path()) instanceof MountReading.Own own
+                && own.running().equals(build);
+    }
+
+    /// Lets a node start the first version again. Returns why it doesn't.
+    Optional<String> revive(PlannedNode node) {
+        return setTo(mount.first(), node).or(() -> trouble(reload(node)));
+    }
+
+    /// Removes the mount and its plugin. Returns a sentence if something is left.
+    Optional<String> remove() {
+        if (unmade) {
+            return Optional.empty();
+        }
+        MountReading seen = cluster.readMount(active, mount.path());
+        if (seen instanceof MountReading.Own own && mount.is(own)) {
+            Optional<String> trouble = unmount();
+            if (trouble.isPresent()) {
+                return left(trouble.get());
+            }
+        } else if (!(seen instanceof MountReading.NoMount || seen instanceof MountReading.Own)) {
+            return left("it can’t be read");
+        }
+        return send(mount.deregister(mount.first()))
+                .or(() -> send(mount.deregister(mount.tried())))
+                .flatMap(this::left);
+    }
+
+    private Optional<String> unmount() {
+        for (PlannedNode node : nodes) {
+            if (probe(node) instanceof Probe.Down) {
+                Optional<String> trouble = revive(node);
+                if (trouble.isPresent()) {
+                    return Optional.of("it is down on " + node.name() + ": " + trouble.get());
+                }
+            }
+        }
+        return send(mount.unmount());
+    }
+
+    private Optional<String> left(String why) {
+        return Optional.of(
+                "Reseat couldn’t remove %s and will try again when it next connects (%s)."
+                        .formatted(mount.path(), why));
+    }
+}

@@ -1,0 +1,244 @@
+package dev.reseat.reload.rehearsal;
+
+import dev.reseat.reload.Check;
+import dev.reseat.reload.PlannedNode;
+import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.StartEvidence;
+import dev.reseat.reload.Verdict;
+import dev.reseat.reload.plan.PluginChange;
+import dev.reseat.reload.rehearsal.RehearsalResult.Awaited;
+import dev.reseat.reload.rehearsal.RehearsalResult.CannotTell;
+import dev.reseat.reload.rehearsal.RehearsalResult.Fails;
+import dev.reseat.reload.rehearsal.RehearsalResult.Missing;
+import dev.reseat.reload.rehearsal.RehearsalResult.Outcome;
+import dev.reseat.reload.rehearsal.RehearsalResult.Starts;
+import dev.reseat.reload.rehearsal.RehearsalResult.Trial;
+import dev.reseat.text.Plurals;
+import dev.reseat.vault.PluginErrorGuide;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.answer.Probe;
+import dev.reseat.vault.plugins.PluginType;
+import dev.reseat.vault.snapshot.NodeRole;
+import dev.reseat.vault.traits.Product;
+import dev.reseat.vault.traits.ServerTraits;
+import dev.reseat.vault.traits.ServerTraits.AfterFailure;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// Describes where new builds start: as checks of a plan, and as the verdict of a rehearsal. Pure.
+public final class TrialText {
+    /// Causes that no environment variable can mend.
+    private static final Pattern FILE =
+            Pattern.compile(
+                    "checksum|exec format|text file busy|permission denied|no such file|GLIBC|shared librar"
+                            + "|command path|plugin directory|in the catalog|not owned by|insecure permissions",
+                    Pattern.CASE_INSENSITIVE);
+
+    private static final String NO_ENVIRONMENT =
+            " It was tried without environment variables, because the catalog doesn’t reveal them.";
+
+    private static final Pattern ENDED =
+            Pattern.compile(
+                    "unrecognized remote plugin message|plugin exited|signal: ",
+                    Pattern.CASE_INSENSITIVE);
+
+    private static final String PROCESS_LEFT =
+            " Each failed rehearsal can leave an idle process of this program there, which no API shows.";
+
+    private static final int QUOTED = 200;
+
+    private TrialText() {}
+
+    /// Returns what is known about each node of a plan, and which programs of other mounts its standbys lack.
+    ///
+    /// @param rehearsed the newest rehearsal
+    /// @param asked what the nodes' catalog rows have said since
+    public static List<Trial> known(
+            ReloadPlan plan, RehearsalResult rehearsed, RehearsalResult asked) {
+        List<Trial> known = new ArrayList<>();
+        List<PluginChange> started = PluginChange.startedBy(plan);
+        for (PluginChange change : started) {
+            for (PlannedNode node : plan.nodes()) {
+                newer(find(rehearsed, change, node), find(asked, change, node))
+                        .ifPresent(known::add);
+            }
+        }
+        asked.trials().stream()
+                .filter(t -> t.fails() && t.node().role() != NodeRole.ACTIVE)
+                .filter(t -> !t.change().isIn(started))
+                .forEach(known::add);
+        return known;
+    }
+
+    private static Optional<Trial> find(
+            RehearsalResult result, PluginChange change, PlannedNode node) {
+        return result.trials().stream().filter(t -> t.isAbout(change, node)).findFirst();
+    }
+
+    /// A row tells only whether the program is there. That settles nothing else about an earlier trial.
+    private static Optional<Trial> newer(Optional<Trial> tried, Optional<Trial> asked) {
+        boolean gone = asked.filter(t -> t.outcome() instanceof Missing).isPresent();
+        boolean back =
+                asked.filter(t -> t.outcome() instanceof Awaited).isPresent()
+                        && tried.filter(t -> t.outcome() instanceof Missing).isPresent();
+        return gone || back
+                ? asked
+                : tried.or(() -> asked.filter(t -> !(t.outcome() instanceof CannotTell)));
+    }
+
+    /// Returns the checks that a plan gets from what is known.
+    public static StartEvidence findings(ReloadPlan plan, List<Trial> known) {
+        List<Check> checks = new ArrayList<>();
+        List<PluginChange> changes = PluginChange.of(plan);
+        boolean start = !changes.isEmpty();
+        List<PluginChange> started = PluginChange.startedBy(plan);
+        for (PluginChange change : started) {
+            List<Trial> trials = known.stream().filter(t -> t.change().startsAs(change)).toList();
+            long starts = trials.stream().filter(t -> t.outcome() instanceof Starts).count();
+            start &= starts == plan.nodes().size() || !changes.contains(change);
+            checks.addAll(checks(change, trials, plan.traits()));
+        }
+        if (!changes.isEmpty()) {
+            Rehearsal.objection(plan.traits())
+                    .ifPresent(why ->
+                            checks.add(new Check(Check.Level.NOTE, Check.Code.NO_REHEARSAL, why)));
+        }
+        List<String> missing =
+                known.stream()
+                        .filter(t -> !t.change().isIn(started))
+                        .map(t -> t.change().fullName() + " on " + t.node().name())
+                        .toList();
+        return new StartEvidence(checks, start, missing);
+    }
+
+    /// Returns the verdict of a rehearsal of one build.
+    ///
+    /// @param left why something is still on the server, as a sentence; empty if nothing is
+    static Verdict verdict(
+            PluginChange change, List<Trial> trials, ServerTraits traits, String left) {
+        List<Check> checks = checks(change, trials, traits);
+        long failed = trials.stream().filter(Trial::fails).count();
+        Verdict.Word word =
+                failed == trials.size()
+                        ? Verdict.Word.FAILED
+                        : failed > 0
+                                ? Verdict.Word.PARTIAL
+                                : trials.stream().allMatch(t -> t.outcome() instanceof Starts)
+                                        ? Verdict.Word.VERIFIED
+                                        : Verdict.Word.UNKNOWN;
+        String beside =
+                String.join(
+                        " ",
+                        Stream.concat(checks.stream().skip(1).map(Check::text), Stream.of(left))
+                                .filter(s -> !s.isEmpty())
+                                .toList());
+        return new Verdict(word, checks.getFirst().text(), beside);
+    }
+
+    /// Returns the outcome as an event keeps it. Empty for a node that wasn't tried yet.
+    static Optional<Probe> probe(Outcome outcome) {
+        return switch (outcome) {
+            case Awaited _ -> Optional.empty();
+            case Starts _ -> Optional.of(new Probe.Serves());
+            case Fails f -> Optional.of(new Probe.Down(0, f.words()));
+            case CannotTell c -> Optional.of(new Probe.CannotTell(c.why()));
+        };
+    }
+
+    /// Returns one check for all nodes with the same result, worst first.
+    private static List<Check> checks(
+            PluginChange change, List<Trial> trials, ServerTraits traits) {
+        String build = change.label();
+        Map<String, List<Trial>> fails = new LinkedHashMap<>();
+        Map<String, List<Trial>> unknown = new LinkedHashMap<>();
+        List<Trial> starts = new ArrayList<>();
+        for (Trial t : trials) {
+            switch (t.outcome()) {
+                case Awaited _ -> {}
+                case Starts _ -> starts.add(t);
+                case Fails f ->
+                        add(
+                                fails,
+                                explained(f.words(), traits.product(), t.node().asked())
+                                        + (mayLeaveProcess(f.words()) ? PROCESS_LEFT : ""),
+                                t);
+                case CannotTell(String why) -> add(unknown, why, t);
+            }
+        }
+        List<Check> checks = new ArrayList<>();
+        String harm =
+                change.type() == PluginType.DATABASE
+                        ? ", so no connection can open with it there. "
+                        : traits.afterFailure() == AfterFailure.STAYS_DEAD
+                                ? ", so a reload would take its mounts down there. "
+                                : ". ";
+        fails.forEach((why, at) ->
+                checks.add(
+                        check(
+                                Check.Level.WARNING,
+                                Check.Code.FAILS_ON_NODE,
+                                build + " doesn’t start on " + names(at) + harm + why,
+                                at)));
+        unknown.forEach((why, at) ->
+                checks.add(
+                        check(
+                                Check.Level.WARNING,
+                                Check.Code.START_UNKNOWN,
+                                "It’s unknown whether %s starts on %s: %s."
+                                        .formatted(build, names(at), why),
+                                at)));
+        if (!starts.isEmpty()) {
+            boolean all = starts.size() == trials.size() && starts.size() > 1;
+            String where = all ? "all " + Plurals.of(starts.size(), "node") : names(starts);
+            checks.add(
+                    check(
+                            Check.Level.PASS,
+                            Check.Code.STARTS_ON_NODES,
+                            build + " starts on " + where + ".",
+                            starts));
+        }
+        return checks;
+    }
+
+    private static Check check(Check.Level level, Check.Code code, String text, List<Trial> at) {
+        List<String> nodes = at.stream().map(t -> t.node().name()).toList();
+        return new Check(level, code, nodes, text, "").foundBy(at.getFirst().run());
+    }
+
+    private static void add(Map<String, List<Trial>> to, String why, Trial trial) {
+        to.computeIfAbsent(why, _ -> new ArrayList<>()).add(trial);
+    }
+
+    private static String names(List<Trial> at) {
+        return Plurals.some(at.stream().map(t -> t.node().name()).toList());
+    }
+
+    static boolean aboutFile(String words) {
+        return FILE.matcher(words).find();
+    }
+
+    /// Returns true if the program may have started, and failed only while it made its backend.
+    private static boolean mayLeaveProcess(String words) {
+        return !aboutFile(words) && !ENDED.matcher(words).find();
+    }
+
+    /// Explains a server's words, or quotes their beginning.
+    public static String explained(String words, Product product, NodeAddress node) {
+        String flat = words.strip().replaceAll("\\s+", " ");
+        String quoted = flat.length() > QUOTED ? flat.substring(0, QUOTED) + "…" : flat;
+        return PluginErrorGuide.explain(
+                                words,
+                                product,
+                                node,
+                                Optional.empty(),
+                                PluginErrorGuide.Request.REHEARSAL)
+                        .map(PluginErrorGuide.Advice::sentences)
+                        .orElse("The server says: " + quoted)
+                + (aboutFile(words) ? "" : NO_ENVIRONMENT);
+    }
+}

@@ -1,0 +1,63 @@
+package dev.reseat.reload.shell;
+
+import dev.reseat.reload.ReloadPlan;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.address.Tunnel;
+import java.net.URI;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Formats `kubectl` commands for the user to paste into a POSIX shell.
+public record PodCommands(Tunnel.Kubernetes tunnel) {
+    /// An unusual port, so that a pasted request doesn't go into a forward that is open already.
+    static final int LOCAL_PORT = 18_200;
+
+    /// Empty unless the plan's cluster is reached through Kubernetes.
+    public static Optional<PodCommands> of(ReloadPlan plan) {
+        return Optional.ofNullable(plan.origin().kubernetes()).map(PodCommands::new);
+    }
+
+    /// Prints a program's sha256 in each pod, below the expected one.
+    ///
+    /// @param path the program's path in the pods
+    public String checksum(List<NodeAddress> nodes, String path, String sha256) {
+        Stream<String> expected =
+                sha256.isEmpty()
+                        ? Stream.empty()
+                        : Stream.of("echo " + PosixShell.quoted(sha256 + "  expected"));
+        return Stream.concat(
+                        expected,
+                        nodes.stream()
+                                .map(this::pod)
+                                .distinct()
+                                .map(pod ->
+                                        kubectl()
+                                                + " exec "
+                                                + pod
+                                                + " -- sha256sum "
+                                                + PosixShell.quoted(path)))
+                .collect(Collectors.joining("\n"));
+    }
+
+    /// Makes a pasted request reach a pod: names the forward to open, and uses its port.
+    public String forwarded(NodeAddress node, Function<NodeAddress, String> request) {
+        URI at = URI.create(node.value());
+        return "# First, in another terminal: %s port-forward pod/%s %s:%s\n"
+                        .formatted(kubectl(), pod(node), LOCAL_PORT, at.getPort())
+                + request.apply(new NodeAddress(at.getScheme() + "://127.0.0.1:" + LOCAL_PORT));
+    }
+
+    private String pod(NodeAddress node) {
+        return Tunnel.Kubernetes.podAt(node).orElse(tunnel.pod());
+    }
+
+    private String kubectl() {
+        return "kubectl --context "
+                + PosixShell.quoted(tunnel.context())
+                + " -n "
+                + tunnel.namespace();
+    }
+}

@@ -1,0 +1,241 @@
+package dev.reseat.reload.state;
+
+import dev.reseat.reload.ConnectionResult;
+import dev.reseat.reload.ConnectionResult.State;
+import dev.reseat.reload.PlannedMount;
+import dev.reseat.reload.ReloadEvent;
+import dev.reseat.reload.ReloadEvent.ConnectionsChecked;
+import dev.reseat.reload.ReloadTarget.Connections.Config;
+import dev.reseat.reload.Remark;
+import dev.reseat.reload.Verdict;
+import dev.reseat.text.Plurals;
+import dev.reseat.vault.plugins.MountPath;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/// The newest results of the database connections that a run has closed. Pure.
+///
+/// @param all the worst result of each connection, the worst first
+/// @param untold a clause for each engine that may have more connections
+public record ConnectionResults(List<AtNode> all, List<String> untold) {
+    /// A result with the name of its node.
+    public record AtNode(ConnectionResult result, String node) {}
+
+    private record Place(MountPath engine, String node) {}
+
+    public static ConnectionResults of(ReloadRun run) {
+        Map<Config, AtNode> worst = new HashMap<>();
+        Set<String> untold = new LinkedHashSet<>();
+        Set<MountPath> unchecked = engines(run);
+        long takenOver = run.takenOver().map(ReloadEvent::number).orElse(0L);
+        for (ConnectionsChecked check : newest(run)) {
+            unchecked.remove(check.engine());
+            if (!check.untold().isEmpty()) {
+                untold.add(check.engine() + " (" + check.untold() + ")");
+            }
+            for (ConnectionResult result : check.results()) {
+                boolean stale =
+                        check.number() < takenOver
+                                && !result.down()
+                                && result.state() != State.BUILTIN;
+                worst.merge(
+                        result.connection(),
+                        new AtNode(
+                                stale
+                                        ? result.as(State.UNKNOWN, "another node is active now")
+                                        : result,
+                                check.node()),
+                        (a, b) -> a.result().state().compareTo(b.result().state()) >= 0 ? a : b);
+            }
+        }
+        unchecked.forEach(engine -> untold.add(engine + " (not read after the reload)"));
+        Comparator<AtNode> worstFirst =
+                Comparator.comparing((AtNode r) -> r.result().state())
+                        .reversed()
+                        .thenComparing(r -> r.result().connection(), Config.ORDER);
+        return new ConnectionResults(
+                worst.values().stream().sorted(worstFirst).toList(), List.copyOf(untold));
+    }
+
+    /// The engines that a request may have reloaded.
+    public static Set<MountPath> engines(ReloadRun run) {
+        Set<MountPath> engines = new TreeSet<>();
+        List<PlannedMount> mounts = run.plan().mounts();
+        for (int m = 0; m < mounts.size() && run.rules().checksConnections(); m++) {
+            if (mounts.get(m).hasConnections() && run.touched(m)) {
+                engines.add(mounts.get(m).path());
+            }
+        }
+        return engines;
+    }
+
+    /// Drops the checks that later ones replace. Where standbys run no plugins, only one node counts at a time.
+    private static Collection<ConnectionsChecked> newest(ReloadRun run) {
+        boolean moves = run.plan().changesSettings();
+        Map<Object, ConnectionsChecked> newest = new LinkedHashMap<>();
+        for (ConnectionsChecked check : run.connectionChecks()) {
+            newest.put(
+                    moves
+                            ? check.results().getFirst().connection()
+                            : new Place(
+                                    check.engine(), run.plan().followsActive() ? "" : check.node()),
+                    check);
+        }
+        return newest.values();
+    }
+
+    public List<AtNode> down() {
+        return all.stream().filter(r -> r.result().down()).toList();
+    }
+
+    /// Returns true if a connection may not work, because nothing has shown it.
+    public boolean open() {
+        return !untold.isEmpty() || all.stream().anyMatch(r -> r.result().open());
+    }
+
+    private List<ConnectionResult> in(State state) {
+        return all.stream().map(AtNode::result).filter(r -> r.state() == state).toList();
+    }
+
+    /// Says what is down, without a period. Empty if nothing is.
+    public String downSentence() {
+        List<AtNode> down = down();
+        List<String> nodes = down.stream().map(AtNode::node).distinct().toList();
+        return down.isEmpty()
+                ? ""
+                : "%s down on %s"
+                        .formatted(
+                                down.size() == 1
+                                        ? "The connection "
+                                                + down.getFirst().result().connection()
+                                                + " is"
+                                        : Plurals.of(down.size(), "database connection") + " are",
+                                Plurals.some(nodes));
+    }
+
+    /// Says what couldn't be checked, as sentences. Empty if everything was.
+    public String openSentences() {
+        List<String> sentences = new ArrayList<>();
+        List<AtNode> lacking =
+                all.stream().filter(r -> r.result().state() == State.STANDBY_LACKS_FILE).toList();
+        if (!lacking.isEmpty()) {
+            sentences.add(
+                    "%s is missing on %s. If such a standby becomes active, %s can’t open."
+                            .formatted(
+                                    Plurals.some(
+                                            lacking.stream()
+                                                    .map(r -> r.result().program())
+                                                    .distinct()
+                                                    .toList()),
+                                    Plurals.some(
+                                            lacking.stream().map(AtNode::node).distinct().toList()),
+                                    names(in(State.STANDBY_LACKS_FILE))));
+        }
+        List<ConnectionResult> untested = in(State.UNTESTED);
+        if (!untested.isEmpty()) {
+            sentences.add(
+                    "The server didn’t test %s. With verify_connection=false it never does, so request credentials to see whether the new version connects."
+                            .formatted(names(untested)));
+        }
+        List<ConnectionResult> unknown = in(State.UNKNOWN);
+        if (!unknown.isEmpty()) {
+            sentences.add(
+                    "%s couldn’t be checked (%s: %s)."
+                            .formatted(
+                                    Plurals.of(unknown.size(), "database connection"),
+                                    unknown.getFirst().connection(),
+                                    unknown.getFirst().words()));
+        }
+        if (!untold.isEmpty()) {
+            sentences.add("Reseat couldn’t check all connections of " + Plurals.some(untold) + ".");
+        }
+        return String.join(" ", sentences);
+    }
+
+    /// Sums up the connections that show no trouble, as sentences. Empty if there are none.
+    public String fineSentences() {
+        List<String> sentences = new ArrayList<>();
+        count(State.CONNECTS, "has opened again.", "have opened again.", sentences);
+        count(
+                State.STARTS,
+                "can start its plugin; its database wasn’t tried.",
+                "can start their plugins; their databases weren’t tried.",
+                sentences);
+        count(
+                State.BUILTIN,
+                "of a builtin plugin opens when it is next used, and wasn’t tried.",
+                "of builtin plugins open when they are next used, and weren’t tried.",
+                sentences);
+        return String.join(" ", sentences);
+    }
+
+    private void count(State state, String one, String many, List<String> sentences) {
+        int count = in(state).size();
+        if (count > 0) {
+            sentences.add(Plurals.of(count, "connection") + " " + (count == 1 ? one : many));
+        }
+    }
+
+    private static String names(List<ConnectionResult> results) {
+        return Plurals.some(results.stream().map(r -> r.connection().toString()).toList());
+    }
+
+    /// Corrects the verdict that the mounts alone would give. It isn't green while a connection is down or unchecked.
+    public Verdict weigh(Verdict mounts) {
+        if (all.isEmpty() && untold.isEmpty()) {
+            return mounts;
+        }
+        List<AtNode> down = down();
+        boolean mild =
+                mounts.good()
+                        || mounts.word() == Verdict.Word.DISPATCHED
+                        || mounts.word() == Verdict.Word.LOCAL_ONLY
+                        || mounts.detail() == Verdict.Detail.UNFINISHED;
+        boolean worse = mild && !down.isEmpty();
+        boolean unsure = !worse && mounts.confirmed() && open();
+        List<Remark> remarks =
+                new ArrayList<>(
+                        mounts.remarks().isEmpty()
+                                ? List.of(Remark.other(mounts.beside()))
+                                : mounts.remarks());
+        if (!down.isEmpty() && (!worse || down.size() > 1)) {
+            remarks.add(
+                    new Remark(
+                            Remark.Topic.CONNECTIONS,
+                            "Connections that are down: "
+                                    + names(down.stream().map(AtNode::result).toList())
+                                    + "."));
+        }
+        remarks.add(new Remark(Remark.Topic.CONNECTIONS, openSentences()));
+        remarks.add(new Remark(Remark.Topic.CONNECTIONS, fineSentences()));
+        if (worse) {
+            return new Verdict(
+                    Verdict.Word.PARTIAL,
+                    Verdict.Detail.NONE,
+                    downSentence() + ". " + mounts.sentence(),
+                    remarks,
+                    List.of());
+        }
+        return unsure
+                ? new Verdict(
+                        Verdict.Word.ACCEPTED,
+                        Verdict.Detail.UNCONFIRMED,
+                        "Not every database connection is known to work. " + mounts.sentence(),
+                        remarks,
+                        mounts.carriedBy())
+                : new Verdict(
+                        mounts.word(),
+                        mounts.detail(),
+                        mounts.sentence(),
+                        remarks,
+                        mounts.carriedBy());
+    }
+}

@@ -1,0 +1,398 @@
+package dev.reseat.reload.state;
+
+import dev.reseat.reload.Check;
+import dev.reseat.reload.PlannedMount;
+import dev.reseat.reload.PlannedNode;
+import dev.reseat.reload.ReloadEvent;
+import dev.reseat.reload.ReloadEvent.CellRef;
+import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.Step;
+import dev.reseat.reload.Verdict;
+import dev.reseat.vault.Cluster;
+import dev.reseat.vault.answer.Answer;
+import dev.reseat.vault.answer.ReloadStatus;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.PluginBuild;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// State of a run, computed from a plan and its events. Pure: the same events give the same run in the window, in a report
+/// and after a crash.
+public final class ReloadRun {
+    private static final Duration LONGEST_PROBE = Duration.ofSeconds(45);
+
+    private final ReloadPlan plan;
+    private final Rules rules;
+    private final int[][] stepOf;
+    private final List<StepState> steps;
+    private final Cells cells;
+    private final LatestEvents latest;
+    private final StepFacts facts;
+    private final List<PlannedNode> nodes;
+
+    private ReloadRun(
+            ReloadPlan plan,
+            Rules rules,
+            int[][] stepOf,
+            List<StepState> steps,
+            Cells cells,
+            LatestEvents latest,
+            StepFacts facts) {
+        this.facts = facts;
+        this.plan = plan;
+        this.rules = rules;
+        this.stepOf = stepOf;
+        this.steps = steps;
+        this.cells = cells;
+        this.latest = latest;
+        this.nodes = nodes(Long.MAX_VALUE);
+    }
+
+    public static ReloadRun of(ReloadPlan plan) {
+        return of(plan, Rules.CURRENT);
+    }
+
+    private static ReloadRun of(ReloadPlan plan, Rules rules) {
+        int[][] stepOf = new int[plan.nodes().size()][plan.mounts().size()];
+        for (Step s : plan.steps()) {
+            s.nodes().forEach(n -> s.mounts().forEach(m -> stepOf[n][m] = s.number()));
+        }
+        List<StepState> pending = Collections.nCopies(plan.steps().size(), new StepState.Pending());
+        return new ReloadRun(
+                plan,
+                rules,
+                stepOf,
+                pending,
+                Cells.of(plan),
+                LatestEvents.none(plan),
+                StepFacts.NONE);
+    }
+
+    /// Folds recorded events. An ended run is judged by the rules of its verdict, so that it reads as it did.
+    public static ReloadRun of(ReloadPlan plan, List<ReloadEvent> events) {
+        Rules rules =
+                events.reversed().stream()
+                        .filter(ReloadEvent.Closed.class::isInstance)
+                        .map(e -> new Rules(((ReloadEvent.Closed) e).rules()))
+                        .findFirst()
+                        .orElse(Rules.CURRENT);
+        ReloadRun run = of(plan, rules);
+        for (ReloadEvent e : events) {
+            run = run.after(e);
+        }
+        return run;
+    }
+
+    public ReloadRun after(ReloadEvent event) {
+        StepFacts now = facts.after(event, plan, rules);
+        return new RunFold(new ReloadRun(plan, rules, stepOf, steps, cells, latest, now))
+                .after(event);
+    }
+
+    ReloadRun with(Cells newCells, List<StepState> newSteps, ReloadEvent event) {
+        boolean sent =
+                event instanceof ReloadEvent.Surveyed
+                        && steps.stream().anyMatch(s -> !(s instanceof StepState.Pending));
+        return new ReloadRun(
+                plan, rules, stepOf, newSteps, newCells, latest.after(event, sent), facts);
+    }
+
+    ReloadRun unchangedBy(ReloadEvent event) {
+        return with(cells, steps, event);
+    }
+
+    public ReloadPlan plan() {
+        return plan;
+    }
+
+    Rules rules() {
+        return rules;
+    }
+
+    public StepFacts facts() {
+        return facts;
+    }
+
+    /// Time limit of a probe. A mount whose shared process was ended starts with its next request, and hanging up cancels that.
+    public Duration probeLimit() {
+        return Collections.min(List.of(Cluster.PROBE_LIMIT.plus(facts.slowest()), LONGEST_PROBE));
+    }
+
+    public Cells cells() {
+        return cells;
+    }
+
+    /// The nodes that the cells are about, in the plan's order. Where standbys run no plugins, this is the active node,
+    /// whichever it is.
+    public List<PlannedNode> nodes() {
+        return nodes;
+    }
+
+    /// A cell with its mount and node.
+    public record Placed(CellRef place, PlannedMount mount, PlannedNode node, Cell cell) {}
+
+    /// All cells, mount by mount.
+    public Stream<Placed> placedCells() {
+        return IntStream.range(0, plan.mounts().size())
+                .boxed()
+                .flatMap(m -> IntStream.range(0, nodes.size()).mapToObj(n -> placed(m, n)));
+    }
+
+    private Placed placed(int mount, int node) {
+        return new Placed(
+                new CellRef(mount, node),
+                plan.mounts().get(mount),
+                nodes.get(node),
+                cells.at(mount, node));
+    }
+
+    /// The nodes that the cells were about when an event happened.
+    List<PlannedNode> nodes(long event) {
+        return plan.followsActive()
+                ? latest.takenOver().stream()
+                        .filter(t -> t.number() < event)
+                        .flatMap(t -> PlannedNode.active(t).stream())
+                        .reduce((_, newer) -> newer)
+                        .map(List::of)
+                        .orElse(plan.nodes())
+                : plan.nodes();
+    }
+
+    /// Returns true if another node has become active since the run began, and started the mounts by itself. Then no answer
+    /// of the former one says anything about them.
+    public boolean activeChanged() {
+        return plan.followsActive() && !latest.takenOver().isEmpty();
+    }
+
+    /// State of each step, by its number.
+    public List<StepState> steps() {
+        return steps;
+    }
+
+    /// Returns the newest step that was sent, or the next one once its mounts have their results.
+    public int currentStep() {
+        int newest = 0;
+        while (newest + 1 < steps.size() && !(steps.get(newest + 1) instanceof StepState.Pending)) {
+            newest++;
+        }
+        boolean more = newest + 1 < steps.size() && stopped().isEmpty();
+        boolean ended =
+                steps.get(newest) instanceof StepState.Ended && cells().counts().reloading() == 0;
+        return more && ended ? newest + 1 : newest;
+    }
+
+    /// Number of the step that reloads a mount at a node.
+    public int stepOf(CellRef place) {
+        return stepOf[place.node()][place.mount()];
+    }
+
+    /// Returns true if a request may have affected a mount at a node.
+    public boolean touched(CellRef place) {
+        return steps.get(stepOf(place)).touched();
+    }
+
+    /// Returns true if a request may have affected a mount at any node.
+    public boolean touched(int mount) {
+        return IntStream.range(0, stepOf.length).anyMatch(n -> touched(new CellRef(mount, n)));
+    }
+
+    public OtherMounts outside() {
+        return latest.outside();
+    }
+
+    /// Status of a cluster-wide reload, if the server has it.
+    public Optional<ReloadStatus> status() {
+        return Optional.ofNullable(latest.status());
+    }
+
+    public long reportedErrors() {
+        return status().map(ReloadStatus::errors).orElse(0L);
+    }
+
+    /// Why no further step will be sent. Empty unless the run was stopped.
+    public Optional<ReloadEvent.Stopped> stopped() {
+        return Optional.ofNullable(latest.stopped());
+    }
+
+    /// The newest change of the active node. Empty if none is known.
+    public Optional<ReloadEvent.TakenOver> takenOver() {
+        return latest.takenOver().reversed().stream().findFirst();
+    }
+
+    /// The newest check after the verdict. Empty if there was none.
+    public Optional<ReloadEvent.CheckedAgain> checkedAgain() {
+        return Optional.ofNullable(latest.checkedAgain());
+    }
+
+    /// The newest reading of the catalog entry that the plan changes. Empty if there is none.
+    public Optional<ReloadEvent.Listed> listed() {
+        return Optional.ofNullable(latest.listed());
+    }
+
+    /// The newest reading of what the mounts are set to. Empty if there is none.
+    public Optional<ReloadEvent.Inspected> inspected() {
+        return Optional.ofNullable(latest.inspected());
+    }
+
+    /// Each check of database connections, oldest first. See [ConnectionResults].
+    public List<ReloadEvent.ConnectionsChecked> connectionChecks() {
+        return latest.connections();
+    }
+
+    public NodeLogs logs() {
+        return new NodeLogs(plan, latest.logs());
+    }
+
+    /// The checks of the plan that still hold. A new active node has already started what was left for later.
+    public List<Check> lasting() {
+        return takenOver().filter(t -> t.asked() != null).isEmpty()
+                ? plan.lasting()
+                : ChecksAfterFailover.of(this);
+    }
+
+    /// Returns true if every request of the plan was sent, and none was refused.
+    public boolean finished() {
+        return steps.stream().allMatch(StepState::touched);
+    }
+
+    /// The verdict, once the run has ended.
+    public Optional<Verdict> verdict() {
+        return Optional.ofNullable(latest.closed()).map(ReloadEvent.Closed::verdict);
+    }
+
+    /// When the run had its verdict. Later checks don't change that.
+    public Optional<Instant> endedAt() {
+        return Optional.ofNullable(latest.closed()).map(ReloadEvent::at);
+    }
+
+    /// Number of the newest event; 0 for none.
+    public long last() {
+        return newest().map(ReloadEvent::number).orElse(0L);
+    }
+
+    public Optional<ReloadEvent> newest() {
+        return Optional.ofNullable(latest.newest());
+    }
+
+    /// Returns true if a node has shown that a mount works as planned since its reload, as far as this token and server can
+    /// tell. Every next step and every green verdict rests on this.
+    public boolean confirmed(CellRef place) {
+        Cell cell = cells.at(place);
+        if (cell.tests().unanswered() || nodes.get(place.node()).unseen() != null) {
+            return false;
+        }
+        return switch (cell.state()) {
+            case CellState.Verified _, CellState.Unverified _ ->
+                    cell.responds()
+                            && !cell.runsAnotherThan(
+                                    plan.mounts().get(place.mount()).expectation());
+            case CellState.Unknown _ ->
+                    (cell.respondsUnread() && !lags(place))
+                            || (cell.alwaysForwarded()
+                                    && place.node()
+                                            != plan.askedNode(plan.steps().get(stepOf(place))));
+            case CellState.Waiting _, CellState.Reloading _, CellState.Failed _, CellState.Down _ ->
+                    false;
+        };
+    }
+
+    /// Returns true if a node still ran another build than expected at its time limit. It may only be slow.
+    public boolean behind(CellRef place) {
+        Cell cell = cells.at(place);
+        return cell.state() instanceof CellState.Unknown
+                && cell.trouble().isEmpty()
+                && !lags(place)
+                && cell.runsAnotherThan(plan.mounts().get(place.mount()).expectation());
+    }
+
+    /// Returns true if a standby hasn't shown that it has received the reload of a mount.
+    public boolean lags(CellRef place) {
+        return facts.lags(stepOf(place), place.node(), cells.at(place));
+    }
+
+    /// Returns true if a mount answers again, but its server can't write for it until another node is active.
+    public boolean cannotSave(CellRef place) {
+        Cell cell = cells.at(place);
+        return cell.state() instanceof CellState.Failed && new Judge(this).cannotSave(cell);
+    }
+
+    /// Returns true if a mount was reloaded, but its test read no longer works.
+    public boolean failsTest(CellRef place) {
+        Cell cell = cells.at(place);
+        return cell.tests()
+                .failure(plan.mounts().get(place.mount()))
+                .filter(cell.state()::equals)
+                .isPresent();
+    }
+
+    public Optional<Answer> answer(int step) {
+        return steps.get(step) instanceof StepState.Ended e
+                ? Optional.of(e.answer())
+                : Optional.empty();
+    }
+
+    /// Number of mounts whose step was never sent, or was refused, at every node.
+    public int mountsNotTouched() {
+        return plan.mounts().size() - mountsTouched(plan.steps()).cardinality();
+    }
+
+    /// Mounts whose version or pin a step has set.
+    ///
+    /// @param by selects the steps that count
+    public BitSet mountsSet(Predicate<StepState> by) {
+        BitSet set = new BitSet();
+        for (Step s : plan.steps()) {
+            if (s instanceof Step.SetVersion v && by.test(steps.get(s.number()))) {
+                set.set(v.mount());
+                for (int m = 0; v.pin() && m < plan.mounts().size(); m++) {
+                    if (plan.mounts().get(m).sharesPin(plan.mounts().get(v.mount()))) {
+                        set.set(m);
+                    }
+                }
+            }
+        }
+
+        return set;
+    }
+
+    /// Mounts that a request may have affected at a node.
+    public BitSet mountsTouchedAt(int node) {
+        return mountsTouched(plan.steps().stream().filter(s -> s.nodes().contains(node)).toList());
+    }
+
+    private BitSet mountsTouched(List<Step> of) {
+        BitSet mounts = new BitSet();
+        of.stream()
+                .filter(s -> steps.get(s.number()).touched())
+                .forEach(s -> s.mounts().forEach(mounts::set));
+        return mounts;
+    }
+
+    /// Returns the builds with which a mount worked before or after this run, the newest first.
+    public List<PluginBuild> ranWell(MountPath path) {
+        List<PluginBuild> builds = new ArrayList<>();
+        for (int m = 0; m < plan.mounts().size(); m++) {
+            PlannedMount mount = plan.mounts().get(m);
+            if (mount.path().equals(path)) {
+                for (int n = 0; n < nodes().size(); n++) {
+                    if (cells.at(m, n).state() instanceof CellState.Verified(PluginBuild now)) {
+                        builds.add(now);
+                    }
+                }
+                PluginBuild before = mount.before();
+                if (before != null && !plan.traits().failed(before)) {
+                    builds.add(before);
+                }
+            }
+        }
+        return builds.stream().distinct().toList();
+    }
+}

@@ -1,0 +1,50 @@
+package dev.reseat.reload.state;
+
+/// The version of the rules that judge a run, with a name for each difference between versions. An ended run is judged by the rules
+/// stored with its verdict, so its report never changes. Every method returns true for [#CURRENT].
+public record Rules(int version) {
+    /// Raise this whenever the same events would give another cell or verdict.
+    public static final Rules CURRENT = new Rules(11);
+
+    /// Returns true if a reading counts only together with a probe that answers. Earlier rules trusted more and more readings.
+    ///
+    /// @param verified true if the reading shows a new build
+    /// @param asked true at the node that answered the reload
+    /// @param followsActive true if the results are about whichever node is active
+    boolean needsProbe(boolean verified, boolean asked, boolean followsActive) {
+        if (version >= 7) {
+            return true;
+        }
+        return verified ? version >= 5 && (!asked || followsActive) : version >= 3 && !asked;
+    }
+
+    /// Returns true if checks, stops and remarks are stored with codes. Earlier runs have only their sentences.
+    public boolean storesCodes() {
+        return version >= 8;
+    }
+
+    /// Returns true if the server's traits decide what a missing sha256 means. Earlier rules took it for a failure.
+    boolean weighsMissingSum() {
+        return version >= 9;
+    }
+
+    /// Returns true if the connections of a reloaded database engine count for the verdict.
+    boolean checksConnections() {
+        return version >= 9;
+    }
+
+    /// Returns true if a standby that restarts its core has failed the reload.
+    boolean seesCoreRestart() {
+        return version >= 11;
+    }
+
+    /// Returns true if standbys are suspected of sharing a failure of the active node.
+    boolean suspectsStandbys() {
+        return version >= 11;
+    }
+
+    /// Returns true if the mounts that an error names are matched to the step. Earlier rules took each name as it stands.
+    boolean matchesNamedMounts() {
+        return version >= 11;
+    }
+}

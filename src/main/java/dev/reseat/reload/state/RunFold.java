@@ -1,0 +1,255 @@
+package dev.reseat.reload.state;
+
+import dev.reseat.reload.ReloadEvent;
+import dev.reseat.reload.ReloadEvent.CellRef;
+import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.Step;
+import dev.reseat.vault.answer.Probe;
+import dev.reseat.vault.plugins.PluginBuild;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+
+/// Applies one event to a run.
+final class RunFold {
+    private final ReloadRun run;
+    private final ReloadPlan plan;
+
+    RunFold(ReloadRun run) {
+        this.run = run;
+        this.plan = run.plan();
+    }
+
+    ReloadRun after(ReloadEvent event) {
+        return switch (event) {
+            case ReloadEvent.Intended e -> step(e.step(), new StepState.Out(), e);
+            case ReloadEvent.Sent e -> step(e.step(), new StepState.Out(), e);
+            case ReloadEvent.Answered e ->
+                    step(e.step(), new StepState.Ended(e.at(), e.answer()), e);
+            case ReloadEvent.Read e -> {
+                Cell old = run.cells().at(e.place());
+                yield cell(
+                        e.place(),
+                        begun(e.place()) ? old.withSeen(e.build()) : before(old, e.build()),
+                        e);
+            }
+            case ReloadEvent.NotRead e ->
+                    cell(e.place(), run.cells().at(e.place()).withTrouble(e), e);
+            case ReloadEvent.Probed e ->
+                    begun(e.place())
+                            ? cell(e.place(), probed(e), e)
+                            : cell(e.place(), before(run.cells().at(e.place()), e.probe()), e);
+            case ReloadEvent.Tested e -> {
+                Cell old = run.cells().at(e.place());
+                TestComparison tests =
+                        begun(e.place())
+                                ? new TestComparison(old.tests().before(), e.result())
+                                : new TestComparison(e.result(), null);
+                yield cell(e.place(), old.withTests(tests), e);
+            }
+            case ReloadEvent.GivenUp e -> {
+                Cell old = run.cells().at(e.place());
+                if (old.state().settled() || !begun(e.place())) {
+                    yield run.unchangedBy(e);
+                }
+                yield run.with(
+                        run.cells().with(e.place(), old.as(givenUp(e.place(), old, e.why())).by(e)),
+                        run.steps(),
+                        e);
+            }
+            case ReloadEvent.Logged e -> logged(e);
+            case ReloadEvent.RaftChecked e -> raftChecked(e);
+            case ReloadEvent.Surveyed _,
+                    ReloadEvent.LogMissed _,
+                    ReloadEvent.Reported _,
+                    ReloadEvent.CheckedAgain _,
+                    ReloadEvent.Requested _,
+                    ReloadEvent.Listed _,
+                    ReloadEvent.Requesting _,
+                    ReloadEvent.ConnectionsChecked _,
+                    ReloadEvent.Inspected _,
+                    ReloadEvent.Tried _ ->
+                    run.unchangedBy(event);
+            case ReloadEvent.TakenOver e ->
+                    plan.followsActive() ? anotherIsActive(e) : run.unchangedBy(e);
+            case ReloadEvent.Stopped e ->
+                    (e.cause() == ReloadEvent.Cause.CRASH ? withoutOut(e) : run).unchangedBy(e);
+            case ReloadEvent.Closed e -> run.with(ended(e), run.steps(), e);
+        };
+    }
+
+    /// After the verdict, somebody may have repaired a mount that was down.
+    private Cell probed(ReloadEvent.Probed event) {
+        Cell old = run.cells().at(event.place());
+        Cell now = old.withProbe(event.probe());
+        return now.responds()
+                        && run.verdict().isEmpty()
+                        && new Judge(run).awaitsCoreRestart(old, asked(event.place()))
+                ? now.withLog(now.log().withCoreRestart())
+                : now;
+    }
+
+    private boolean asked(CellRef place) {
+        return place.node() == plan.askedNode(plan.steps().get(run.stepOf(place)));
+    }
+
+    /// Adds a line to the cells that it concerns. Only the restart of a core changes a state by itself; other lines add
+    /// words to a bad one.
+    private ReloadRun logged(ReloadEvent.Logged line) {
+        Step step = plan.steps().get(line.step());
+        StepState how = run.steps().get(line.step());
+        if (!how.touched() || run.activeChanged()) {
+            return run.unchangedBy(line);
+        }
+        List<Integer> mounts =
+                line.says() == ReloadEvent.Says.CORE_RESTART
+                        ? step.mounts()
+                        : step.mounts().contains(line.mount()) ? List.of(line.mount()) : List.of();
+        Judge judge = new Judge(run);
+        Cells cells =
+                run.cells()
+                        .withAll(
+                                mounts,
+                                (m, n, cell) -> {
+                                    if (n != line.node()) {
+                                        return cell;
+                                    }
+                                    Cell told = cell.withLog(cell.log().after(line));
+                                    CellState state = judge.of(m, n, told, step, how);
+                                    if (!cell.state().bad() && judge.coreRestarted(told)) {
+                                        return told.to(state, line);
+                                    }
+                                    return cell.state().bad() && state.bad()
+                                            ? told.as(state)
+                                            : told;
+                                });
+        return run.with(cells, run.steps(), line);
+    }
+
+    /// Drops what a standby showed before it had the reload. A restart that it logged by then was somebody else's.
+    private ReloadRun raftChecked(ReloadEvent.RaftChecked event) {
+        Cells cells =
+                run.cells()
+                        .withAll(
+                                plan.steps().get(event.step()).mounts(),
+                                (_, n, cell) ->
+                                        n != event.node()
+                                                ? cell
+                                                : event.reached()
+                                                        ? cell.beforeReceipt()
+                                                        : cell.withLog(
+                                                                cell.log().withoutRestart()));
+        return run.with(cells, run.steps(), event);
+    }
+
+    /// Drops what the former active node showed, because the new one has started every mount by itself.
+    private ReloadRun anotherIsActive(ReloadEvent.TakenOver event) {
+        CellState now =
+                event.asked() == null
+                        ? new CellState.Unknown(CellState.NO_ACTIVE_NODE)
+                        : run.verdict().isPresent()
+                                ? new CellState.Unknown("not checked on " + event.node())
+                                : new CellState.Reloading();
+        Cells forgotten =
+                run.cells()
+                        .withAll(
+                                plan.allMounts(),
+                                (m, n, cell) ->
+                                        run.touched(new CellRef(m, n))
+                                                ? cell.forgotten().as(now).by(event)
+                                                : cell);
+        return run.with(forgotten, run.steps(), event);
+    }
+
+    /// Where a version is set first, standbys can start it before the reload: OpenBao 2.7.1 does, and 2.7.2 where a failure
+    /// has just restarted its core. So the first reading and the first probe count.
+    private Cell before(Cell old, PluginBuild seen) {
+        PluginBuild first = old.before();
+        return old.withBefore(first == null || plan.choice().version() == null ? seen : first);
+    }
+
+    private Cell before(Cell old, Probe probe) {
+        Probe first = old.probeBefore();
+        return old.withProbeBefore(
+                first == null || plan.choice().version() == null ? probe : first);
+    }
+
+    /// After a crash, treats a request that was in flight as a lost answer.
+    private ReloadRun withoutOut(ReloadEvent event) {
+        ReloadRun next = run;
+        for (Step s : plan.steps()) {
+            if (run.steps().get(s.number()) instanceof StepState.Out) {
+                next =
+                        new RunFold(next)
+                                .step(
+                                        s.number(),
+                                        new StepState.Ended(event.at(), StepState.CUT_OFF),
+                                        event);
+            }
+        }
+        return next;
+    }
+
+    /// Marks cells that were still reloading as not seen, because nothing is read after the verdict.
+    private Cells ended(ReloadEvent.Closed event) {
+        CellState unseen = new CellState.Unknown("not checked, because the reload stopped early");
+        return run.cells()
+                .withAll(
+                        plan.allMounts(),
+                        (_, _, cell) ->
+                                cell.state() instanceof CellState.Reloading
+                                        ? cell.to(unseen, event)
+                                        : cell);
+    }
+
+    private CellState givenUp(CellRef place, Cell cell, String why) {
+        int number = run.stepOf(place);
+        return new Judge(run)
+                .givenUp(place, cell, plan.steps().get(number), run.steps().get(number), why);
+    }
+
+    private boolean begun(CellRef place) {
+        return !(run.steps().get(run.stepOf(place)) instanceof StepState.Pending);
+    }
+
+    private ReloadRun step(int number, StepState state, ReloadEvent event) {
+        StepState[] next = run.steps().toArray(StepState[]::new);
+        next[number] = state;
+        Step step = plan.steps().get(number);
+        Judge judge = new Judge(run);
+        Cells judged =
+                run.cells()
+                        .withAll(
+                                step.mounts(),
+                                (m, n, cell) -> {
+                                    if (run.stepOf(new CellRef(m, n)) != number) {
+                                        return cell;
+                                    }
+                                    Cell old =
+                                            state instanceof StepState.Ended
+                                                    ? cell.answered()
+                                                    : cell;
+                                    return old.to(judge.of(m, n, old, step, state), event);
+                                });
+        return run.with(judged, Collections.unmodifiableList(Arrays.asList(next)), event);
+    }
+
+    private ReloadRun cell(CellRef place, Cell changed, ReloadEvent event) {
+        int number = run.stepOf(place);
+        Step step = plan.steps().get(number);
+        CellState given = changed.state();
+        CellState state =
+                new Judge(run)
+                        .of(place.mount(), place.node(), changed, step, run.steps().get(number));
+        boolean reading =
+                event instanceof ReloadEvent.Read
+                        && plan.nodes().get(place.node()).unseen() == null;
+        if (given.settled() && state instanceof CellState.Reloading) {
+            // Don't reopen a decided cell. Keep its state, or decide it again after a new
+            // reading.
+            state = reading ? givenUp(place, changed, "by a later reading") : given;
+        }
+        Cell judged = reading ? changed.as(state).by(event) : changed.to(state, event);
+        return run.with(run.cells().with(place, judged), run.steps(), event);
+    }
+}

@@ -1,0 +1,43 @@
+package dev.reseat.reload.state;
+
+import dev.reseat.reload.PlannedMount;
+import dev.reseat.vault.answer.TestResult;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// Results of a mount's test read at one node, before and after its reload.
+///
+/// @param before null if it wasn't sent
+/// @param after null if it wasn't sent
+public record TestComparison(@Nullable TestResult before, @Nullable TestResult after) {
+    static final TestComparison NONE = new TestComparison(null, null);
+
+    /// Returns true if the first result says how the mount was.
+    public boolean comparable() {
+        return before instanceof TestResult.Works || before instanceof TestResult.Fails;
+    }
+
+    public boolean worksAgain() {
+        return before instanceof TestResult.Fails && after instanceof TestResult.Works;
+    }
+
+    /// Returns true if both answers arrived. They may still have different fields.
+    public boolean stillWorks() {
+        return before instanceof TestResult.Works && after instanceof TestResult.Works;
+    }
+
+    /// Returns true if the read worked before, and gave no result since.
+    public boolean unanswered() {
+        return before instanceof TestResult.Works
+                && (after == null || after instanceof TestResult.Unclear);
+    }
+
+    /// The state of a mount whose read worked before and now fails. Empty otherwise.
+    Optional<CellState> failure(PlannedMount mount) {
+        return before instanceof TestResult.Works && after instanceof TestResult.Fails(_, var words)
+                ? Optional.of(
+                        new CellState.Failed(
+                                mount.testRead() + " worked before and now fails: " + words))
+                : Optional.empty();
+    }
+}

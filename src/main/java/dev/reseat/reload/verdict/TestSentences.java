@@ -1,0 +1,101 @@
+package dev.reseat.reload.verdict;
+
+import dev.reseat.reload.PlannedMount;
+import dev.reseat.reload.ReloadEvent.CellRef;
+import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.reload.state.TestComparison;
+import dev.reseat.text.Plurals;
+import dev.reseat.vault.TestRead;
+import dev.reseat.vault.answer.TestResult;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/// Says what the test reads of a run showed.
+public final class TestSentences {
+    private final ReloadRun run;
+
+    private TestSentences(ReloadRun run) {
+        this.run = run;
+    }
+
+    /// Returns sentences for the verdict, none without test reads.
+    static List<String> of(ReloadRun run) {
+        TestSentences all = new TestSentences(run);
+        List<String> lines = new ArrayList<>();
+        all.add(
+                lines,
+                "No longer works: ",
+                t ->
+                        t.before() instanceof TestResult.Works
+                                && t.after() instanceof TestResult.Fails);
+        all.add(lines, "Works again: ", TestComparison::worksAgain);
+        all.add(lines, "Still works: ", t -> t.stillWorks() && sameForm(t));
+        all.add(
+                lines,
+                "Still works, but with other fields or another number of names: ",
+                t -> t.stillWorks() && !sameForm(t));
+        all.add(lines, "Worked before, but couldn’t be tried again: ", TestComparison::unanswered);
+        all.add(
+                lines,
+                "Already failed before: ",
+                t -> t.before() instanceof TestResult.Fails && !t.worksAgain());
+        return lines;
+    }
+
+    /// Announces the test reads of a plan. Empty if it has none.
+    public static Optional<String> planned(ReloadPlan plan) {
+        List<String> reads =
+                plan.mounts().stream()
+                        .map(PlannedMount::testRead)
+                        .filter(Objects::nonNull)
+                        .map(TestRead::path)
+                        .toList();
+        return reads.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        "Tests "
+                                + Plurals.some(reads)
+                                + (plan.nodes().size() == 1 ? "" : " on each node")
+                                + " before and after the reload.");
+    }
+
+    private static boolean sameForm(TestComparison tests) {
+        return tests.before() != null && tests.before().equals(tests.after());
+    }
+
+    private void add(List<String> lines, String result, Predicate<TestComparison> has) {
+        List<String> reads = new ArrayList<>();
+        for (int m = 0; m < run.plan().mounts().size(); m++) {
+            PlannedMount mount = run.plan().mounts().get(m);
+            if (mount.testRead() != null) {
+                List<String> nodes = nodes(m, has);
+                if (!nodes.isEmpty()) {
+                    reads.add(
+                            mount.testRead()
+                                    + " on "
+                                    + (nodes.size() == 1
+                                            ? nodes.getFirst()
+                                            : Plurals.of(nodes.size(), "node")));
+                }
+            }
+        }
+        if (!reads.isEmpty()) {
+            lines.add(result + Plurals.some(reads) + ".");
+        }
+    }
+
+    private List<String> nodes(int mount, Predicate<TestComparison> has) {
+        List<String> nodes = new ArrayList<>();
+        for (int n = 0; n < run.plan().nodes().size(); n++) {
+            CellRef place = new CellRef(mount, n);
+            if (run.touched(place) && has.test(run.cells().at(place).tests())) {
+                nodes.add(run.nodes().get(n).name());
+            }
+        }
+        return nodes;
+    }
+}

@@ -1,0 +1,411 @@
+package dev.reseat.reload.verdict;
+
+import static dev.reseat.reload.Verdict.Word.ACCEPTED;
+import static dev.reseat.reload.Verdict.Word.FAILED;
+import static dev.reseat.reload.Verdict.Word.PARTIAL;
+import static dev.reseat.reload.Verdict.Word.REFUSED;
+import static dev.reseat.reload.Verdict.Word.UNKNOWN;
+import static dev.reseat.reload.Verdict.Word.VERIFIED;
+
+import dev.reseat.reload.Check;
+import dev.reseat.reload.ReloadEvent;
+import dev.reseat.reload.ReloadEvent.TakenOver;
+import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.ReloadTarget;
+import dev.reseat.reload.Remark;
+import dev.reseat.reload.Step;
+import dev.reseat.reload.Verdict;
+import dev.reseat.reload.Verdict.Detail;
+import dev.reseat.reload.state.ConnectionResults;
+import dev.reseat.reload.state.Damage;
+import dev.reseat.reload.state.EventText;
+import dev.reseat.reload.state.OtherMounts;
+import dev.reseat.reload.state.PendingVersions;
+import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.reload.state.StepState;
+import dev.reseat.text.Plurals;
+import dev.reseat.vault.PluginErrorGuide;
+import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.answer.Answer;
+import dev.reseat.vault.snapshot.Capabilities;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/// Decides the verdict where no cell can: after a step-down, and if a version couldn't be set. Pure.
+final class VerdictWithoutCells {
+    private final ReloadRun run;
+    private final ReloadPlan plan;
+
+    VerdictWithoutCells(ReloadRun run) {
+        this.run = run;
+        this.plan = run.plan();
+    }
+
+    /// Returns the verdict. Empty if the answers and cells decide.
+    Optional<Verdict> decide() {
+        return switch (plan.choice().target()) {
+            case ReloadTarget.Rehearsal r ->
+                    Optional.of(
+                            new Verdict(
+                                    UNKNOWN,
+                                    "This rehearsal has no result, because Reseat closed before it ended.",
+                                    "Reseat removes %s from the server, at the latest when it next connects."
+                                            .formatted(r.mount())));
+            case ReloadTarget.ActiveNode _, ReloadTarget.CatalogEntry _, ReloadTarget.Connections _
+                    when sent().isEmpty() ->
+                    Optional.empty();
+            case ReloadTarget.ActiveNode _ -> Optional.of(steppedDown());
+            case ReloadTarget.CatalogEntry entry -> Optional.of(catalog(entry));
+            case ReloadTarget.Connections moved -> Optional.of(connections(moved));
+            case ReloadTarget.OfPlugin _, ReloadTarget.OfMounts _ -> {
+                boolean reloaded =
+                        sent().stream()
+                                .anyMatch(s -> s instanceof Step.Reload && state(s).touched());
+                yield reloaded || !plan.choice().changesVersions()
+                        ? Optional.empty()
+                        : notReloaded().map(this::withDamage);
+            }
+        };
+    }
+
+    /// Says why a request changed nothing, or may have. Empty after a success.
+    ///
+    /// @param not what didn't happen, as a clause
+    /// @param maybe what may have happened if the answer was lost, as a clause
+    private Optional<Verdict> trouble(Step step, String not, String maybe) {
+        return switch (run.answer(step.number())
+                .orElse(new Answer.Lost("no answer was recorded"))) {
+            case Answer.Done _ -> Optional.empty();
+            case Answer.Refused r -> {
+                String why = r.status() == 403 ? "your token lacks " + right(step) : r.words();
+                yield Optional.of(
+                        new Verdict(
+                                REFUSED,
+                                r.held() ? Detail.HELD : Detail.NONE,
+                                not + ": " + why + ".",
+                                r.held() ? VerdictSentences.HELD : ""));
+            }
+            case Answer.Failed f -> {
+                Optional<ReloadTarget.CatalogEntry> registered =
+                        plan.choice().target() instanceof ReloadTarget.CatalogEntry entry
+                                        && !entry.removes()
+                                ? Optional.of(entry)
+                                : Optional.empty();
+                String cure =
+                        PluginErrorGuide.explain(
+                                        f.words(),
+                                        plan.traits().product(),
+                                        plan.nodes().getFirst().asked(),
+                                        registered
+                                                .map(ReloadTarget.CatalogEntry::command)
+                                                .filter(file -> !file.isEmpty()),
+                                        registered.isPresent()
+                                                ? PluginErrorGuide.Request.REGISTRATION
+                                                : PluginErrorGuide.Request.OTHER)
+                                .map(PluginErrorGuide.Advice::sentences)
+                                .orElse("");
+                yield Optional.of(new Verdict(FAILED, not + ": " + f.words() + ".", cure));
+            }
+            case Answer.Lost l ->
+                    Optional.of(new Verdict(UNKNOWN, maybe + ": " + l.why() + ".", ""));
+        };
+    }
+
+    private static String right(Step step) {
+        Capabilities.Right right = Capabilities.Right.of(step.wire());
+        boolean sudo = step instanceof Step.ChangeCatalog || step instanceof Step.StepDown;
+        return right.capability() + (sudo ? " and sudo on " : " on ") + right.path();
+    }
+
+    /// Decides a lost answer too by what the catalog has now, unless it had the same before.
+    private Verdict catalog(ReloadTarget.CatalogEntry entry) {
+        boolean adds = !entry.removes();
+        String label = entry.label();
+        String done = label + (adds ? " is in the catalog" : " is no longer in the catalog");
+        boolean again = plan.says(Check.Code.ALREADY_REGISTERED);
+        String maybe = again ? label + " has its new arguments and environment" : done;
+        String not = label + (adds ? " wasn’t registered" : " wasn’t removed");
+        Optional<Verdict> trouble =
+                trouble(plan.steps().getFirst(), not, "It’s unknown whether " + maybe);
+        if (run.listed().isEmpty()
+                || trouble.filter(t -> again || t.word() != UNKNOWN).isPresent()) {
+            return trouble.orElse(
+                    new Verdict(
+                            ACCEPTED,
+                            Detail.UNCONFIRMED,
+                            "The server reports success for " + label + ".",
+                            ""));
+        }
+        return run.listed().get().sha256().equals(adds ? entry.build().sha256() : "")
+                ? new Verdict(VERIFIED, done + ".", "")
+                : new Verdict(FAILED, isNot(label, adds), "");
+    }
+
+    private static String isNot(String label, boolean added) {
+        return added
+                ? "The catalog has no %s with this sha256. The program may report another version itself."
+                        .formatted(label)
+                : label + " is still in the catalog.";
+    }
+
+    /// The server answers once the new version has started. If that fails, the connection stays as it was, unless a pin decides its
+    /// version: then it is down. No other one is moved after that.
+    private Verdict connections(ReloadTarget.Connections moved) {
+        Step last = sent().getLast();
+        String subject =
+                last instanceof Step.MoveConnection c
+                        ? c.subject(plan)
+                        : "the pin of " + moved.plugin();
+        Optional<Verdict> trouble =
+                trouble(
+                        last,
+                        last instanceof Step.MoveConnection
+                                ? subject + " keeps its version"
+                                : "Nothing was moved, because " + subject + " couldn’t be changed",
+                        "It’s unknown whether " + subject + " has moved");
+        ConnectionResults results = ConnectionResults.of(run);
+        List<Step> moves =
+                plan.steps().stream().filter(Step.MoveConnection.class::isInstance).toList();
+        long done =
+                moves.stream()
+                        .filter(s -> state(s) instanceof StepState.Ended(_, Answer.Done _))
+                        .count();
+        long left = moves.stream().filter(s -> s.number() > last.number()).count();
+        String now =
+                done == 0
+                        ? ""
+                        : "%s now %s %s %s."
+                                .formatted(
+                                        Plurals.of(done, "connection"),
+                                        done == 1 ? "uses" : "use",
+                                        moved.plugin(),
+                                        moved.label());
+        boolean pinned =
+                plan.steps().getFirst() instanceof Step.PinConnections pin
+                        && state(pin) instanceof StepState.Ended(_, Answer.Done _);
+        String pin =
+                pinned
+                        ? "%s is pinned to %s, which each of its connections starts when it opens next."
+                                .formatted(moved.plugin(), moved.version())
+                        : "";
+        String rest =
+                joined(
+                        List.of(
+                                left == 0 ? "" : Plurals.of(left, "connection") + " not changed.",
+                                moved.leftOut().isEmpty()
+                                        ? ""
+                                        : "Left out: "
+                                                + Plurals.some(
+                                                        moved.leftOut().stream()
+                                                                .map(Object::toString)
+                                                                .toList())
+                                                + ".",
+                                pin));
+        String open = results.openSentences();
+        if (!results.down().isEmpty()) {
+            return new Verdict(
+                    done > 0 ? PARTIAL : FAILED,
+                    results.downSentence() + ".",
+                    joined(List.of(now, open, rest)));
+        }
+        if (trouble.isPresent()) {
+            Verdict t = trouble.get();
+            // The words of a database driver are too long for a headline.
+            String sentence =
+                    last instanceof Step.MoveConnection
+                                    && state(last) instanceof StepState.Ended(_, Answer.Failed f)
+                            ? subject + " keeps its version. The server says: " + f.words() + "."
+                            : t.sentence();
+            return t.word() == UNKNOWN
+                    ? new Verdict(UNKNOWN, t.sentence(), joined(List.of(now, rest)))
+                    : new Verdict(
+                            done > 0 || pinned ? PARTIAL : t.word(),
+                            t.detail(),
+                            sentence,
+                            joined(List.of(t.beside(), now, open, rest)));
+        }
+        if (left > 0) {
+            return new Verdict(
+                    PARTIAL,
+                    Detail.UNFINISHED,
+                    "Stopped after %s of %s. %s"
+                            .formatted(done, Plurals.of(done + left, "connection"), now)
+                            .strip(),
+                    joined(List.of(open, rest, stopped())));
+        }
+        if (results.open() || results.all().size() < done) {
+            return new Verdict(
+                    ACCEPTED,
+                    Detail.UNCONFIRMED,
+                    now,
+                    joined(List.of(open.isEmpty() ? "Only the server says so." : open, rest)));
+        }
+        if (done == 0) {
+            return new Verdict(ACCEPTED, pin, "");
+        }
+        // Only a server that reports what connections run can show the new version.
+        boolean shown =
+                plan.connections().stream()
+                        .allMatch(c ->
+                                !c.running().isEmpty()
+                                        && c.after().filter(v -> !v.isEmpty()).isPresent());
+        return new Verdict(
+                shown ? VERIFIED : ACCEPTED,
+                now,
+                joined(
+                        List.of(
+                                "The server has connected to "
+                                        + (done == 1 ? "its database." : "their databases."),
+                                rest)));
+    }
+
+    private String stopped() {
+        return run.stopped().map(ReloadEvent.Stopped::why).orElse("");
+    }
+
+    private Verdict steppedDown() {
+        String before = plan.nodes().getFirst().name();
+        String now = run.takenOver().map(TakenOver::node).orElse("");
+        if (!now.isEmpty() && !now.equals(before)) {
+            return takenOver(now);
+        }
+        return trouble(
+                        plan.steps().getFirst(),
+                        before + " is still active",
+                        now.isEmpty()
+                                ? "It’s unknown whether " + before + " has stepped down"
+                                : before + " is still active, and its answer was lost")
+                .orElse(
+                        new Verdict(
+                                FAILED,
+                                before
+                                        + (now.isEmpty()
+                                                ? " stepped down, but no other node has taken over yet."
+                                                : " accepted the request, but is still active. Restart its server instead."),
+                                ""));
+    }
+
+    private Verdict takenOver(String now) {
+        String active = EventText.activeNow(now);
+        OtherMounts outside = run.outside();
+        if (!outside.down().isEmpty()) {
+            String sentence =
+                    active + ", but " + Damage.of(run).sentence(plan.origin().namespace()) + ".";
+            return new Verdict(
+                    PARTIAL,
+                    Detail.NONE,
+                    sentence,
+                    new VerdictSentences(run, List.of()).beside(PARTIAL, Detail.NONE),
+                    List.of());
+        }
+        String open =
+                joined(
+                        List.of(
+                                outside.now() != null && outside.now().untold().isEmpty()
+                                        ? ""
+                                        : "Not all plugins could be checked.",
+                                plan.says(Check.Code.SUCCESSOR_OPENS_CONNECTIONS)
+                                        ? "Database connections weren’t checked. Request credentials to see whether they open there."
+                                        : ""));
+        return open.isEmpty()
+                ? new Verdict(VERIFIED, active + ", and all mounts of external plugins answer.", "")
+                : new Verdict(ACCEPTED, Detail.UNCONFIRMED, active + ".", open);
+    }
+
+    private Optional<Verdict> notReloaded() {
+        List<Step.SetVersion> set = new ArrayList<>();
+        for (Step step : sent()) {
+            if (step instanceof Step.SetVersion s) {
+                Optional<Verdict> trouble =
+                        trouble(
+                                s,
+                                "Nothing was reloaded, because %s couldn’t be %s"
+                                        .formatted(s.subject(plan), s.change()),
+                                "Nothing was reloaded, but %s may have been %s"
+                                        .formatted(s.subject(plan), s.change()));
+                if (trouble.isPresent()) {
+                    Verdict t = trouble.get();
+                    return Optional.of(
+                            new Verdict(
+                                    t.word() == UNKNOWN
+                                            ? UNKNOWN
+                                            : set.isEmpty() ? REFUSED : PARTIAL,
+                                    t.detail(),
+                                    t.sentence(),
+                                    t.beside()));
+                }
+                set.add(s);
+            }
+        }
+        if (set.isEmpty()) {
+            return Optional.empty();
+        }
+        List<String> beside = new ArrayList<>(new VerdictSentences(run, List.of()).refusals());
+        beside.add(stopped());
+        return Optional.of(
+                new Verdict(
+                        PARTIAL,
+                        run.steps().stream().anyMatch(StepState::held)
+                                ? Detail.HELD
+                                : Detail.UNFINISHED,
+                        changed(set) + ", but nothing was reloaded.",
+                        joined(beside)));
+    }
+
+    /// Formats `docs/, kv/ were set to v1.0.0`.
+    private String changed(List<Step.SetVersion> set) {
+        return Plurals.some(set.stream().map(s -> s.subject(plan)).toList())
+                + (set.size() == 1 ? " was " : " were ")
+                + set.getFirst().change();
+    }
+
+    /// Adds what happened without a reload. A new active node starts what is set by itself, and so do some standbys.
+    private Verdict withDamage(Verdict verdict) {
+        Damage damage = Damage.of(run);
+        Namespace here = plan.origin().namespace();
+        List<Remark> beside =
+                new ArrayList<>(
+                        List.of(
+                                Remark.other(verdict.beside()),
+                                new Remark(
+                                        Remark.Topic.LEFTOVERS,
+                                        PendingVersions.of(run).sentences())));
+        run.takenOver()
+                .filter(t -> t.asked() != null)
+                .ifPresent(t ->
+                        beside.add(
+                                Remark.other(
+                                        t.node()
+                                                + " has become the active node, which starts every mount as it is set.")));
+        if (damage.none()) {
+            return new Verdict(
+                    verdict.word(), verdict.detail(), verdict.sentence(), beside, List.of());
+        }
+        beside.addFirst(Remark.other(verdict.sentence()));
+        beside.add(
+                new Remark(Remark.Topic.DOWN, damage.mounts().size() > 1 ? damage.list(here) : ""));
+        return new Verdict(
+                verdict.word() == UNKNOWN ? UNKNOWN : PARTIAL,
+                Detail.NONE,
+                damage.sentence(here) + ".",
+                beside,
+                List.of());
+    }
+
+    private static String joined(List<String> sentences) {
+        return sentences.stream().filter(s -> !s.isEmpty()).collect(Collectors.joining(" "));
+    }
+
+    private StepState state(Step step) {
+        return run.steps().get(step.number());
+    }
+
+    /// The steps whose requests left this computer.
+    private List<Step> sent() {
+        return plan.steps().stream()
+                .takeWhile(s -> !(state(s) instanceof StepState.Pending) && !state(s).neverLeft())
+                .toList();
+    }
+}

@@ -1,0 +1,48 @@
+package dev.reseat.session;
+
+import dev.reseat.reload.ReloadEvent;
+import dev.reseat.reload.advice.FollowUp;
+import dev.reseat.reload.advice.RunSeries;
+import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.vault.Cluster;
+import dev.reseat.vault.snapshot.Assessment;
+import java.util.List;
+
+/// An ended run and the cluster since, for a user who can't ask for another check.
+///
+/// @param series ends with the run, and has its check if it needed one
+/// @param check the events of that check
+public record CheckedRun(RunSeries series, List<ReloadEvent> check, Assessment now) {
+
+    /// Checks a run again if that is recommended, and reads the cluster. Changes nothing there. Blocks.
+    ///
+    /// @param fresh true if the run has ended just now
+    public static CheckedRun of(Session session, ReloadRun ended, boolean fresh) {
+        List<ReloadEvent> check =
+                Recommendation.checksFirst(ended, fresh) ? session.checkAgain(ended) : List.of();
+        ReloadRun run = ended;
+        for (ReloadEvent event : check) {
+            run = run.after(event);
+        }
+        Cluster cluster = session.connection().cluster();
+        cluster.forgetKept();
+        // Finds another node first if the connection's own has died, or the mounts would be asked
+        // for there.
+        cluster.readNodes();
+        return new CheckedRun(session.series(run), check, session.read());
+    }
+
+    public ReloadRun run() {
+        return series.last();
+    }
+
+    /// Lists the steps that the user may ask for, also those that aren't offered. Their plans tell why not.
+    public List<FollowUp> possible() {
+        return NextStepPlanner.possible(series, now);
+    }
+
+    /// Lists the steps to offer. Blocks.
+    public NextSteps next(Session session) {
+        return session.nextSteps(series, now);
+    }
+}

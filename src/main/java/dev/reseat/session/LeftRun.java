@@ -1,9 +1,0 @@
-package dev.reseat.session;
-
-import dev.reseat.reload.ReloadRun;
-
-/// A run whose user has disconnected, as far as it has come.
-///
-/// @param over true once it has ended, although it may have no verdict
-/// @param stop stops it before the next request
-public record LeftRun(ReloadRun run, boolean over, Runnable stop) {}

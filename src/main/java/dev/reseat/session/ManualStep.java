@@ -1,0 +1,62 @@
+package dev.reseat.session;
+
+import dev.reseat.vault.plugins.MountLocation;
+import dev.reseat.vault.plugins.PluginBuild;
+import java.util.List;
+import java.util.Optional;
+
+/// Work that the user does outside Reseat.
+///
+/// @param text sentences for the user
+/// @param lacking the nodes that need a program; empty if the act is about something else
+/// @param program the build to copy, if it is a single one with a sha256
+/// @param command a shell command that helps; may be empty
+/// @param elsewhere the mounts of one other namespace that need a reload
+public record ManualStep(
+        Kind kind,
+        String text,
+        List<String> lacking,
+        Optional<PluginBuild> program,
+        String command,
+        List<MountLocation> elsewhere) {
+    public enum Kind {
+        REMOVE_CAUSE,
+        /// Makes sure that a step does no harm.
+        CHECK_FILES,
+        /// Makes nodes reachable, so that the user needn't accept them as unseen.
+        REACH_NODES,
+        /// Points the user's shell or saved connection to a node that serves.
+        CHANGE_ADDRESS,
+        /// Gets a new token, because the server refuses the old one.
+        SIGN_IN,
+        RESTART_SERVER,
+        /// Reloads mounts of another namespace, which no plan of this one can name.
+        RELOAD_ELSEWHERE,
+        /// Completes a disable or move of a mount.
+        FINISH_DISABLE,
+        /// Removes what keeps a step from being sent, such as a missing right.
+        REMOVE_OBSTACLE
+    }
+
+    public ManualStep {
+        lacking = List.copyOf(lacking);
+        elsewhere = List.copyOf(elsewhere);
+    }
+
+    public ManualStep(
+            Kind kind,
+            String text,
+            List<String> lacking,
+            Optional<PluginBuild> program,
+            String command) {
+        this(kind, text, lacking, program, command, List.of());
+    }
+
+    ManualStep(Kind kind, String text, String command) {
+        this(kind, text, List.of(), Optional.empty(), command);
+    }
+
+    ManualStep(Kind kind, String text) {
+        this(kind, text, "");
+    }
+}

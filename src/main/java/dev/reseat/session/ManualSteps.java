@@ -1,0 +1,271 @@
+package dev.reseat.session;
+
+import dev.reseat.reload.ConnectionResult;
+import dev.reseat.reload.FailoverCandidates;
+import dev.reseat.reload.PlannedMount;
+import dev.reseat.reload.PlannedNode;
+import dev.reseat.reload.ReloadEvent.DownMount;
+import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.advice.NextStep;
+import dev.reseat.reload.advice.RunFailures;
+import dev.reseat.reload.shell.PodCommands;
+import dev.reseat.reload.state.ConnectionResults.AtNode;
+import dev.reseat.reload.state.Damage;
+import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.session.ManualStep.Kind;
+import dev.reseat.text.Plurals;
+import dev.reseat.vault.PluginErrorGuide;
+import dev.reseat.vault.PluginErrorGuide.Advice;
+import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.answer.Probe;
+import dev.reseat.vault.answer.VaultFailure;
+import dev.reseat.vault.plugins.MountLocation;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.ExternalMounts;
+import dev.reseat.vault.snapshot.NextStart;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/// Says what the user has to do outside Reseat after a run. Pure.
+final class ManualSteps {
+    /// More nodes are only counted.
+    private static final int NAMED = 3;
+
+    private final ReloadRun run;
+    private final ReloadPlan plan;
+    private final Namespace home;
+    private final Damage damage;
+    private final RunFailures trouble;
+    private final Assessment now;
+
+    ManualSteps(ReloadRun run, Assessment now) {
+        this.run = run;
+        this.plan = run.plan();
+        this.home = plan.origin().namespace();
+        this.damage = Damage.of(run);
+        this.trouble = new RunFailures(run, damage);
+        this.now = now;
+    }
+
+    /// Names the cure of mounts that can't save, if no other node can take over.
+    ManualStep restart(List<MountPath> mounts) {
+        FailoverCandidates others = new FailoverCandidates(now.snapshot());
+        return new ManualStep(
+                others.alone() ? Kind.RESTART_SERVER : Kind.REMOVE_OBSTACLE,
+                "No other node can take over. For %s to save again, %s."
+                        .formatted(
+                                Plurals.some(mounts.stream().map(MountPath::value).toList()),
+                                others.cure()));
+    }
+
+    /// Names the mounts of each other namespace that need a reload there.
+    static List<ManualStep> elsewhere(List<MountLocation> mounts) {
+        Map<Namespace, List<MountLocation>> groups = new LinkedHashMap<>();
+        mounts.forEach(m -> groups.computeIfAbsent(m.namespace(), _ -> new ArrayList<>()).add(m));
+        return groups.values().stream().map(ManualSteps::reloadThere).toList();
+    }
+
+    private static ManualStep reloadThere(List<MountLocation> mounts) {
+        String text =
+                "Remove the cause, then reload what has failed in the namespace %s: %s."
+                        .formatted(
+                                mounts.getFirst().namespace().label(),
+                                Plurals.some(mounts.stream().map(m -> m.path().value()).toList()));
+        return new ManualStep(Kind.RELOAD_ELSEWHERE, text, List.of(), Optional.empty(), "", mounts);
+    }
+
+    /// Names why no mount can be read since the run, such as a token that has ended. No step can be planned then.
+    Optional<ManualStep> unread() {
+        return now.snapshot().secrets() instanceof Part.Unreadable<?>(VaultFailure why)
+                        && now.snapshot().auths().known().isEmpty()
+                ? Optional.of(
+                        new ManualStep(
+                                why instanceof VaultFailure.TokenRefused
+                                        ? Kind.SIGN_IN
+                                        : Kind.REMOVE_OBSTACLE,
+                                "No step can be planned, because %s. %s"
+                                        .formatted(why.brief(), why.advice())
+                                        .strip()))
+                : Optional.empty();
+    }
+
+    Optional<ManualStep> tainted() {
+        List<String> mounts =
+                damage.places().stream()
+                        .filter(p -> Probe.Down.tainted(p.words()))
+                        .map(p -> p.mount().seenFrom(home))
+                        .distinct()
+                        .toList();
+        return mounts.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        new ManualStep(
+                                Kind.FINISH_DISABLE,
+                                "Find out why the disable or move of %s hasn’t finished, and finish it. No reload cures that."
+                                        .formatted(Plurals.some(mounts))));
+    }
+
+    /// Names what keeps database connections from opening.
+    ManualStep before(List<AtNode> down) {
+        ConnectionResult worst = down.getFirst().result();
+        String nodes = named(down.stream().map(AtNode::node).distinct().toList());
+        return new ManualStep(
+                Kind.REMOVE_CAUSE,
+                worst.state() == ConnectionResult.State.CANNOT_CONNECT
+                        ? "%s starts, but can’t connect. Check that the database is up, and read the server’s message."
+                                .formatted(worst.program())
+                        : "%s can’t start %s. %s"
+                                .formatted(
+                                        nodes,
+                                        worst.program(),
+                                        PluginErrorGuide.explain(
+                                                        worst.words(), plan.traits().product())
+                                                .map(Advice::sentences)
+                                                .orElse(lookInLog(nodes))));
+    }
+
+    /// Names what has failed at the start of mounts that respond all the same.
+    ManualStep beforeRestartOf(List<DownMount> halfStarted) {
+        return new ManualStep(
+                Kind.REMOVE_CAUSE,
+                "Fix what made the start of %s fail on %s: %s"
+                        .formatted(
+                                Plurals.some(
+                                        halfStarted.stream()
+                                                .map(d -> d.mount().seenFrom(home))
+                                                .distinct()
+                                                .toList()),
+                                named(
+                                        halfStarted.stream()
+                                                .map(DownMount::node)
+                                                .distinct()
+                                                .toList()),
+                                halfStarted.getFirst().words()));
+    }
+
+    /// Names what has to change before a reload can help.
+    ManualStep before(NextStep repair) {
+        List<String> nodes =
+                !repair.nodes().isEmpty()
+                        ? repair.nodes().stream().map(PlannedNode::name).toList()
+                        : trouble.failedNodes().isEmpty()
+                                ? plan.nodes().stream().map(PlannedNode::name).toList()
+                                : trouble.failedNodes();
+        if (trouble.hangs()) {
+            return new ManualStep(
+                    Kind.REMOVE_CAUSE,
+                    "Look in the server log of %s for what the plugin waits for."
+                            .formatted(named(nodes)));
+        }
+        Optional<PlannedMount> mount = trouble.broken();
+        Optional<PluginBuild> wanted =
+                mount.flatMap(PlannedMount::expected).filter(build -> !build.sha256().isEmpty());
+        List<String> messages = trouble.causes();
+        boolean usual = messages.isEmpty() && wanted.isPresent() && mount.orElseThrow().changes();
+        Optional<String> file = mount.flatMap(this::file);
+        Optional<Advice> advice =
+                messages.stream()
+                        .flatMap(w ->
+                                PluginErrorGuide.explain(
+                                        w,
+                                        plan.traits().product(),
+                                        plan.nodes().getFirst().asked(),
+                                        file)
+                                        .stream())
+                        .findFirst();
+        if (!usual && advice.isEmpty()) {
+            boolean quoted =
+                    run.placedCells()
+                            .anyMatch(p ->
+                                    p.cell().state().bad() && !p.cell().log().cause().isEmpty());
+            return new ManualStep(
+                    Kind.REMOVE_CAUSE,
+                    quoted
+                            ? "Fix the cause that the log of %s names.".formatted(named(nodes))
+                            : messages.isEmpty()
+                                    ? lookInLog(named(nodes))
+                                    : "Fix this cause on %s. The server log may say more."
+                                            .formatted(named(nodes)));
+        }
+        Set<String> programs = new LinkedHashSet<>();
+        mount.ifPresent(m -> programs.add(m.plugin() + " " + m.expectation().label()));
+        addOthers(programs, nodes);
+        String names = String.join(", ", programs);
+        boolean lacks = usual || messages.stream().anyMatch(PluginErrorGuide::lacksProgram);
+        Optional<PodCommands> pods = PodCommands.of(plan);
+        if (pods.isPresent() && lacks) {
+            String path =
+                    messages.stream()
+                            .flatMap(w -> PluginErrorGuide.program(w).stream())
+                            .findFirst()
+                            .orElse("PLUGIN_DIRECTORY/" + file.orElse("FILE"));
+            return new ManualStep(
+                    Kind.REMOVE_CAUSE,
+                    advice.map(Advice::cause)
+                                    .orElse("%s didn’t start on %s.".formatted(names, named(nodes)))
+                            + " "
+                            + PluginErrorGuide.IN_PODS,
+                    pods.get()
+                            .checksum(
+                                    run.nodes().stream().map(PlannedNode::asked).toList(),
+                                    path,
+                                    wanted.map(PluginBuild::sha256).orElse("")));
+        }
+        String copy =
+                "Copy the %s %s to the plugin directory of %s."
+                        .formatted(
+                                names, programs.size() == 1 ? "program" : "programs", named(nodes));
+        return new ManualStep(
+                Kind.REMOVE_CAUSE,
+                advice.map(Advice::sentences).orElse(copy),
+                lacks ? nodes : List.of(),
+                wanted.filter(_ -> programs.size() == 1),
+                "");
+    }
+
+    private static String lookInLog(String nodes) {
+        return "Look for the cause in the server log of %s.".formatted(nodes);
+    }
+
+    private static String named(List<String> nodes) {
+        return nodes.size() <= NAMED ? String.join(", ", nodes) : Plurals.of(nodes.size(), "node");
+    }
+
+    /// Finds the name of the file that a mount should start.
+    private Optional<String> file(PlannedMount mount) {
+        return now.snapshot().catalog().known().flatMap(mount::file);
+    }
+
+    /// Adds the programs of mounts that went down without a request. A node that restarts all its plugins couldn't start these
+    /// either.
+    private void addOthers(Set<String> programs, List<String> nodes) {
+        damage.places().stream()
+                .filter(p -> p.part() != Damage.Part.RELOADED && nodes.contains(p.node()))
+                .map(Damage.Place::mount)
+                .sorted(Comparator.comparing(m -> !m.namespace().equals(home)))
+                .flatMap(m -> program(m).stream())
+                .filter(name -> programs.stream().noneMatch(p -> (p + " ").startsWith(name + " ")))
+                .forEach(programs::add);
+    }
+
+    /// Names the program that a mount needs. The version that it is set to is only known in the run's namespace.
+    private Optional<String> program(MountLocation mount) {
+        return mount.namespace().equals(home)
+                ? now.mount(mount.path())
+                        .map(m ->
+                                m.next() instanceof NextStart.Row r ? r.plugin().fullName() : null)
+                : now.snapshot().external().rows().stream()
+                        .filter(r -> r.mount().equals(mount))
+                        .map(ExternalMounts.Row::plugin)
+                        .findFirst();
+    }
+}

@@ -1,0 +1,235 @@
+package dev.reseat.session;
+
+import dev.reseat.reload.Check;
+import dev.reseat.reload.ReloadChoice;
+import dev.reseat.reload.ReloadEvent.DownMount;
+import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.advice.ExposedNeighbors;
+import dev.reseat.reload.advice.FollowUp;
+import dev.reseat.reload.advice.NextConnectionMove;
+import dev.reseat.reload.advice.NextStep;
+import dev.reseat.reload.advice.NextStep.Kind;
+import dev.reseat.reload.advice.RunSeries;
+import dev.reseat.reload.advice.SharedFiles;
+import dev.reseat.reload.state.ConnectionResults;
+import dev.reseat.reload.state.Damage;
+import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.reload.verdict.AttentionNeeded;
+import dev.reseat.session.NextSteps.Offer;
+import dev.reseat.text.Plurals;
+import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.plugins.MountLocation;
+import dev.reseat.vault.snapshot.Assessment;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/// Plans each step that could follow a run, and keeps those that can be sent. Use it once.
+final class NextStepPlanner {
+    private final RunSeries series;
+    private final ReloadRun run;
+    private final Assessment now;
+    private final Function<ReloadChoice, ReloadPlan> planner;
+    private final ConnectionResults connections;
+    private final ManualSteps acts;
+    private final ExposedNeighbors exposed;
+    private final List<Offer> offers = new ArrayList<>();
+    private final List<FollowUp> stopped = new ArrayList<>();
+
+    /// The steps that are offered but never recommended, because mounts that work may go down with them.
+    private final List<FollowUp> harmful = new ArrayList<>();
+
+    private final Set<ManualStep> warnings = new LinkedHashSet<>();
+
+    /// The acts that make up for stopped steps.
+    private final Set<ManualStep> instead = new LinkedHashSet<>();
+
+    private final Set<String> notes = new LinkedHashSet<>();
+
+    NextStepPlanner(RunSeries series, Assessment now, Function<ReloadChoice, ReloadPlan> planner) {
+        this.series = series;
+        this.run = series.last();
+        this.now = now;
+        this.planner = planner;
+        this.connections = ConnectionResults.of(run);
+        this.exposed = ExposedNeighbors.of(series, now);
+        this.acts = new ManualSteps(run, now);
+    }
+
+    /// Lists the steps that make sense after a run, whether or not they can be sent.
+    static List<FollowUp> possible(RunSeries series, Assessment now) {
+        return Stream.<FollowUp>concat(
+                        NextStep.after(series, now).stream(),
+                        NextConnectionMove.after(series.last(), now.snapshot().catalog().known())
+                                .stream())
+                .toList();
+    }
+
+    NextSteps list() {
+        Stream.concat(possible(series, now).stream(), NextStep.reopening(run).stream())
+                .distinct()
+                .forEach(this::tryOut);
+        acts.tainted().ifPresent(instead::add);
+        Recommendation best =
+                Recommendation.of(
+                        series,
+                        offers.stream().map(Offer::step).filter(s -> !harmful.contains(s)).toList(),
+                        Stream.concat(stopped.stream(), harmful.stream()).toList());
+        List<ManualStep> elsewhere = ManualSteps.elsewhere(series.downElsewhere(now));
+        if (best instanceof Recommendation.Nothing && !elsewhere.isEmpty()) {
+            best = new Recommendation.Check();
+        }
+        boolean checks = best instanceof Recommendation.Check;
+        if (best instanceof Recommendation.Plan(FollowUp step) && series.failedAgain()) {
+            notes.add(
+                    step.kind() == Kind.GO_BACK
+                            ? "It has failed again in the same way."
+                            : "It has failed again in the same way, so no reload helps until the cause is removed.");
+        }
+        if (checks) {
+            offers.stream()
+                    .filter(o -> harmful.contains(o.step()))
+                    .forEach(o -> instead.addAll(o.before()));
+            instead.addAll(elsewhere);
+        } else {
+            instead.addAll(warnings);
+            instead.forEach(act -> notes.add(act.text()));
+        }
+        Recommendation first = best;
+        offers.sort(Comparator.comparing(o -> !first.equals(new Recommendation.Plan(o.step()))));
+        return new NextSteps(
+                best, offers, checks ? List.copyOf(instead) : List.of(), List.copyOf(notes));
+    }
+
+    private void tryOut(FollowUp step) {
+        ReloadPlan plan = planner.apply(ChoiceBuilder.of(step, ChoiceBuilder.USUAL_PACE));
+        List<Check> stops = plan.checks().stream().filter(c -> stops(c, step.kind())).toList();
+        List<String> reasons =
+                Stream.concat(
+                                plan.leftOut().stream()
+                                        .limit(plan.mounts().isEmpty() ? 1 : 0)
+                                        .map(l -> l.path() + ": " + l.why()),
+                                stops.stream()
+                                        .filter(c -> c.code() != Check.Code.NO_MOUNTS)
+                                        .map(Check::text))
+                        .toList();
+        if (step.kind() == Kind.GO_BACK) {
+            List<String> overwritten = SharedFiles.overwritten(now, plan);
+            if (!plan.sendable() || !reasons.isEmpty() || !overwritten.isEmpty()) {
+                // After a good run, nobody misses the way back.
+                if (AttentionNeeded.after(run)) {
+                    Stream.concat(overwritten.stream(), reasons.stream())
+                            .findFirst()
+                            .ifPresent(why -> notes.add("Going back isn’t possible now. " + why));
+                }
+                return;
+            }
+        }
+        if (plan.sendable() && stops.isEmpty()) {
+            Stream<ManualStep> unseen =
+                    plan.unseen().stream()
+                            .map(c ->
+                                    new ManualStep(
+                                            ManualStep.Kind.REACH_NODES,
+                                            "Make %s reachable for Reseat, or accept that the result there stays unseen (%s)."
+                                                    .formatted(
+                                                            c.nodes().isEmpty()
+                                                                    ? "all nodes"
+                                                                    : Plurals.some(c.nodes()),
+                                                            c.code())));
+            List<ManualStep> first = new ArrayList<>(before(step, plan));
+            unseen.forEach(first::add);
+            List<MountLocation> neighbors = exposed.restartedBy(plan);
+            if (!neighbors.isEmpty()) {
+                harmful.add(step);
+                first.add(spare(neighbors));
+                warnings.add(first.getLast());
+            }
+            offers.add(new Offer(step, first));
+            return;
+        }
+        stopped.add(step);
+        Optional<ManualStep> unread = acts.unread();
+        if (unread.isPresent()) {
+            instead.add(unread.get());
+        } else if (step instanceof NextStep stuck
+                && stops.stream().anyMatch(c -> c.code() == Check.Code.NO_SUCCESSOR)) {
+            instead.add(acts.restart(stuck.mounts()));
+        } else if (step.kind() != Kind.CONTINUE
+                || offers.stream().noneMatch(NextStepPlanner::repairs)) {
+            reasons.forEach(
+                    why -> instead.add(new ManualStep(ManualStep.Kind.REMOVE_OBSTACLE, why)));
+        }
+    }
+
+    private ManualStep spare(List<MountLocation> neighbors) {
+        Namespace here = run.plan().origin().namespace();
+        return new ManualStep(
+                ManualStep.Kind.REMOVE_CAUSE,
+                "Remove the cause before you reload or go back. Both may restart %s, which could then fail too."
+                        .formatted(
+                                Plurals.some(
+                                        neighbors.stream().map(m -> m.seenFrom(here)).toList())));
+    }
+
+    /// A repair is meant for nodes that can't start the program yet, so its act comes first. Any other step would harm mounts there.
+    private static boolean stops(Check check, Kind step) {
+        return check.level() == Check.Level.STOP
+                || check.denied()
+                || check.code() == Check.Code.SUCCESSOR_CANNOT_START
+                || (check.fails() && step != Kind.HEAL && step != Kind.RETRY);
+    }
+
+    private static boolean repairs(Offer offer) {
+        return offer.kind() == Kind.HEAL || offer.kind() == Kind.RETRY;
+    }
+
+    private List<ManualStep> before(FollowUp step, ReloadPlan plan) {
+        return switch (step.kind()) {
+            case CONTINUE -> List.of();
+            case GO_BACK ->
+                    plan.checks().stream()
+                            .filter(c -> c.code() == Check.Code.WAY_BACK_UNCHECKED && c.risk())
+                            .map(c -> new ManualStep(ManualStep.Kind.CHECK_FILES, c.text()))
+                            .toList();
+            case STEP_DOWN ->
+                    plan.checks().stream()
+                            .filter(c -> c.code() == Check.Code.SUCCESSOR_NEEDS_FILES)
+                            .map(c ->
+                                    new ManualStep(
+                                            ManualStep.Kind.CHECK_FILES, c.text(), c.command()))
+                            .toList();
+            case HEAL, RETRY -> {
+                List<DownMount> halfStarted =
+                        series.halfStarted().stream()
+                                .filter(d ->
+                                        plan.mounts().stream()
+                                                .map(plan::locate)
+                                                .anyMatch(d.mount()::equals))
+                                .toList();
+                if (!halfStarted.isEmpty() && Damage.of(run).none()) {
+                    yield List.of(acts.beforeRestartOf(halfStarted));
+                }
+                if (step instanceof NextStep reload
+                        && NextStep.reopening(run).filter(reload::equals).isEmpty()) {
+                    // A repair that has worked shows that the cause is gone, unless a mount is down
+                    // elsewhere.
+                    boolean mended =
+                            !AttentionNeeded.after(run)
+                                    && reload.mounts().stream()
+                                            .flatMap(m -> now.mount(m).stream())
+                                            .noneMatch(Assessment.Assessed::down);
+                    yield mended ? List.of() : List.of(acts.before(reload));
+                }
+                yield connections.down().isEmpty()
+                        ? List.of()
+                        : List.of(acts.before(connections.down()));
+            }
+        };
+    }
+}

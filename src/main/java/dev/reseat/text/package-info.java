@@ -1,0 +1,2 @@
+/// Formats and reads plain text for all other packages.
+package dev.reseat.text;

@@ -1,0 +1,10 @@
+package dev.reseat.ui.board.draw;
+
+/// Fonts of the board by their use.
+public enum FontFace {
+    NAME,
+    SMALL,
+    CODE,
+    BADGE,
+    HEADING
+}

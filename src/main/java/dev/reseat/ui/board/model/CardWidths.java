@@ -1,0 +1,28 @@
+package dev.reseat.ui.board.model;
+
+import dev.reseat.ui.board.content.Element;
+import dev.reseat.ui.board.draw.TextSizes;
+
+/// The room for the texts of the cards.
+public record CardWidths(Columns columns, TextSizes sizes) {
+    static final CardWidths UNLIMITED = new CardWidths(Columns.of(1200, 1), TextSizes.NONE);
+
+    /// Space at the left of a card's texts, in layout units.
+    public static final double LEFT = 13;
+
+    /// Space at the right of a card's texts, in layout units.
+    public static final double RIGHT = 10;
+
+    /// Returns the lines of an element's card, each of which fits.
+    CardLines lines(Element element) {
+        double unit = columns.unit();
+        Columns.Band band =
+                switch (element) {
+                    case Element.OfPlugin _ -> columns.plugins();
+                    case Element.OfNode _ -> columns.nodes();
+                    case Element _ -> columns.mounts().indented(element.indent() * unit);
+                };
+        boolean card = !(element instanceof Element.Heading);
+        return new CardLines(band.width() - (card ? LEFT + RIGHT : 0) * unit, unit, sizes);
+    }
+}

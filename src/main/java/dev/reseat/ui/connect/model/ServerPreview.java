@@ -1,0 +1,96 @@
+package dev.reseat.ui.connect.model;
+
+import dev.reseat.profile.GuardedSignIn;
+import dev.reseat.ui.state.FxValue;
+import dev.reseat.ui.state.UiServices;
+import dev.reseat.ui.text.Messages;
+import dev.reseat.vault.address.ServerAddress;
+import dev.reseat.vault.signin.AuthMount;
+import dev.reseat.vault.signin.SignIn;
+import java.time.Clock;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
+import javafx.beans.property.ReadOnlyObjectProperty;
+
+/// Describes the server at the typed address without signing in.
+public final class ServerPreview {
+    public static final ServerDescription LOOKING =
+            ServerDescription.hint(Messages.text("connect.looking"));
+
+    private final SignIn signIn;
+    private final Executor background;
+    private final Clock clock;
+    private final FxValue<ServerDescription> shown;
+    private final FxValue<String> waiting;
+    private final FxValue<List<AuthMount>> authMounts;
+    private final AtomicInteger looks = new AtomicInteger();
+
+    ServerPreview(SignIn signIn, UiServices host) {
+        this.signIn = signIn;
+        this.background = host.threads().background();
+        this.clock = host.clock();
+        this.shown = new FxValue<>(ServerDescription.hint(""), host.threads().fx());
+        this.waiting = new FxValue<>(LOOKING.brief().sentence(), host.threads().fx());
+        this.authMounts = new FxValue<>(List.of(), host.threads().fx());
+    }
+
+    /// Shows a text instead of asking, and ignores an answer that is still to come.
+    void show(ServerDescription text) {
+        looks.incrementAndGet();
+        waiting.publish(LOOKING.brief().sentence());
+        shown.publish(text);
+    }
+
+    /// Asks the server in the background.
+    void look(ServerAddress typed, AddressShortener shortener, GuardedSignIn entrance) {
+        show(LOOKING);
+        int mine = looks.get();
+        background.execute(() -> {
+            ServerAddress server = shortener.shorten(typed);
+            ServerDescription seen = greet(entrance, server, mine);
+            // Ignore the answer if the address has changed meanwhile.
+            if (looks.get() == mine) {
+                shown.publish(seen);
+                // Asked afterwards, so that nobody waits for it.
+                List<AuthMount> named = seen.open() ? signIn.authMounts(server) : List.of();
+                if (looks.get() == mine) {
+                    authMounts.publish(named);
+                }
+            }
+        });
+    }
+
+    private ServerDescription greet(GuardedSignIn entrance, ServerAddress server, int look) {
+        SignIn.Greeting greeting =
+                entrance.greet(
+                        server,
+                        stage -> {
+                            if (looks.get() == look) {
+                                waiting.publish(ServerDescription.waiting(stage));
+                            }
+                        });
+        Optional<GuardedSignIn.OtherCluster> other =
+                greeting instanceof SignIn.Greeting.Met met
+                        ? entrance.doubt(met)
+                        : Optional.empty();
+        return other.map(Problem::of)
+                .map(ServerDescription::of)
+                .orElseGet(() -> ServerDescription.of(greeting, server, clock));
+    }
+
+    /// Where people can sign in, as the server tells everyone.
+    public ReadOnlyObjectProperty<List<AuthMount>> authMountsProperty() {
+        return authMounts.property();
+    }
+
+    public ReadOnlyObjectProperty<ServerDescription> property() {
+        return shown.property();
+    }
+
+    /// Names the step that the server has to answer now, if it is known.
+    public ReadOnlyObjectProperty<String> waitingProperty() {
+        return waiting.property();
+    }
+}

@@ -1,0 +1,77 @@
+package dev.reseat.ui.kit.card;
+
+import dev.reseat.ui.kit.desktop.TextClipboard;
+import dev.reseat.ui.text.Messages;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// A button or link of a [Card].
+///
+/// @param id of the drawn node
+/// @param about tooltip; may be empty
+public record Action(String id, String text, Kind kind, String about, Runnable run) {
+    /// The rank of an action.
+    public enum Kind {
+        /// What the evidence recommends. A screen has at most one.
+        RECOMMENDED,
+        PLAIN,
+        /// Possible, but against the evidence.
+        RISKY,
+        LINK,
+        /// Copies a text. The link says so until the focus leaves it.
+        COPY,
+        /// Copies like [#COPY], as a small button after the words of a step.
+        COPY_BUTTON,
+        /// The cross at the end of a message.
+        CLOSE
+    }
+
+    public static Action recommended(String id, String text, Runnable run) {
+        return new Action(id, text, Kind.RECOMMENDED, "", run);
+    }
+
+    public static Action plain(String id, String text, Runnable run) {
+        return new Action(id, text, Kind.PLAIN, "", run);
+    }
+
+    public static Action link(String id, String text, Runnable run) {
+        return new Action(id, text, Kind.LINK, "", run);
+    }
+
+    public static Action copy(String id, String value) {
+        return new Action(
+                id, Messages.text("card.copy"), Kind.COPY, value, () -> TextClipboard.copy(value));
+    }
+
+    public static Action copyButton(String id, String text, String value) {
+        return new Action(id, text, Kind.COPY_BUTTON, value, () -> TextClipboard.copy(value));
+    }
+
+    public static Action close(String id, Runnable run) {
+        return new Action(id, Messages.text("notice.close"), Kind.CLOSE, "", run);
+    }
+
+    public Action named(String newText) {
+        return new Action(id, newText, kind, about, run);
+    }
+
+    public Action about(String tooltip) {
+        return new Action(id, text, kind, tooltip, run);
+    }
+
+    /// Compares what the user sees, because each update creates the same action anew.
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof Action a
+                && List.of(id, text, kind, about).equals(List.of(a.id, a.text, a.kind, a.about));
+    }
+
+    @Override
+    public int hashCode() {
+        return id.hashCode();
+    }
+
+    boolean copies() {
+        return kind == Kind.COPY || kind == Kind.COPY_BUTTON;
+    }
+}

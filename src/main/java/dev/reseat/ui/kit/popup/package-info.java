@@ -1,0 +1,2 @@
+/// Shows dialogs and popups inside the window.
+package dev.reseat.ui.kit.popup;

@@ -1,0 +1,184 @@
+package dev.reseat.ui.reload.history;
+
+import dev.reseat.reload.RunId;
+import dev.reseat.reload.journal.Journal;
+import dev.reseat.reload.journal.JournalException;
+import dev.reseat.reload.state.Progress;
+import dev.reseat.session.Connection;
+import dev.reseat.ui.reload.model.OpenedRun;
+import dev.reseat.ui.reload.model.RunSummary;
+import dev.reseat.ui.state.FxValue;
+import dev.reseat.ui.state.LatestOnlyWorker;
+import dev.reseat.ui.state.RunView;
+import dev.reseat.ui.state.UiServices;
+import dev.reseat.ui.text.Messages;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.beans.property.ReadOnlyObjectWrapper;
+import javafx.beans.value.ObservableValue;
+
+/// Past runs from this computer's journal: a list of the newest, and one that is open. They can be read and reported, but never
+/// sent. FX thread only.
+public final class HistoryModel implements OpenedRun {
+    /// Limits the runs in the list and in the search.
+    public static final int MOST = 200;
+
+    private static final System.Logger LOG = System.getLogger(HistoryModel.class.getName());
+
+    private final UiServices host;
+    private final LatestOnlyWorker<Boolean> latest;
+    private final FxValue<Result> told;
+    private final ReadOnlyObjectWrapper<ShownRun> looking =
+            new ReadOnlyObjectWrapper<>(new ShownRun.AtNow());
+    private final ObservableValue<Optional<Shown>> opened =
+            looking.map(now ->
+                    now instanceof ShownRun.AtPast(var run) ? Optional.of(run) : Optional.empty());
+    private final ReadOnlyObjectProperty<Optional<Connection>> connection;
+    private final Supplier<Optional<RunId>> current;
+    private final Runnable show;
+
+    /// The list of recent runs.
+    ///
+    /// @param read false before the first read
+    /// @param trouble why the journal can't be read, as a sentence; empty if it can
+    public record Result(boolean read, List<Journal.Summary> runs, String trouble) {}
+
+    /// @param current the run in this window whose page is open
+    public HistoryModel(
+            UiServices host,
+            ReadOnlyObjectProperty<Optional<Connection>> connection,
+            Supplier<Optional<RunId>> current,
+            Runnable show) {
+        this.show = show;
+        this.connection = connection;
+        this.current = current;
+        this.host = host;
+        this.told = new FxValue<>(new Result(false, List.of(), ""), host.threads().fx());
+        this.latest =
+                new LatestOnlyWorker<>(host.threads().background(), _ -> told.publish(recent()));
+        connection.addListener((_, _, _) -> now());
+    }
+
+    private Result recent() {
+        try {
+            return new Result(true, host.past().recent(MOST), "");
+        } catch (JournalException e) {
+            LOG.log(System.Logger.Level.WARNING, "the journal could not be asked", e);
+            return new Result(
+                    true, List.of(), Messages.text("past.trouble", String.valueOf(e.getMessage())));
+        }
+    }
+
+    public void look() {
+        latest.ask(true);
+    }
+
+    /// Opens a run, reading it in the background. A later call replaces an earlier one. This window's own run opens as the
+    /// current run instead.
+    public void open(RunId run) {
+        if (current.get().filter(run::equals).isPresent()) {
+            now();
+            show.run();
+            return;
+        }
+        ShownRun loading = new ShownRun.Message(Messages.text("past.reading"), "");
+        looking.set(loading);
+        show.run();
+        host.threads().ask(() -> read(run), found -> replace(loading, found));
+    }
+
+    /// Compares by identity, so that the answer to an earlier call is dropped.
+    @SuppressWarnings("ReferenceEquality")
+    private void replace(ShownRun loading, ShownRun found) {
+        if (looking.get() == loading) {
+            looking.set(found);
+        }
+    }
+
+    private ShownRun read(RunId run) {
+        try {
+            return host.past()
+                    .read(run)
+                    .map(HistoryModel::past)
+                    .orElseGet(() -> notRead(Messages.text("past.gone")));
+        } catch (JournalException e) {
+            LOG.log(System.Logger.Level.WARNING, "a run of the past could not be read", e);
+            return notRead(String.valueOf(e.getMessage()));
+        } catch (RuntimeException e) {
+            // the events don't fit the plan, so something else has written to the record
+            LOG.log(System.Logger.Level.ERROR, "a run of the past makes no sense", e);
+            return notRead(Messages.text("past.senseless"));
+        }
+    }
+
+    private static ShownRun notRead(String why) {
+        return new ShownRun.Message(Messages.text("past.notRead"), why);
+    }
+
+    private static ShownRun past(Journal.Stored stored) {
+        return new ShownRun.AtPast(
+                new Shown(RunView.of(new Progress(stored.run(), ""), stored.events()), false));
+    }
+
+    @Override
+    public ObservableValue<Optional<Shown>> openedProperty() {
+        return opened;
+    }
+
+    /// Shows a past run with what was found since, unless another one is open by now.
+    @Override
+    public void show(RunView later) {
+        if (looking.get() instanceof ShownRun.AtPast p && p.run().view().isSameRun(later)) {
+            looking.set(new ShownRun.AtPast(new Shown(later, true)));
+        }
+    }
+
+    @Override
+    public void list() {
+        looking.set(new ShownRun.AtList());
+        show.run();
+        look();
+    }
+
+    @Override
+    public void now() {
+        looking.set(new ShownRun.AtNow());
+    }
+
+    /// Returns true if a run was at the connected address, context and namespace. The list of runs doesn't know more.
+    boolean here(Journal.Where where) {
+        return connection
+                .get()
+                .filter(c ->
+                        where.sharesCluster(c.where())
+                                && where.namespace().equals(c.cluster().namespace()))
+                .isPresent();
+    }
+
+    /// Returns what the list shows. Leaves out practice beside other runs, unless the window is connected to a practice cluster.
+    Result listed(Result all) {
+        boolean practicing =
+                connection.get().map(Connection::where).filter(RunSummary::practiced).isPresent();
+        List<Journal.Summary> others =
+                all.runs().stream().filter(r -> !RunSummary.practiced(r.where())).toList();
+        return practicing || others.isEmpty() ? all : new Result(all.read(), others, all.trouble());
+    }
+
+    ReadOnlyObjectProperty<Optional<Connection>> connectionProperty() {
+        return connection;
+    }
+
+    public ReadOnlyObjectProperty<Result> toldProperty() {
+        return told.property();
+    }
+
+    ReadOnlyObjectProperty<ShownRun> lookingProperty() {
+        return looking.getReadOnlyProperty();
+    }
+
+    public HistoryText words() {
+        return new HistoryText(host.clock());
+    }
+}

@@ -1,0 +1,100 @@
+package dev.reseat.ui.reload.history;
+
+import dev.reseat.ui.kit.Page;
+import dev.reseat.ui.kit.popup.TabStops;
+import dev.reseat.ui.reload.model.ReloadModel;
+import dev.reseat.ui.reload.model.RunSummary;
+import dev.reseat.ui.state.RunView;
+import java.time.ZoneId;
+import javafx.scene.Node;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.Region;
+import javafx.scene.layout.VBox;
+
+/// The Results screen. Shows the evidence of the current or last run or of a past one, or the list of recent runs.
+public final class ResultsView extends VBox implements Page {
+    private final ReloadModel model;
+    private final HistoryModel past;
+    private final EvidencePane evidence;
+    private final RecentRunsPane recent;
+
+    public ResultsView(ReloadModel model, HistoryModel past, ZoneId zone) {
+        this.model = model;
+        this.past = past;
+        this.evidence = new EvidencePane(zone, past::list);
+        this.recent = new RecentRunsPane(model, past);
+        setId("reload-evidence");
+        getStyleClass().add("page");
+        VBox.setVgrow(evidence, Priority.ALWAYS);
+        VBox.setVgrow(recent, Priority.ALWAYS);
+        model.shownProperty().subscribe(_ -> show());
+        past.lookingProperty().subscribe(_ -> show());
+        addEventHandler(KeyEvent.KEY_PRESSED, this::pressed);
+    }
+
+    private void show() {
+        switch (past.lookingProperty().get()) {
+            case ShownRun.AtNow _ ->
+                    model.shownProperty()
+                            .get()
+                            .ifPresentOrElse(run -> show(run, ""), this::showRecent);
+            case ShownRun.AtList _ -> showRecent();
+            case ShownRun.AtPast(var run) ->
+                    show(run.view(), past.words().when(RunSummary.begun(run.view())));
+            case ShownRun.Message(String heading, String why) -> {
+                evidence.say(heading, why);
+                show(evidence);
+            }
+        }
+    }
+
+    private void show(RunView run, String when) {
+        evidence.show(run, when);
+        show(evidence);
+    }
+
+    private void showRecent() {
+        evidence.clear();
+        show(recent);
+    }
+
+    private void show(Node pane) {
+        if (getChildren().contains(pane)) {
+            return;
+        }
+        boolean held = getScene() != null && TabStops.holds(this, getScene().getFocusOwner());
+        getChildren().setAll(pane);
+        if (held) {
+            focusContent();
+        }
+    }
+
+    private void pressed(KeyEvent e) {
+        boolean old = !(past.lookingProperty().get() instanceof ShownRun.AtNow);
+        if (e.getCode() == KeyCode.ESCAPE && old && getChildren().contains(evidence)) {
+            past.list();
+            e.consume();
+        }
+    }
+
+    @Override
+    public Region node() {
+        return this;
+    }
+
+    @Override
+    public void focusFilter() {
+        focusContent();
+    }
+
+    @Override
+    public void focusContent() {
+        if (getChildren().contains(evidence)) {
+            evidence.focusContent();
+        } else {
+            recent.focusContent();
+        }
+    }
+}

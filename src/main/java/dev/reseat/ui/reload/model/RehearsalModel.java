@@ -1,0 +1,158 @@
+package dev.reseat.ui.reload.model;
+
+import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.plan.PluginChange;
+import dev.reseat.reload.rehearsal.RehearsalResult;
+import dev.reseat.reload.rehearsal.RehearsalResult.Trial;
+import dev.reseat.session.Approval;
+import dev.reseat.session.RehearsedVersions;
+import dev.reseat.session.Session;
+import dev.reseat.ui.state.FxValue;
+import dev.reseat.ui.state.LatestOnlyWorker;
+import dev.reseat.ui.state.Threads;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.beans.property.ReadOnlyObjectWrapper;
+
+/// Asks the nodes and rehearses in the background, and shows what the session knows from that. FX thread only.
+public final class RehearsalModel {
+    private final WindowSession session;
+    private final Threads threads;
+    private final FxValue<Optional<RehearsedVersions>> newest;
+    private final LatestOnlyWorker<BooleanSupplier> questions;
+    private final ReadOnlyObjectWrapper<Optional<ReloadPlan>> unconfirmed =
+            new ReadOnlyObjectWrapper<>(Optional.empty());
+
+    /// What is known about the new versions of one plan.
+    ///
+    /// @param busy true while any rehearsal runs
+    /// @param rehearsed the newest rehearsal, if it is about these versions
+    public record Known(
+            boolean offered,
+            boolean busy,
+            Optional<RehearsedVersions> rehearsed,
+            List<Trial> trials) {}
+
+    /// @param learned runs when a rehearsal has ended or the nodes have answered, because plans can have other checks then
+    RehearsalModel(WindowSession session, Threads threads, Runnable learned) {
+        this.session = session;
+        this.threads = threads;
+        this.newest = new FxValue<>(Optional.empty(), threads.fx());
+        this.questions =
+                new LatestOnlyWorker<>(
+                        threads.background(),
+                        asked -> {
+                            if (asked.getAsBoolean()) {
+                                threads.fx().execute(learned);
+                            }
+                        });
+        newest.property()
+                .subscribe(() -> {
+                    if (!running()) {
+                        learned.run();
+                    }
+                });
+        session.connectionProperty().subscribe(this::cancel);
+    }
+
+    /// Asks the plan's nodes if they have the programs that it starts, unless they have answered since the last snapshot.
+    void ask(ReloadPlan plan) {
+        session.get().ifPresent(s -> questions.ask(() -> s.askNodes(plan, false)));
+    }
+
+    /// Asks the nodes although the snapshot is the same, because the user has repaired something.
+    public void askAgain(ReloadPlan plan) {
+        session.get().ifPresent(s -> questions.ask(() -> s.askNodes(plan, true)));
+    }
+
+    /// Rehearses the plan, or only asks its nodes where a rehearsal isn't possible. On production, first asks for the name.
+    public void check(ReloadPlan plan) {
+        session.get()
+                .ifPresent(s -> {
+                    if (!s.mayRehearse(plan)) {
+                        askAgain(plan);
+                    } else if (s.needsName(plan)) {
+                        unconfirmed.set(Optional.of(plan));
+                    } else {
+                        start(s, Approval.of(plan));
+                    }
+                });
+    }
+
+    /// Returns true if the typed name allows the rehearsal that waits for it.
+    public boolean confirmedBy(String typed) {
+        return unconfirmed
+                .get()
+                .flatMap(plan ->
+                        session.get()
+                                .filter(s ->
+                                        s.objectionToRehearsal(Approval.of(plan).named(typed))
+                                                .isEmpty()))
+                .isPresent();
+    }
+
+    public void confirm(String typed) {
+        if (confirmedBy(typed)) {
+            Approval approval = Approval.of(unconfirmed.get().orElseThrow()).named(typed);
+            cancel();
+            start(session.get().orElseThrow(), approval);
+        }
+    }
+
+    public void cancel() {
+        unconfirmed.set(Optional.empty());
+    }
+
+    private void start(Session on, Approval approval) {
+        if (running()) {
+            return;
+        }
+        RehearsedVersions begun = RehearsedVersions.begun(approval.plan());
+        show(begun);
+        threads.background()
+                .execute(() ->
+                        on.rehearse(approval, this::show)
+                                .ifPresent(refusal ->
+                                        show(
+                                                begun.with(
+                                                        new RehearsalResult(
+                                                                List.of(), refusal.why()),
+                                                        false))));
+    }
+
+    private void show(RehearsedVersions now) {
+        newest.publish(Optional.of(now));
+    }
+
+    public Known known(ReloadPlan plan) {
+        List<PluginChange> started = PluginChange.startedBy(plan);
+        return new Known(
+                session.get().filter(s -> s.mayRehearse(plan)).isPresent(),
+                running(),
+                newest.get().filter(r -> r.isAbout(plan)),
+                session.get().stream()
+                        .flatMap(s -> s.trials(plan).stream())
+                        .filter(t -> t.change().isIn(started))
+                        .toList());
+    }
+
+    public boolean comesFirst(ReloadPlan plan) {
+        return newest.get().filter(r -> r.isAbout(plan)).isEmpty()
+                && session.get().filter(s -> s.rehearsesFirst(plan)).isPresent();
+    }
+
+    boolean running() {
+        return newest.get().filter(RehearsedVersions::running).isPresent();
+    }
+
+    public ReadOnlyObjectProperty<Optional<RehearsedVersions>> newestProperty() {
+        return newest.property();
+    }
+
+    /// The plan whose rehearsal waits for the connection's name.
+    public ReadOnlyObjectProperty<Optional<ReloadPlan>> unconfirmedProperty() {
+        return unconfirmed.getReadOnlyProperty();
+    }
+}

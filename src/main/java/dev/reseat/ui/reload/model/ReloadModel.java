@@ -1,0 +1,519 @@
+package dev.reseat.ui.reload.model;
+
+import dev.reseat.profile.TextStore;
+import dev.reseat.reload.Check;
+import dev.reseat.reload.PlannedMount;
+import dev.reseat.reload.ReloadChoice;
+import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.ReloadTarget;
+import dev.reseat.reload.SecretValues;
+import dev.reseat.reload.advice.FollowUp;
+import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.session.Approval;
+import dev.reseat.session.ChoiceBuilder;
+import dev.reseat.session.Connection;
+import dev.reseat.session.HistoryCheck;
+import dev.reseat.session.Refusal;
+import dev.reseat.session.Scope;
+import dev.reseat.session.Session;
+import dev.reseat.session.StartResult;
+import dev.reseat.session.VersionOptions;
+import dev.reseat.ui.state.CurrentSnapshot;
+import dev.reseat.ui.state.FxValue;
+import dev.reseat.ui.state.LatestOnlyWorker;
+import dev.reseat.ui.state.RunView;
+import dev.reseat.ui.state.Selection;
+import dev.reseat.ui.state.Threads;
+import dev.reseat.ui.state.UiServices;
+import dev.reseat.ui.text.Messages;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
+import java.time.Clock;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import javafx.beans.property.BooleanProperty;
+import javafx.beans.property.ReadOnlyBooleanProperty;
+import javafx.beans.property.ReadOnlyBooleanWrapper;
+import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.beans.property.ReadOnlyObjectWrapper;
+import javafx.beans.property.SimpleBooleanProperty;
+import javafx.beans.property.SimpleStringProperty;
+import javafx.beans.property.StringProperty;
+
+/// The state of a reload from selection to verdict, without a scene graph. Plans are made in the background, and only the newest
+/// counts.
+public final class ReloadModel {
+    private final Selection choice;
+    private final CurrentSnapshot snapshots;
+    private final Threads threads;
+    private final Clock clock;
+    private final WindowSession session;
+    private final ReportModel report;
+    private final CheckAgainModel later;
+    private final NextStepsModel nextSteps;
+    private final RehearsalModel rehearsal;
+    private final LatestOnlyWorker<Supplier<PlanInput.Planned>> latest;
+    private final FxValue<Optional<PlanInput.Planned>> planned;
+    private final PlanOptions options = new PlanOptions(this::plan);
+    private final ReadOnlyObjectWrapper<ReloadState> state =
+            new ReadOnlyObjectWrapper<>(new ReloadState.Nothing());
+    private final ReadOnlyObjectWrapper<Optional<RunView>> shown =
+            new ReadOnlyObjectWrapper<>(Optional.empty());
+    private final ReadOnlyObjectProperty<Optional<Connection>> connection;
+    private Optional<Approval> waiting = Optional.empty();
+    private Optional<Refusal> refusal = Optional.empty();
+    private Optional<RunFeed> feed = Optional.empty();
+    private final ReadOnlyBooleanWrapper held = new ReadOnlyBooleanWrapper();
+    private final ReadOnlyBooleanWrapper logs = new ReadOnlyBooleanWrapper();
+    private final TextStore remembered;
+    private final BooleanProperty unseenAccepted = new SimpleBooleanProperty();
+    private final StringProperty note = new SimpleStringProperty("");
+    private Optional<PlanInput.Planned> offered = Optional.empty();
+    private Optional<ReloadPlan> elsewhere = Optional.empty();
+
+    /// Mounts of the ended run that the last snapshot showed as down.
+    private long seenDown;
+
+    private long asked;
+    private long answered;
+
+    public ReloadModel(Selection choice, WindowSession session, UiServices host) {
+        this.connection = session.connectionProperty();
+        this.choice = choice;
+        this.snapshots = session.snapshots();
+        this.threads = host.threads();
+        this.clock = host.clock();
+        this.session = session;
+        this.remembered = host.remembered();
+        connection.subscribe(
+                now -> logs.set(now.filter(c -> c.cluster().logsAllowed()).isPresent()));
+        this.report = new ReportModel(host);
+        this.later = new CheckAgainModel(session, threads);
+        this.nextSteps = new NextStepsModel(session, threads);
+        this.rehearsal = new RehearsalModel(session, threads, this::plan);
+        this.planned = new FxValue<>(Optional.empty(), threads.fx());
+
+        this.latest =
+                new LatestOnlyWorker<>(
+                        threads.background(), q -> planned.publish(Optional.of(q.get())));
+        planned.property().addListener((_, _, now) -> now.ifPresent(this::show));
+        choice.mountsProperty()
+                .addListener((_, _, now) -> {
+                    options.selected(now);
+                    plan();
+                });
+        snapshots
+                .shownProperty()
+                .addListener((_, _, now) -> {
+                    now.map(Assessment::snapshot).ifPresent(this::takeOver);
+                    now.ifPresent(this::notice);
+                    plan();
+                });
+        connection.addListener((_, _, now) -> {
+            if (now.isEmpty()) {
+                feed.ifPresent(RunFeed::forget);
+                shown.set(Optional.empty());
+                state.set(new ReloadState.Nothing());
+                options.reset();
+                note.set("");
+            }
+            plan();
+        });
+    }
+
+    /// Returns true while a requested plan isn’t there yet.
+    public boolean planning() {
+        return asked != answered;
+    }
+
+    /// Requests a new plan, unless a run is shown.
+    public void plan() {
+        if (state.get().underWay() || state.get() instanceof ReloadState.Ended) {
+            return;
+        }
+        asked++;
+        Optional<Assessment> assessment = snapshots.shownProperty().get();
+        if (assessment.isEmpty()
+                || (choice.mounts().isEmpty() && !options.changes())
+                || session.get().isEmpty()) {
+            answered = asked;
+            offered = Optional.empty();
+            held.set(false);
+            state.set(new ReloadState.Nothing());
+            return;
+        }
+        PlanInput input = options.wanted(choice.mounts(), assessment.get().snapshot());
+        long number = asked;
+        Session on = session.get().get();
+        latest.ask(() -> input.plan(number, assessment.get(), on));
+    }
+
+    private void show(PlanInput.Planned newest) {
+        if (newest.number() != asked) {
+            return;
+        }
+        answered = newest.number();
+        offered = Optional.of(newest);
+        ReloadPlan plan = newest.plan();
+        switch (state.get()) {
+            case ReloadState.Nothing _ -> state.set(new ReloadState.Planning(plan, ""));
+            case ReloadState.Planning(ReloadPlan old, String trouble) -> {
+                // a refresh must not hide why nothing was sent
+                boolean same = old.choice().equals(plan.choice());
+                state.set(new ReloadState.Planning(plan, same ? trouble : ""));
+            }
+            case ReloadState.Confirming c -> {
+                if (!c.plan().doesTheSameAs(plan)) {
+                    held.set(false);
+                    state.set(new ReloadState.Confirming(c.plan(), Optional.of(plan)));
+                } else if (held.get()) {
+                    waiting.ifPresent(this::begin);
+                }
+            }
+            case ReloadState.Starting _, ReloadState.Running _, ReloadState.Ended _ -> {
+                return;
+            }
+        }
+        rehearsal.ask(plan);
+    }
+
+    public void clear() {
+        choice.clear();
+        options.reset();
+        plan();
+    }
+
+    /// Plans a change of the catalog, of database connections or of the active node. Does nothing during a reload.
+    public void change(ReloadTarget target) {
+        if (!state.get().underWay()) {
+            state.set(new ReloadState.Nothing());
+            choice.clear();
+            options.change(target);
+            plan();
+        }
+    }
+
+    /// Takes a database connection into the planned move, or leaves it out.
+    public void include(ReloadTarget.Connections.Config connection, boolean included) {
+        options.include(connection, included);
+        plan();
+    }
+
+    /// Opens the confirmation. Does nothing without a plan that can be sent, and while a rehearsal still has to clean up.
+    public void review() {
+        if (state.get() instanceof ReloadState.Planning p
+                && p.plan().sendable()
+                && !rehearsal.running()) {
+            unseenAccepted.set(false);
+            state.set(new ReloadState.Confirming(p.plan(), Optional.empty()));
+        }
+    }
+
+    /// Returns to the plan, or to a newer one if there is one: from the confirmation, or from the last check before the run.
+    public void cancel() {
+        if (state.get() instanceof ReloadState.Confirming c) {
+            held.set(false);
+            state.set(new ReloadState.Planning(c.newer().orElse(c.plan()), ""));
+        } else if (state.get() instanceof ReloadState.Starting s
+                && feed.filter(RunFeed::withdraw).isPresent()) {
+            state.set(new ReloadState.Planning(s.plan(), ""));
+            plan();
+        }
+    }
+
+    /// Returns true if the typed text allows sending. Production connections require their name; others accept anything. Changes
+    /// only with [#stateProperty()], [#heldProperty()] and [#unseenAcceptedProperty()].
+    public boolean confirmedBy(String typed) {
+        return state.get() instanceof ReloadState.Confirming c
+                && c.newer().isEmpty()
+                && !held.get()
+                && session.get()
+                        .filter(s -> s.objection(approval(c.plan(), typed)).isEmpty())
+                        .isPresent();
+    }
+
+    public boolean needsName(ReloadPlan plan) {
+        return session.get().filter(s -> s.needsName(plan)).isPresent();
+    }
+
+    /// A box accepts unseen nodes. The button itself overrides a known failure, and says so. The panel shows a rehearsal's
+    /// results beside the plan.
+    private Approval approval(ReloadPlan plan, String typed) {
+        List<Check.Code> accepted =
+                Approval.risks(plan).stream()
+                        .filter(c -> c.fails() || unseenAccepted.get())
+                        .map(Check::code)
+                        .toList();
+        return Approval.of(plan)
+                .accepting(accepted)
+                .despite(Set.of(HistoryCheck.Code.REHEARSAL_UNCLEAR))
+                .named(typed)
+                .noted(note.get());
+    }
+
+    /// Sends the confirmed plan if allowed. If another selection or snapshot is still being planned, first waits for that plan, and
+    /// sends only if both are the same.
+    public void send(String typed) {
+        if (state.get() instanceof ReloadState.Confirming c && confirmedBy(typed)) {
+            waiting = Optional.of(approval(c.plan(), typed));
+            held.set(planning());
+            if (!held.get()) {
+                waiting.ifPresent(this::begin);
+            }
+        }
+    }
+
+    /// True if the user accepts that the confirmed plan reaches nodes that can't be seen. Each confirmation asks anew.
+    public BooleanProperty unseenAcceptedProperty() {
+        return unseenAccepted;
+    }
+
+    /// True if reloads on this connection read the nodes' logs.
+    public ReadOnlyBooleanProperty logsProperty() {
+        return logs.getReadOnlyProperty();
+    }
+
+    public void readLogs(boolean allowed) {
+        connection
+                .get()
+                .ifPresent(on -> {
+                    on.readLogs(allowed, remembered);
+                    logs.set(allowed);
+                });
+    }
+
+    /// The ticket or reason that reports name. Stays for the next reload, which often belongs to the same change.
+    public StringProperty noteProperty() {
+        return note;
+    }
+
+    /// Passes an approval to the session, and shows the run or why it was refused. Does nothing during a reload.
+    public void begin(Approval approval) {
+        if (state.get().underWay() || session.get().isEmpty()) {
+            return;
+        }
+        ReloadPlan plan = approval.plan();
+        refusal = Optional.empty();
+        held.set(false);
+        state.set(new ReloadState.Starting(plan));
+        shown.set(Optional.empty());
+        // an earlier run may still report that its journal failed
+        feed.ifPresent(RunFeed::forget);
+        RunFeed run = new RunFeed(threads, this::show);
+        feed = Optional.of(run);
+        run.begin(
+                session.get().orElseThrow(),
+                approval,
+                SecretValues.NONE,
+                why -> {
+                    refusal = Optional.of(why);
+                    state.set(new ReloadState.Planning(plan, why.why()));
+                    // the nodes may have told something new
+                    plan();
+                });
+    }
+
+    /// The reason why the newest approval sent nothing. Empty if it did.
+    public Optional<Refusal> refusal() {
+        return refusal;
+    }
+
+    /// Shows a run. After signing in again, it is the one that was shown before.
+    public void show(RunView now) {
+        shown.set(Optional.of(now));
+        state.set(now.over() ? new ReloadState.Ended(now) : new ReloadState.Running(now));
+    }
+
+    public void stopAfterThisStep() {
+        feed.ifPresent(f -> f.tell(StartResult.Begun::stopAfterThisStep));
+    }
+
+    /// Sends the rest of the plan also after the window has left the run.
+    public void finishInBackground() {
+        feed.ifPresent(f -> f.tell(StartResult.Begun::finishInBackground));
+    }
+
+    /// Stops watching the nodes. The current request continues.
+    public void stopWatching() {
+        feed.ifPresent(f -> f.tell(StartResult.Begun::stopWatching));
+    }
+
+    /// Closes the verdict and returns to planning. If nothing failed, deselects the mounts that the run has handled. The
+    /// others stay selected.
+    public void done() {
+        if (state.get() instanceof ReloadState.Ended e) {
+            ReloadRun run = e.view().run();
+            state.set(new ReloadState.Nothing());
+            if (reaches(run.plan())) {
+                choice.drop(ChoiceBuilder.dealtWith(run));
+            }
+            options.reset();
+            plan();
+        }
+    }
+
+    /// Selects mounts and plans their reload, also while a verdict is shown.
+    public void choose(List<MountPath> mounts) {
+        if (state.get() instanceof ReloadState.Ended) {
+            state.set(new ReloadState.Nothing());
+            options.reset();
+        }
+        choice.set(mounts);
+        plan();
+    }
+
+    /// Plans to move mounts of one plugin to a version, also while a verdict is shown.
+    public void move(List<MountPath> mounts, String version) {
+        choose(mounts);
+        Optional<Assessment> shown = snapshots.shownProperty().get();
+        mounts.stream()
+                .findFirst()
+                .flatMap(path -> shown.flatMap(a -> a.mount(path)))
+                .map(m -> new ReloadTarget.OfPlugin(m.mount().path().type(), m.mount().plugin()))
+                .ifPresent(plugin -> options.moveTo(plugin, version));
+    }
+
+    /// Plans what the user chose to do after a verdict. Sends nothing. Does nothing during a reload.
+    public void follow(FollowUp step) {
+        ReloadChoice wanted = ChoiceBuilder.of(step, ChoiceBuilder.USUAL_PACE);
+        if (!(wanted.target() instanceof ReloadTarget.OfMounts(var mounts))) {
+            change(wanted.target());
+        } else if (!state.get().underWay()) {
+            state.set(new ReloadState.Nothing());
+            choice.set(mounts);
+            options.follow(mounts, wanted);
+            plan();
+        }
+    }
+
+    /// Plans here what was planned on another cluster, once this one has been read. Sends nothing.
+    public void planLike(ReloadPlan other) {
+        elsewhere = Optional.of(other);
+    }
+
+    private void takeOver(ClusterSnapshot now) {
+        if (now.nodes().known().isPresent() && elsewhere.isPresent()) {
+            ReloadPlan plan = elsewhere.get();
+            elsewhere = Optional.empty();
+            choice.set(plan.mounts().stream().map(PlannedMount::path).toList());
+            options.like(plan, now);
+        }
+    }
+
+    /// Returns true if the window still shows the cluster and namespace of a plan.
+    public boolean reaches(ReloadPlan plan) {
+        return connection.get().filter(c -> c.reaches(plan)).isPresent();
+    }
+
+    /// Checks an ended run again when more of its mounts are down than before, so that it doesn't look like a success.
+    private void notice(Assessment now) {
+        long before = seenDown;
+        seenDown = 0;
+        if (state.get() instanceof ReloadState.Ended(RunView view) && reaches(view.run().plan())) {
+            seenDown =
+                    view.run().plan().mounts().stream()
+                            .flatMap(m -> now.mount(m.path()).stream())
+                            .filter(Assessment.Assessed::down)
+                            .count();
+            if (seenDown > before && view.damage().none()) {
+                later.of(view, this::showChecked);
+            }
+        }
+    }
+
+    /// Shows what a later check of the ended run found, unless the user has closed that.
+    public void showChecked(RunView later) {
+        if (state.get() instanceof ReloadState.Ended e && e.view().isSameRun(later)) {
+            show(later);
+        }
+    }
+
+    public NextStepsModel nextSteps() {
+        return nextSteps;
+    }
+
+    public CheckAgainModel later() {
+        return later;
+    }
+
+    public ReadOnlyObjectProperty<Optional<Connection>> connectionProperty() {
+        return connection;
+    }
+
+    public ReadOnlyObjectProperty<ReloadState> stateProperty() {
+        return state.getReadOnlyProperty();
+    }
+
+    /// True while a confirmed plan waits for the plan of a newer snapshot.
+    public ReadOnlyBooleanProperty heldProperty() {
+        return held.getReadOnlyProperty();
+    }
+
+    /// The newest run, until the next one starts.
+    public ReadOnlyObjectProperty<Optional<RunView>> shownProperty() {
+        return shown.getReadOnlyProperty();
+    }
+
+    /// The plugin whose mounts are exactly the selected ones. Only then can it be reloaded by name.
+    public Optional<ReloadTarget.OfPlugin> wholePlugin() {
+        return offered.flatMap(PlanInput.Planned::wholePlugin);
+    }
+
+    /// Returns why a scope can't be chosen on this cluster. Empty if it can.
+    public Optional<String> objection(Scope scope) {
+        return assessmentProperty()
+                .get()
+                .map(a -> scope.objection(a.snapshot()))
+                .orElse(Optional.of(Messages.text("reload.scope.unread")));
+    }
+
+    /// Sets the scope of the present plan, or else of the next one.
+    ///
+    /// @return the reason if nothing was set
+    public Optional<String> setScope(Scope scope) {
+        if (state.get().underWay() || state.get() instanceof ReloadState.Ended) {
+            return Optional.of(Messages.text("reload.scope.busy"));
+        }
+        Optional<String> objection = objection(scope);
+        if (objection.isEmpty()) {
+            options.scopeProperty().set(PlanOptions.SCOPES.indexOf(scope));
+        }
+        return objection;
+    }
+
+    /// Returns the shown plan if it reloads mounts, which a copy of the cluster can repeat.
+    public Optional<ReloadPlan> toPractise() {
+        return state.get() instanceof ReloadState.Planning(ReloadPlan plan, _)
+                        && !plan.steps().isEmpty()
+                        && !plan.mounts().isEmpty()
+                ? Optional.of(plan)
+                : Optional.empty();
+    }
+
+    public Optional<VersionOptions> versions() {
+        return offered.flatMap(PlanInput.Planned::versions);
+    }
+
+    public PlanOptions options() {
+        return options;
+    }
+
+    public ReadOnlyObjectProperty<Optional<Assessment>> assessmentProperty() {
+        return snapshots.shownProperty();
+    }
+
+    public RehearsalModel rehearsal() {
+        return rehearsal;
+    }
+
+    public ReportModel report() {
+        return report;
+    }
+
+    public Clock clock() {
+        return clock;
+    }
+}

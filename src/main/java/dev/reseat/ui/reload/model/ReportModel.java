@@ -1,0 +1,68 @@
+package dev.reseat.ui.reload.model;
+
+import dev.reseat.reload.Verdict;
+import dev.reseat.reload.journal.Journal;
+import dev.reseat.reload.journal.ReportFormat;
+import dev.reseat.ui.kit.desktop.FileQuestion;
+import dev.reseat.ui.state.RunView;
+import dev.reseat.ui.state.UiServices;
+import dev.reseat.ui.text.Messages;
+import java.time.ZoneOffset;
+import java.util.function.Consumer;
+
+/// Copies and saves reports of a run. Creates them in the background. Uses the window's own data, so a report works even without
+/// a journal entry.
+public final class ReportModel {
+    private static final String FAILED = Messages.text("report.failed");
+
+    private final UiServices host;
+
+    public ReportModel(UiServices host) {
+        this.host = host;
+    }
+
+    /// Suggests a file name, such as `reseat-2026-11-24-verified.md`. The date is the run's start in UTC, as in the report.
+    public static String name(RunView shown, ReportFormat format) {
+        Journal.Stored stored = stored(shown);
+        var begun = shown.since() == null ? stored.plan().origin().madeAt() : shown.since();
+        String verdict =
+                shown.run()
+                        .verdict()
+                        .map(Verdict::word)
+                        .map(w -> "-" + w.label().replace(' ', '-'))
+                        .orElse("");
+        return "reseat-"
+                + begun.atOffset(ZoneOffset.UTC).toLocalDate()
+                + verdict
+                + "."
+                + format.extension();
+    }
+
+    public void copy(RunView shown, Consumer<String> clipboard) {
+        host.notifications()
+                .sayAfter(
+                        () -> {
+                            String text = host.past().report(stored(shown), ReportFormat.MARKDOWN);
+                            host.threads().fx().execute(() -> clipboard.accept(text));
+                            return Messages.text("report.copied");
+                        },
+                        FAILED);
+    }
+
+    public void save(RunView shown, ReportFormat format, FileQuestion.Answer to) {
+        host.notifications()
+                .sayAfter(
+                        () -> {
+                            String text = host.past().report(stored(shown), format);
+                            String trouble = host.files().write(to.file(), text, to.confirmed());
+                            return trouble.isEmpty()
+                                    ? Messages.text("report.saved", to.file())
+                                    : trouble;
+                        },
+                        FAILED);
+    }
+
+    private static Journal.Stored stored(RunView shown) {
+        return new Journal.Stored(shown.run().plan(), shown.events().all());
+    }
+}

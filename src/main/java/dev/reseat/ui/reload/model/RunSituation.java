@@ -1,0 +1,37 @@
+package dev.reseat.ui.reload.model;
+
+import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.session.NextSteps;
+import dev.reseat.ui.state.RunView;
+import dev.reseat.vault.snapshot.Assessment;
+import java.util.Optional;
+
+/// A run and what decides about its page.
+///
+/// @param past true if it was opened from the history
+/// @param known true if it is known how its mounts are now; false for a past run until it is checked again
+/// @param here true if the window shows the cluster and namespace of the run
+/// @param cluster the cluster as read since; empty until it is read
+/// @param next what the user can do; nothing unless the run is [#open()]
+public record RunSituation(
+        RunView view,
+        boolean past,
+        boolean known,
+        boolean here,
+        boolean checking,
+        Optional<Assessment> cluster,
+        NextSteps next) {
+    public ReloadRun run() {
+        return view.run();
+    }
+
+    /// Returns true if this window carries the run out. The journal doesn't tell whether another Reseat does.
+    public boolean running() {
+        return !past && !view.over();
+    }
+
+    /// Returns true if the user can act on the run from this window.
+    public boolean open() {
+        return view.over() && here;
+    }
+}

@@ -1,0 +1,54 @@
+package dev.reseat.ui.reload.plan;
+
+import dev.reseat.reload.ReloadEvent;
+import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.Step;
+import dev.reseat.reload.Verdict;
+import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.ui.kit.card.Action;
+import dev.reseat.ui.kit.card.Card;
+import dev.reseat.ui.kit.card.TextLine;
+import dev.reseat.ui.reload.model.RunSituation;
+import dev.reseat.ui.text.Messages;
+import java.util.function.Consumer;
+
+/// The switch for the nodes' logs. Pure.
+public final class LogCards {
+    private LogCards() {}
+
+    /// @param turn receives the new position of the switch
+    static Card inPlan(ReloadPlan plan, boolean on, Consumer<Boolean> turn) {
+        Card card = Card.section("plan-logs", Messages.text("logs.plan"));
+        boolean reloads = plan.steps().stream().anyMatch(Step.Reload.class::isInstance);
+        return reloads ? card.with(toggle("plan", Messages.text("logs.on"), on, turn)) : card;
+    }
+
+    /// Offers the logs beside a verdict that they could have verified.
+    ///
+    /// @param on the position of the switch now
+    public static Card afterRun(RunSituation now, boolean on, Consumer<Boolean> turn) {
+        ReloadRun run = now.run();
+        Card card = Card.section("run-logs-offer", "");
+        boolean unverified =
+                now.open()
+                        && run.verdict().filter(Verdict::good).isPresent()
+                        && run.cells().counts().done() > 0;
+        if (!unverified
+                || now.view().events().after(0).stream()
+                        .anyMatch(e -> e instanceof ReloadEvent.Logged)
+                || !run.logs().gaps().isEmpty()) {
+            return card;
+        }
+        return card.with(toggle("run", Messages.text("logs.on.next"), on, turn));
+    }
+
+    private static TextLine toggle(
+            String place, String whileOn, boolean on, Consumer<Boolean> turn) {
+        return TextLine.muted(
+                on ? whileOn + " " + Messages.text("logs.risk") : Messages.text("logs.off"),
+                Action.link(
+                        place + "-logs-switch",
+                        Messages.text(on ? "logs.turnOff" : "logs.turnOn"),
+                        () -> turn.accept(!on)));
+    }
+}

@@ -1,0 +1,225 @@
+package dev.reseat.ui.reload.plan;
+
+import dev.reseat.reload.Check;
+import dev.reseat.reload.LeftOut;
+import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.StepText;
+import dev.reseat.ui.kit.card.Action;
+import dev.reseat.ui.kit.card.Card;
+import dev.reseat.ui.kit.card.TextLine;
+import dev.reseat.ui.text.Messages;
+import dev.reseat.ui.text.Tone;
+import dev.reseat.vault.address.Namespace;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Says what the user should know about a plan, as cards. Pure.
+public final class PlanCards {
+    /// Limits the lines of a card. The rest is only counted.
+    private static final int LINES = 12;
+
+    private PlanCards() {}
+
+    /// Returns what the user should know about a plan that reloads nothing.
+    ///
+    /// @param said notes that the dialog shows elsewhere
+    public static List<Card> all(ReloadPlan plan, List<Check> said) {
+        // The plan that starts the version names what nodes need for it.
+        List<Check> later =
+                plan.lasting().stream().filter(c -> c.level() == Check.Level.NOTE).toList();
+        return Stream.of(stops(plan), risks(plan, later), Optional.of(passed(plan, said)))
+                .flatMap(Optional::stream)
+                .filter(c -> !c.empty())
+                .toList();
+    }
+
+    /// Returns why the plan can't be sent. Empty if it can.
+    static Optional<Card> stops(ReloadPlan plan) {
+        List<String> why =
+                plan.checks().stream()
+                        .filter(c -> c.level() == Check.Level.STOP)
+                        .map(Check::text)
+                        .toList();
+        if (why.isEmpty() && !plan.steps().isEmpty()) {
+            return Optional.empty();
+        }
+        String first = why.isEmpty() ? Messages.text("reload.noStep") : why.getFirst();
+        return Optional.of(
+                Card.framed("reload-stops", Tone.DANGER, first)
+                        .with(lines(why.stream().skip(1).toList(), TextLine::plain)));
+    }
+
+    /// Returns the earlier failures of the plan's versions. Empty if there are none.
+    static Optional<Card> failedBefore(ReloadPlan plan) {
+        List<Check> failures = plan.failedBefore();
+        if (failures.isEmpty()) {
+            return Optional.empty();
+        }
+        Tone tone = failures.stream().anyMatch(Check::alarming) ? Tone.DANGER : Tone.NEUTRAL;
+        String title = Messages.text("reload.failedBefore", failures.size());
+        return Optional.of(
+                Card.framed("reload-failed-before", tone, title)
+                        .with(lines(failures, c -> TextLine.plain(c.text()))));
+    }
+
+    /// @param rights checks for rights that the token lacks
+    static Card denied(List<Check> rights) {
+        return Card.framed("reload-denied", Tone.ATTENTION, rights.getFirst().text())
+                .with(lines(rights.stream().skip(1).toList(), c -> TextLine.plain(c.text())))
+                .with(TextLine.plain(Messages.text("reload.denied")));
+    }
+
+    /// @param trouble why the run couldn't start
+    static Card notStarted(String trouble) {
+        return Card.framed("reload-not-started", Tone.DANGER, Messages.text("reload.notStarted"))
+                .with(TextLine.plain(trouble));
+    }
+
+    /// Returns what this plan makes likelier or worse, the gravest first.
+    ///
+    /// @param said checks that another card shows
+    static Optional<Card> risks(ReloadPlan plan, List<Check> said) {
+        return risks("reload-risks", plan, said);
+    }
+
+    private static Optional<Card> risks(String id, ReloadPlan plan, List<Check> said) {
+        List<Check> risks =
+                plan.checks().stream()
+                        .filter(c -> c.risk() && !c.alarming() && !said.contains(c))
+                        .toList();
+        return risks.isEmpty() || plan.steps().isEmpty()
+                ? Optional.empty()
+                : Optional.of(Card.framed(id, Tone.ATTENTION, "").with(warnings(id, risks)));
+    }
+
+    /// Offers the commands of all checks with one link, after the last check that has any.
+    private static TextLine[] warnings(String id, List<Check> checks) {
+        List<Check> helped = checks.stream().filter(c -> !c.command().isEmpty()).toList();
+        String commands = helped.stream().map(Check::command).collect(Collectors.joining("\n"));
+        Action copy = Action.copy(id + "-copy", commands).named(Messages.text("reload.check.copy"));
+        return checks.stream()
+                .map(c ->
+                        helped.isEmpty() || !c.equals(helped.getLast())
+                                ? new TextLine(TextLine.Mark.WARNING, c.text())
+                                : new TextLine(TextLine.Mark.WARNING, c.text(), copy))
+                .toArray(TextLine[]::new);
+    }
+
+    /// Returns the checks that need no decision.
+    ///
+    /// @param said checks that another card shows
+    static Card passed(ReloadPlan plan, List<Check> said) {
+        Stream<TextLine> lines =
+                plan.checks().stream()
+                        .filter(c ->
+                                !c.risk() && c.level() != Check.Level.STOP && !said.contains(c))
+                        .map(c ->
+                                new TextLine(
+                                        c.level() == Check.Level.PASS
+                                                ? TextLine.Mark.GOOD
+                                                : TextLine.Mark.MUTED,
+                                        c.text()))
+                        .sorted(Comparator.comparing(line -> line.mark() != TextLine.Mark.GOOD));
+        return Card.section("reload-passed", Messages.text("reload.checks"))
+                .with(lines.toArray(TextLine[]::new));
+    }
+
+    /// Sums up the fold from the lines of [#passed]: `4 checks passed · 1 note`.
+    static String summary(ReloadPlan plan, Card passed) {
+        long good = passed.lines().stream().filter(l -> l.mark() == TextLine.Mark.GOOD).count();
+        long notes = passed.lines().size() - good;
+        String count = Messages.text("reload.passed", good, notes, Math.min(good, notes));
+        int out = plan.leftOut().size();
+        return out == 0 ? count : Messages.text("reload.passed.leftOut", out, count);
+    }
+
+    /// Returns the selected mounts that aren't reloaded, by their reasons.
+    static Card skipped(ReloadPlan plan) {
+        Map<String, List<String>> paths = new LinkedHashMap<>();
+        for (LeftOut left : plan.leftOut()) {
+            paths.computeIfAbsent(left.why(), _ -> new ArrayList<>()).add(left.path().value());
+        }
+        Card card = Card.section("reload-left-out", Messages.text("reload.leftOut.why"));
+        for (var reason : paths.entrySet()) {
+            card =
+                    card.with(TextLine.muted(reason.getKey()))
+                            .with(
+                                    lines(
+                                            reason.getValue(),
+                                            p -> new TextLine(TextLine.Mark.CODE, p)));
+        }
+        return card;
+    }
+
+    static List<Card> steps(ReloadPlan plan) {
+        Card steps =
+                Card.section("reload-steps", Messages.text("reload.steps"))
+                        .with(TextLine.muted(plan.stepsDown() ? "" : PlanSummary.how(plan)))
+                        .with(
+                                lines(
+                                        plan.steps(),
+                                        s -> TextLine.step(StepText.capitalized(plan, s))));
+        Namespace home = plan.origin().namespace();
+        Card others =
+                Card.section("reload-interrupted", Messages.text("reload.interrupted"))
+                        .with(lines(plan.interrupted(), m -> TextLine.pair(m.seenFrom(home), "")));
+        return Stream.of(steps, others).filter(c -> !c.empty()).toList();
+    }
+
+    /// Returns what speaks against confirming.
+    ///
+    /// @param outdated true if the cluster has changed since
+    static List<Card> objections(ReloadPlan plan, boolean outdated) {
+        List<Card> cards = new ArrayList<>();
+        if (outdated) {
+            String newer = Messages.text("reload.confirm.newer");
+            cards.add(Card.framed("reload-confirm-newer", Tone.DANGER, newer));
+        }
+        List<Check> fails = plan.checks().stream().filter(Check::alarming).toList();
+        if (!fails.isEmpty()) {
+            cards.add(
+                    Card.framed("reload-confirm-fails", Tone.DANGER, "")
+                            .with(lines(fails, c -> new TextLine(TextLine.Mark.BAD, c.text()))));
+        }
+        return cards;
+    }
+
+    /// Returns the risks for the confirmation, and in gray what else the user agrees to.
+    static List<Card> confirmation(ReloadPlan plan) {
+        List<Check> standing =
+                plan.checks().stream()
+                        .filter(c -> !c.risk() && (c.lasts() || c.level() == Check.Level.WARNING))
+                        .toList();
+        Card notes =
+                Card.section("reload-confirm-notes", "")
+                        .with(lines(standing, c -> TextLine.muted(c.text())))
+                        .with(
+                                TextLine.muted(
+                                        plan.mounts().isEmpty() ? "" : PlanSummary.clients(plan)));
+        return Stream.concat(
+                        risks("reload-confirm-risks", plan, List.of()).stream(), Stream.of(notes))
+                .filter(c -> !c.empty())
+                .toList();
+    }
+
+    /// Returns what other nodes still need, however well the reload goes.
+    public static Card lasting(String id, List<Check> checks) {
+        return Card.section(id, "").with(warnings(id, checks));
+    }
+
+    private static <T> TextLine[] lines(List<T> all, Function<T, TextLine> line) {
+        Stream<TextLine> more =
+                all.size() > LINES
+                        ? Stream.of(
+                                TextLine.muted(Messages.text("reload.more", all.size() - LINES)))
+                        : Stream.of();
+        return Stream.concat(all.stream().limit(LINES).map(line), more).toArray(TextLine[]::new);
+    }
+}

@@ -1,0 +1,193 @@
+package dev.reseat.ui.reload.plan;
+
+import dev.reseat.reload.Check;
+import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.plan.PluginChange;
+import dev.reseat.reload.rehearsal.RehearsalResult.Awaited;
+import dev.reseat.reload.rehearsal.RehearsalResult.Fails;
+import dev.reseat.reload.rehearsal.RehearsalResult.Trial;
+import dev.reseat.reload.rehearsal.TrialText;
+import dev.reseat.session.RehearsedVersions;
+import dev.reseat.text.Plurals;
+import dev.reseat.ui.kit.card.Action;
+import dev.reseat.ui.kit.card.Card;
+import dev.reseat.ui.kit.card.TextLine;
+import dev.reseat.ui.reload.model.RehearsalModel;
+import dev.reseat.ui.text.Messages;
+import dev.reseat.ui.text.Tone;
+import dev.reseat.vault.PluginErrorGuide;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/// Tells where a plan's new plugin versions don't start, and the progress and result of a rehearsal. Pure.
+///
+/// @param check rehearses, or asks the nodes again
+/// @param copying copies programs to simulated nodes; empty on a real cluster
+record RehearsalCards(
+        ReloadPlan plan,
+        RehearsalModel.Known known,
+        Runnable check,
+        Function<List<String>, Optional<Action>> copying) {
+    /// Limits the failures that are described one by one.
+    private static final int MOST = 5;
+
+    /// The button that finds out if the versions start.
+    Optional<Action> button() {
+        if (known.busy() || !(known.offered() || plan.fails())) {
+            return Optional.empty();
+        }
+        List<PluginChange> changes =
+                known.offered() ? PluginChange.of(plan) : PluginChange.startedBy(plan);
+        String what = versions(changes);
+        String text =
+                !known.offered()
+                        ? Messages.text("reload.checkAgain")
+                        : known.rehearsed().isPresent()
+                                ? Messages.text("reload.rehearse.again")
+                                : plan.traits().othersRunPlugins()
+                                        ? Messages.text("reload.rehearse.start", what)
+                                        : Messages.text("reload.rehearse.start.active", what);
+        Action button =
+                plan.fails()
+                        ? Action.recommended("reload-rehearse", text, check)
+                        : Action.plain("reload-rehearse", text, check);
+        return Optional.of(
+                button.about(
+                        Messages.text(
+                                known.offered() ? "reload.rehearse.about" : "reload.rehearse.ask",
+                                what)));
+    }
+
+    /// Names the only version, or counts them.
+    static String versions(List<PluginChange> changes) {
+        return changes.size() == 1
+                ? changes.getFirst().label()
+                : Messages.text("reload.rehearse.versions", changes.size());
+    }
+
+    List<Card> all() {
+        List<Card> cards = new ArrayList<>();
+        known.rehearsed().flatMap(RehearsalCards::progress).ifPresent(cards::add);
+        boolean fails = failures(cards);
+        for (Check c : results()) {
+            cards.add(
+                    c.level() != Check.Level.PASS
+                            ? card(cards, Tone.UNKNOWN, c.text())
+                            : fails
+                                    ? Card.section("reload-rehearsal-starts", "")
+                                            .with(new TextLine(TextLine.Mark.GOOD, c.text()))
+                                    : card(cards, Tone.SUCCESS, c.text()));
+        }
+        known.rehearsed()
+                .filter(r -> !r.running() && !r.result().left().isEmpty())
+                .ifPresent(r -> cards.add(card(cards, Tone.ATTENTION, r.result().left())));
+        return cards;
+    }
+
+    /// The checks of the plan that come from its rehearsal, without the failures.
+    List<Check> results() {
+        return known.rehearsed().filter(r -> !r.running()).isEmpty()
+                ? List.of()
+                : TrialText.findings(plan, known.trials()).checks().stream()
+                        .filter(c -> !c.fails() && c.level() != Check.Level.NOTE)
+                        .toList();
+    }
+
+    /// Returns the next card. Cards keep their places, so that the focus stays while a rehearsal goes on.
+    private static Card card(List<Card> before, Tone tone, String title) {
+        return Card.framed("reload-rehearsal-" + before.size(), tone, title);
+    }
+
+    private static Optional<Card> progress(RehearsedVersions rehearsed) {
+        List<Trial> trials = rehearsed.result().trials();
+        List<Trial> awaited = trials.stream().filter(t -> t.outcome() instanceof Awaited).toList();
+        if (awaited.isEmpty() && !rehearsed.running()) {
+            return Optional.empty();
+        }
+        String text =
+                awaited.isEmpty()
+                        ? Messages.text("reload.rehearse.running")
+                        : Messages.text(
+                                "reload.rehearse.answered",
+                                trials.size() - awaited.size(),
+                                Plurals.of(trials.size(), "node"),
+                                awaited.getFirst().node().name());
+        return Optional.of(card(List.of(), Tone.NEUTRAL, text));
+    }
+
+    /// Adds one card for all nodes where a version fails with the same words. Returns true if there is any.
+    private boolean failures(List<Card> cards) {
+        Map<List<String>, List<String>> nodes = failedNodes();
+        nodes.entrySet().stream()
+                .limit(MOST)
+                .forEach(e -> cards.add(failure(cards, e.getKey(), e.getValue())));
+        if (nodes.size() > MOST) {
+            String more = Messages.text("reload.more", nodes.size() - MOST);
+            cards.add(Card.section("reload-rehearsal-more", "").with(TextLine.muted(more)));
+        }
+        if (cards.isEmpty()) {
+            // until the nodes have answered again
+            plan.checks().stream()
+                    .filter(Check::fails)
+                    .forEach(c -> cards.add(card(cards, Tone.DANGER, c.text())));
+        }
+        return !nodes.isEmpty();
+    }
+
+    /// Groups the nodes by the version that fails there, and by their words.
+    private Map<List<String>, List<String>> failedNodes() {
+        Map<List<String>, List<String>> nodes = new LinkedHashMap<>();
+        for (Trial trial : known.trials()) {
+            if (trial.outcome() instanceof Fails f) {
+                nodes.computeIfAbsent(
+                                List.of(trial.change().label(), f.words()), _ -> new ArrayList<>())
+                        .add(trial.node().name());
+            }
+        }
+        return nodes;
+    }
+
+    /// Quotes the failures in full, and offers the path of a missing program.
+    Card messages() {
+        Card card = Card.section("reload-rehearsal-words", Messages.text("reload.rehearse.words"));
+        for (var failed : failedNodes().entrySet().stream().limit(MOST).toList()) {
+            String words = failed.getKey().getLast();
+            String id = "reload-rehearsal-copy-" + card.lines().size();
+            Action[] copy =
+                    PluginErrorGuide.program(words).stream()
+                            .map(path ->
+                                    Action.copy(id, path)
+                                            .named(Messages.text("reload.rehearse.path")))
+                            .toArray(Action[]::new);
+            card =
+                    card.with(
+                            TextLine.muted(Plurals.some(failed.getValue()) + ":", copy),
+                            new TextLine(TextLine.Mark.QUOTE, words.strip()));
+        }
+        return card;
+    }
+
+    /// @param failed the version and the node's words
+    private Card failure(List<Card> before, List<String> failed, List<String> nodes) {
+        String words = failed.getLast();
+        Action[] simulated =
+                Optional.of(nodes)
+                        .filter(_ -> PluginErrorGuide.lacksProgram(words))
+                        .flatMap(copying)
+                        .stream()
+                        .toArray(Action[]::new);
+        String why =
+                TrialText.explained(
+                        words, plan.traits().product(), plan.nodes().getFirst().asked());
+        return card(
+                        before,
+                        Tone.DANGER,
+                        Messages.text(
+                                "reload.rehearse.fails", failed.getFirst(), Plurals.some(nodes)))
+                .with(TextLine.plain(why), TextLine.plain("", simulated));
+    }
+}

@@ -1,0 +1,118 @@
+package dev.reseat.ui.reload.plan;
+
+import dev.reseat.reload.ReloadChoice.Pinning;
+import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.ReloadTarget;
+import dev.reseat.session.VersionOptions;
+import dev.reseat.session.VersionOptions.Wanted;
+import dev.reseat.ui.kit.PanelWidgets;
+import dev.reseat.ui.kit.SteadyChoice;
+import dev.reseat.ui.kit.Visibility;
+import dev.reseat.ui.reload.model.PlanOptions;
+import dev.reseat.ui.text.Messages;
+import dev.reseat.vault.plugins.PluginBuild;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import javafx.scene.control.Button;
+import javafx.scene.control.CheckBox;
+import javafx.scene.control.Label;
+import javafx.scene.layout.VBox;
+
+/// Lets the user choose the version that the selected mounts move to, or register a new one.
+final class VersionOptionsView extends VBox {
+    private final PlanOptions options;
+    private final SteadyChoice<Wanted> choice = new SteadyChoice<>("reload-version", _ -> choose());
+    private final Button create;
+    private final Label note = PlanOptionsView.note("reload-version-note");
+    private final CheckBox pin = new CheckBox();
+    private Optional<VersionOptions> offered = Optional.empty();
+
+    /// @param register registers a new version of a plugin, and passes it on
+    VersionOptionsView(
+            PlanOptions options, BiConsumer<ReloadTarget.OfPlugin, Consumer<String>> register) {
+        this.options = options;
+        getStyleClass().add("plan-rows");
+        pin.setId("reload-version-pin");
+        pin.setMnemonicParsing(false);
+        pin.setWrapText(true);
+        pin.setOnAction(_ -> choose());
+        Runnable add =
+                () ->
+                        offered.map(VersionOptions::plugin)
+                                .ifPresent(p -> register.accept(p, v -> options.moveTo(p, v)));
+        create =
+                PanelWidgets.button("reload-version-new", Messages.text("reload.version.new"), add);
+        create.setAccessibleText(Messages.text("reload.version.new.say"));
+        create.setMinWidth(USE_PREF_SIZE);
+        getChildren()
+                .setAll(PlanOptionsView.row("reload.version", choice.control(), create), pin, note);
+    }
+
+    private void choose() {
+        Wanted wanted = choice.value();
+        if (wanted != null) {
+            boolean pins = pin.isVisible() && pin.isSelected() && wanted.version() != null;
+            options.versionProperty()
+                    .set(
+                            pins
+                                    ? new Wanted(
+                                            wanted.plugin(), wanted.version(), true, Pinning.SET)
+                                    : wanted);
+        }
+    }
+
+    /// @param now the versions for the selected mounts; empty if there is no choice
+    /// @param whyNot the reason to show if there is no choice
+    void show(ReloadPlan plan, Optional<VersionOptions> now, String whyNot) {
+        offered = now;
+        Visibility.show(create, now.isPresent());
+        choice.control().setDisable(now.isEmpty());
+        note.setText(
+                PlanSummary.pins(plan) ? PlanSummary.settings(plan) : now.isEmpty() ? whyNot : "");
+        if (now.isEmpty()) {
+            offer(List.of(Wanted.AS_SET), Wanted.AS_SET);
+            Visibility.show(pin, false);
+        }
+        now.ifPresent(o -> {
+            Wanted wanted = VersionOptions.possible(now, options.versionProperty().get());
+            List<Wanted> all = new ArrayList<>(List.of(Wanted.AS_SET));
+            o.versions().forEach(v -> all.add(new Wanted(o.plugin(), v, true, Pinning.KEEP)));
+            if (!o.pinned().isEmpty()) {
+                all.add(new Wanted(o.plugin(), null, true, Pinning.REMOVE));
+            }
+            offer(all, wanted);
+            boolean mayPin = o.pins() && o.pinned().isEmpty() && wanted.version() != null;
+            Visibility.show(pin, mayPin);
+            pin.setSelected(wanted.pinning() == Pinning.SET);
+            pin.setText(Messages.text("reload.version.pin", o.plugin().name()));
+        });
+    }
+
+    private void offer(List<Wanted> all, Wanted wanted) {
+        choice.show(
+                all.stream().map(each -> new SteadyChoice.Item<>(each, text(each))).toList(),
+                all.stream().filter(wanted::isLike).findFirst().orElse(null));
+    }
+
+    private String text(Wanted wanted) {
+        if (wanted.version() != null) {
+            String version = wanted.version();
+            return new PluginBuild(version, "").builtin()
+                    ? Messages.text("reload.version.builtin", version)
+                    : version;
+        }
+        String pinned = offered.map(VersionOptions::pinned).orElse("");
+        if (wanted.pinning() == Pinning.REMOVE) {
+            return Messages.text("reload.version.unpin", pinned);
+        }
+        if (!pinned.isEmpty()) {
+            return Messages.text("reload.version.pinned", pinned);
+        }
+        return offered.filter(o -> o.set().size() == 1 && !o.set().contains(""))
+                .map(o -> Messages.text("reload.version.set", o.set().iterator().next()))
+                .orElse(Messages.text("reload.version.asSet"));
+    }
+}

@@ -1,0 +1,263 @@
+package dev.reseat.ui.reload.run;
+
+import dev.reseat.reload.PlannedNode;
+import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.advice.FollowUp;
+import dev.reseat.reload.advice.NextConnectionMove;
+import dev.reseat.reload.advice.NextStep;
+import dev.reseat.reload.advice.NextStep.Kind;
+import dev.reseat.reload.advice.RunFailures;
+import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.session.ManualStep;
+import dev.reseat.session.NextSteps;
+import dev.reseat.session.NextSteps.Offer;
+import dev.reseat.session.Recommendation;
+import dev.reseat.text.Plurals;
+import dev.reseat.ui.kit.card.Action;
+import dev.reseat.ui.kit.card.Card;
+import dev.reseat.ui.kit.card.TextLine;
+import dev.reseat.ui.reload.model.RunSituation;
+import dev.reseat.ui.reload.model.RunSummary;
+import dev.reseat.ui.text.Messages;
+import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.plugins.MountLocation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Shows the [NextSteps] of a run as cards. Each button leads to a new plan and sends nothing. Pure.
+final class NextStepCards {
+    /// Limits the namespaces in sight. The others are under *Details*.
+    private static final int NAMESPACES = 3;
+
+    /// The letters that fit into two lines of a button, after its verb.
+    private static final int LETTERS = 48;
+
+    private final RunSituation now;
+    private final RunActions does;
+    private final ReloadRun run;
+    private final ReloadPlan plan;
+    private final NextSteps next;
+
+    NextStepCards(RunSituation now, RunActions does) {
+        this.now = now;
+        this.does = does;
+        this.run = now.run();
+        this.plan = run.plan();
+        this.next = now.next();
+    }
+
+    /// Returns the recommended action, and the best other one.
+    List<Card> cards() {
+        Card card =
+                Card.section("reload-next", "")
+                        .with(TextLine.plain(String.join(" ", next.notes())));
+        if (next.best() instanceof Recommendation.Check) {
+            String text =
+                    Messages.text(now.checking() ? "reload.checkAgain.busy" : "reload.checkAgain");
+            Action check = Action.recommended("reload-check-again", text, does.checkAgain());
+            card = card.with(TextLine.muted(now.known() ? "" : Messages.text("past.note")));
+            card = card.with(lines(next.beforeCheck(), check));
+        }
+        Optional<Offer> best = next.recommended();
+        card = best.isEmpty() ? card : card.with(lines(best.get().before(), button(best.get())));
+        List<Card> cards = new ArrayList<>(List.of(card));
+        for (Offer offer : next.offers()) {
+            if (!next.recommends(offer) && !folded().contains(offer)) {
+                cards.add(other("run-other-" + cards.size(), "", offer));
+            }
+        }
+        boolean waits =
+                !next.offers().isEmpty() && new RunFailures(run, now.view().damage()).hangs();
+        cards.add(
+                Card.section("run-wait", "")
+                        .with(TextLine.muted(waits ? Messages.text("run.hangs.wait") : "")));
+        cards.add(namespaces("run-namespaces", 0, NAMESPACES));
+        return cards;
+    }
+
+    /// Mounts that ran different versions go back separately, and one of those buttons alone would pass for all.
+    List<Offer> folded() {
+        return next.rest().stream().filter(offer -> offer.kind() != Kind.GO_BACK).toList();
+    }
+
+    /// Returns the other ways on, for *Details*.
+    List<Card> rest() {
+        List<Card> cards = new ArrayList<>();
+        for (Offer offer : folded()) {
+            String title = cards.isEmpty() ? Messages.text("run.rest") : "";
+            cards.add(other("run-rest-" + cards.size(), title, offer));
+        }
+        cards.add(namespaces("run-more-namespaces", NAMESPACES, Integer.MAX_VALUE));
+        return cards;
+    }
+
+    /// Leaves out the acts that stand above the blue button already.
+    private Card other(String id, String title, Offer offer) {
+        List<ManualStep> said = next.recommended().map(Offer::before).orElse(next.beforeCheck());
+        List<ManualStep> acts = said.containsAll(offer.before()) ? List.of() : offer.before();
+        return Card.section(id, title)
+                .with(
+                        TextLine.muted(
+                                acts.isEmpty()
+                                                || !title.isEmpty()
+                                                || next.best() instanceof Recommendation.Nothing
+                                        ? ""
+                                        : Messages.text("run.instead")))
+                .with(lines(acts, button(offer)));
+    }
+
+    /// Numbers the acts and the button, because their order matters.
+    private TextLine[] lines(List<ManualStep> acts, Action then) {
+        TextLine button = acts.isEmpty() ? TextLine.plain("", then) : TextLine.step("", then);
+        return Stream.concat(acts.stream().map(this::line), Stream.of(button))
+                .toArray(TextLine[]::new);
+    }
+
+    /// Shows what the user does outside Reseat, with what there is to copy.
+    TextLine line(ManualStep act) {
+        Optional<Action> action =
+                act.lacking().isEmpty() ? Optional.empty() : does.copying().apply(act.lacking());
+        if (!act.command().isEmpty()) {
+            action =
+                    Optional.of(
+                            Action.copyButton(
+                                    "run-copy-check",
+                                    Messages.text("run.pods.check"),
+                                    act.command()));
+        } else if (action.isEmpty()) {
+            action =
+                    act.program()
+                            .map(b ->
+                                    Action.copyButton(
+                                            "run-copy-sum",
+                                            Messages.text("run.copy.sum", b.shortSha()),
+                                            b.sha256()));
+        }
+        return TextLine.step(act.text(), action.stream().toArray(Action[]::new));
+    }
+
+    /// Creates the button of a step, in blue if it is the recommended one.
+    Action button(Offer offer) {
+        Runnable plans = () -> does.follow().accept(offer.step());
+        String words =
+                switch (offer.step()) {
+                    case NextStep step -> words(step);
+                    case NextConnectionMove move -> words(move);
+                };
+        return next.recommends(offer)
+                ? Action.recommended(id(offer), words, plans)
+                : Action.plain(id(offer), words, plans);
+    }
+
+    private String id(Offer offer) {
+        // mounts that ran different versions go back separately
+        int nth =
+                next.of(offer.kind()).stream()
+                        .filter(o ->
+                                (o.step() instanceof NextConnectionMove)
+                                        == (offer.step() instanceof NextConnectionMove))
+                        .toList()
+                        .indexOf(offer);
+        String kind = offer.kind().name().toLowerCase(Locale.ROOT).replace('_', '-');
+        return switch (offer.step()) {
+            case NextConnectionMove move ->
+                    "run-connections-" + (move.kind() == Kind.GO_BACK ? "back-" + nth : kind);
+            case NextStep step when reopens(step) -> "run-connections-reload";
+            case NextStep step when step.nodes().isEmpty() ->
+                    "reload-next-" + kind + (nth > 0 ? "-" + nth : "");
+            case NextStep step -> "reload-next-" + kind + "-" + step.nodes().getFirst().name();
+        };
+    }
+
+    private boolean reopens(NextStep step) {
+        return NextStep.reopening(run).equals(Optional.of(step));
+    }
+
+    /// Leads to other namespaces in which mounts are down.
+    private Card namespaces(String id, int skipped, int most) {
+        List<Namespace> all =
+                now.view().damage().mounts().stream()
+                        .map(MountLocation::namespace)
+                        .filter(n -> now.open() && !n.equals(plan.origin().namespace()))
+                        .toList();
+        List<Namespace> others = all.stream().distinct().toList();
+        Action[] buttons =
+                others.stream()
+                        .skip(skipped)
+                        .limit(most)
+                        .map(n ->
+                                Action.plain(
+                                        "run-namespace-" + n.path().replace('/', '-'),
+                                        n.label(),
+                                        () -> does.go().accept(n)))
+                        .toArray(Action[]::new);
+        String words = Messages.text("run.namespaces", all.size(), others.size());
+        return Card.section(id, "")
+                .with(TextLine.muted(buttons.length == 0 ? "" : words))
+                .with(buttons);
+    }
+
+    /// Names mounts and nodes. Counts them if the names would fill the button, unless they tell it from another one.
+    private String where(NextStep step) {
+        String mounts = Plurals.of(step.mounts().size(), "mount");
+        String paths = step.mounts().size() == 1 ? step.mounts().getFirst().value() : mounts;
+        if (step.nodes().isEmpty()) {
+            return paths;
+        }
+        List<String> nodes = step.nodes().stream().map(PlannedNode::name).toList();
+        String named = Messages.text("reload.next.where", paths, RunSummary.named(nodes));
+        return named.length() <= LETTERS || next.of(step.kind()).size() > 1
+                ? named
+                : Messages.text("reload.next.where", mounts, Plurals.of(nodes.size(), "node"));
+    }
+
+    /// Names the version to go back to, with its plugin if others go back too.
+    private String version(NextStep step) {
+        String version = Objects.requireNonNullElse(step.version(), "");
+        return plugins(next.of(Kind.GO_BACK).stream().map(Offer::step).toList()).size() > 1
+                ? String.join(", ", plugins(List.of(step))) + " " + version
+                : version;
+    }
+
+    private List<String> plugins(List<FollowUp> back) {
+        return back.stream()
+                .flatMap(s -> s instanceof NextStep step ? step.mounts().stream() : Stream.empty())
+                .flatMap(path -> now.cluster().flatMap(a -> a.mount(path)).stream())
+                .map(m -> m.mount().plugin())
+                .distinct()
+                .toList();
+    }
+
+    private String words(NextConnectionMove move) {
+        return switch (move.kind()) {
+            case GO_BACK ->
+                    Messages.text(
+                            "reload.next.goBack",
+                            plan.changesSettings()
+                                    ? move.target().label()
+                                    : move.target().plugin() + " " + move.target().label());
+            case CONTINUE ->
+                    move.without()
+                            .map(c -> Messages.text("run.connections.without", c.name()))
+                            .orElse(Messages.text("run.continue"));
+            case RETRY, HEAL, STEP_DOWN -> Messages.text("run.connections.retry");
+        };
+    }
+
+    private String words(NextStep step) {
+        return switch (reopens(step) ? Kind.HEAL : step.kind()) {
+            case HEAL -> Messages.text("reload.next.heal", where(step));
+            case RETRY -> Messages.text("reload.next.retry", where(step));
+            case CONTINUE -> Messages.text("run.continue.with", where(step));
+            case GO_BACK ->
+                    step.version() == null
+                            ? Messages.text("reload.next.unpin")
+                            : Messages.text("reload.next.goBack", version(step));
+            case STEP_DOWN -> Messages.text("reload.next.stepDown", step.nodes().getFirst().name());
+        };
+    }
+}

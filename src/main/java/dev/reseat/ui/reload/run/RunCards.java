@@ -1,0 +1,367 @@
+package dev.reseat.ui.reload.run;
+
+import dev.reseat.reload.PlannedMount;
+import dev.reseat.reload.ReloadEvent;
+import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.Remark;
+import dev.reseat.reload.ScopeText;
+import dev.reseat.reload.Verdict;
+import dev.reseat.reload.advice.RunFailures;
+import dev.reseat.reload.journal.Journal;
+import dev.reseat.reload.state.ConnectionResults;
+import dev.reseat.reload.state.Damage;
+import dev.reseat.reload.state.EventText;
+import dev.reseat.reload.state.PendingVersions;
+import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.session.Recommendation;
+import dev.reseat.text.Plurals;
+import dev.reseat.ui.kit.card.Card;
+import dev.reseat.ui.kit.card.TextLine;
+import dev.reseat.ui.reload.model.RunSituation;
+import dev.reseat.ui.reload.model.RunSummary;
+import dev.reseat.ui.reload.plan.PlanCards;
+import dev.reseat.ui.text.CellStatus;
+import dev.reseat.ui.text.Messages;
+import dev.reseat.ui.text.NodeFact;
+import dev.reseat.ui.text.RunCount;
+import dev.reseat.ui.text.Tone;
+import dev.reseat.ui.text.VerdictBadge;
+import dev.reseat.vault.address.Namespace;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The words of a run's page as cards: the headline, the cause, what to do, and the details. Pure.
+final class RunCards {
+    /// The letters that fit into a line of the headline, and into a line below it. The nodes have their place after three lines.
+    private static final int TITLE = 34;
+
+    private static final int NOTE = 48;
+
+    /// The letters that fit into two lines of the headline, which break at words.
+    private static final int LONG_TITLE = 56;
+
+    private final RunSituation now;
+    private final ZoneId zone;
+    private final ReloadRun run;
+    private final ReloadPlan plan;
+    private final Namespace home;
+    private final Damage damage;
+    private final RunFailures trouble;
+    private final String leftovers;
+    private final NextStepCards next;
+    private final ConnectionResults connections;
+    private final RunQuotes quotes;
+    private final String title;
+
+    /// The sentences that follow the title.
+    private final List<String> notes;
+
+    /// True if the first note has room right below the title. The others stand below the nodes.
+    private final boolean noteFits;
+
+    RunCards(RunSituation now, ZoneId zone, RunActions does) {
+        this.now = now;
+        this.zone = zone;
+        this.run = now.run();
+        this.plan = run.plan();
+        this.home = plan.origin().namespace();
+        this.damage = now.view().damage();
+        this.trouble = new RunFailures(run, damage);
+        this.next = new NextStepCards(now, does);
+        this.connections =
+                now.view().over()
+                        ? ConnectionResults.of(run)
+                        : new ConnectionResults(List.of(), List.of());
+        this.quotes = new RunQuotes(now.view(), trouble, connections);
+        this.leftovers =
+                now.view().over() && now.known() ? PendingVersions.of(run).sentences() : "";
+        String answer = answer();
+        boolean free = plan.mounts().isEmpty();
+        this.title = free || answer.length() <= LONG_TITLE ? answer : briefly();
+        // the list of mounts names what is down
+        String whole = title.equals(answer) || !damage.none() ? "" : answer + ".";
+        this.notes = Stream.concat(Stream.of(whole), notes()).filter(n -> !n.isEmpty()).toList();
+        this.noteFits =
+                !notes.isEmpty()
+                        && (free || (title.length() <= TITLE && notes.getFirst().length() <= NOTE));
+    }
+
+    Card headline() {
+        boolean down = now.known() && (!damage.none() || !connections.down().isEmpty());
+        // takes the room that is kept for a note
+        boolean dated = title.length() <= TITLE && !plan.mounts().isEmpty();
+        String date = dated ? RunSummary.second(RunSummary.begun(now.view()), zone) : "";
+        return Card.headline("reload-verdict", down ? Tone.DANGER : Tone.NEUTRAL, title)
+                .with(TextLine.muted(noteFits ? notes.getFirst() : date));
+    }
+
+    /// Formats `Request 2 of 3 · Global (all 5 nodes) · 4.0 s`. The lines of the nodes name the node of a local reload.
+    static String facts(RunSituation now, Instant at, ZoneId zone) {
+        ReloadRun run = now.run();
+        ReloadPlan plan = run.plan();
+        // after a crash, the verdict came much later
+        boolean crashed =
+                run.stopped().filter(s -> s.cause() == ReloadEvent.Cause.CRASH).isPresent();
+        boolean timed = now.running() || (now.view().over() && !crashed);
+        return Stream.of(
+                        now.running() ? RunSummary.stepNumber(run) : "",
+                        plan.mounts().isEmpty()
+                                ? RunSummary.second(RunSummary.begun(now.view()), zone)
+                                : ScopeText.of(plan)
+                                        .replace(" (" + plan.nodes().getFirst().name() + ")", ""),
+                        timed ? NodeFact.seconds(now.view().elapsed(at)) : "")
+                .filter(part -> !part.isEmpty())
+                .collect(Collectors.joining(" · "));
+    }
+
+    /// Returns what stands between the nodes and the mounts.
+    List<Card> cards() {
+        TextLine[] said =
+                notes.stream().skip(noteFits ? 1 : 0).map(TextLine::plain).toArray(TextLine[]::new);
+        List<Card> cards = new ArrayList<>();
+        cards.add(notRecorded());
+        cards.add(RunRecord.trials(now.view()));
+        cards.add(
+                spoken("run-cause")
+                        .with(said)
+                        .with(elsewhere())
+                        .with(quotes.cause(trouble.suspect().map(this::cause).orElse(""), notes)));
+        cards.addAll(settled() ? List.of() : next.cards());
+        cards.addAll(List.of(warnings(), lasting(), connections(), notReloaded()));
+        cards.removeIf(Card::empty);
+        return cards;
+    }
+
+    /// Returns what stands below the mounts, because nothing speaks for it.
+    ///
+    /// @param logs offers to read the logs next time
+    List<Card> offers(Card logs) {
+        List<Card> cards = new ArrayList<>(List.of(logs));
+        cards.addAll(settled() ? next.cards() : List.of());
+        if (plan.mounts().isEmpty()) {
+            cards.add(RunRecord.of(plan));
+        }
+        cards.removeIf(Card::empty);
+        return cards;
+    }
+
+    private boolean settled() {
+        return run.verdict().filter(Verdict::good).isPresent()
+                && damage.none()
+                && now.next().best() instanceof Recommendation.Nothing;
+    }
+
+    /// Creates a card without a frame at which the keyboard stops, so that a screen reader reads it.
+    static Card spoken(String id) {
+        return Card.headline(id, Tone.NEUTRAL, "");
+    }
+
+    /// Says what the fold holds.
+    String summary() {
+        return plan.rehearses()
+                ? ""
+                : Messages.text("run.details", next.folded().size(), run.logs().quotes().size());
+    }
+
+    /// @param node the node whose reports are listed; negative for none
+    /// @param most limits its mounts, and the request IDs
+    List<Card> details(int node, int most) {
+        List<Card> cards = new ArrayList<>(next.rest());
+        if (node >= 0) {
+            cards.add(reports(node, most));
+        }
+        cards.addAll(quotes.details());
+        Card record =
+                plan.mounts().isEmpty() ? Card.section("run-verdict", "") : RunRecord.of(plan);
+        cards.add(
+                record.with(
+                        TextLine.muted(RunSummary.verdict(run)),
+                        TextLine.muted(RunSummary.second(RunSummary.begun(now.view()), zone))));
+        cards.add(AuditTrail.of(now.view(), most));
+        cards.removeIf(Card::empty);
+        return cards;
+    }
+
+    private Card reports(int node, int most) {
+        String time = NodeFact.time(run, node, now.view().since());
+        String name = run.nodes().get(node).name() + (time.isEmpty() ? "" : " · " + time);
+        Card card = Card.section("run-reports", Messages.text("run.reports", name));
+        int all = plan.mounts().size();
+        for (int m = 0; m < Math.min(most, all); m++) {
+            String path = plan.mounts().get(m).path().value();
+            card = card.with(TextLine.pair(path, RunSummary.reading(run, m, node)));
+        }
+        return card.with(
+                TextLine.muted(all > most ? Messages.text("reload.more", all - most) : ""));
+    }
+
+    private String answer() {
+        if (!damage.none()) {
+            return now.known() ? damage.sentence(home) : damage.formerly(home);
+        }
+        if (now.view().over()) {
+            return VerdictBadge.now(run, damage);
+        }
+        if (now.past()) {
+            return Messages.text("past.open");
+        }
+        return plan.mounts().isEmpty() ? RunSummary.currentStep(run) : RunCount.progress(run);
+    }
+
+    /// Replaces an answer that would push the nodes down.
+    private String briefly() {
+        if (!damage.none()) {
+            return Messages.text(
+                    now.known() ? "run.brief.down" : "run.brief.down.formerly",
+                    damage.mounts().size(),
+                    Plurals.of(damage.nodes().size(), "node"));
+        }
+        if (run.checkedAgain().isPresent() || !connections.down().isEmpty()) {
+            return Messages.text("run.brief.impaired");
+        }
+        Verdict verdict = run.verdict().orElseThrow();
+        long failed = now.view().mounts().stream().filter(CellStatus::bad).count();
+        return switch (verdict.word()) {
+            case UNKNOWN -> Messages.text("run.brief.unknown");
+            case REFUSED, NOTHING_MATCHED -> Messages.text("run.brief.nothing");
+            case FAILED, PARTIAL -> Messages.text("run.brief.failed", failed);
+            case LOCAL_ONLY, DISPATCHED, ACCEPTED, VERIFIED ->
+                    verdict.confirmed()
+                            ? RunCount.progress(run)
+                            : Messages.text("run.brief.unconfirmed");
+        };
+    }
+
+    private Stream<String> notes() {
+        Optional<Verdict> verdict = run.verdict();
+        if (verdict.isEmpty()) {
+            return now.past()
+                    ? Stream.of(Messages.text("past.open.why"))
+                    : Stream.of(
+                            plan.mounts().isEmpty() ? "" : RunSummary.currentStep(run),
+                            run.stopped()
+                                    .filter(_ -> damage.none())
+                                    .map(ReloadEvent.Stopped::why)
+                                    .orElse(""));
+        }
+        return run.checkedAgain().isEmpty()
+                ? Stream.of(remarks(verdict.get()))
+                : Stream.of(
+                        RunSummary.checkedAgain(run, zone),
+                        damage.none() ? atEnd(verdict.get()) : "");
+    }
+
+    private String atEnd(Verdict verdict) {
+        Damage then = Damage.atEnd(run);
+        String said =
+                then.none()
+                        ? VerdictBadge.sentences(verdict)[0] + ". " + remarks(verdict)
+                        : then.formerly(home) + ".";
+        return Messages.text("run.then", said.strip());
+    }
+
+    /// What the verdict says beside the title, without what the cards below show.
+    private String remarks(Verdict verdict) {
+        // the title has the first sentence, unless it says what else is down
+        boolean untold = plan.mounts().isEmpty() && !damage.none();
+        // where earlier releases gave advice of that day
+        boolean old =
+                now.past()
+                        && damage.none()
+                        && !plan.mounts().isEmpty()
+                        && verdict.word() == Verdict.Word.PARTIAL;
+        String rest = old ? "" : VerdictBadge.sentences(verdict)[1];
+        String beside =
+                verdict.besideWithout(r ->
+                        switch (r.topic()) {
+                            // a later check can have found others
+                            case LEFTOVERS ->
+                                    run.checkedAgain().isEmpty()
+                                            ? !leftovers.isEmpty()
+                                            : r.text().equals(leftovers);
+                            case DOWN, LASTING, CONNECTIONS, LOGS, NOT_RELOADED -> true;
+                            case OTHER -> false;
+                        });
+        return ((untold ? withoutDamage(verdict) : rest) + " " + beside).strip();
+    }
+
+    /// The sentence of a step-down names what is down, which the title does already.
+    private String withoutDamage(Verdict verdict) {
+        return run.takenOver()
+                .filter(_ -> plan.stepsDown() && verdict.word() == Verdict.Word.PARTIAL)
+                .map(t -> EventText.activeNow(t.node()) + ".")
+                .orElse(verdict.sentence());
+    }
+
+    /// Says which program a node couldn't start.
+    private String cause(PlannedMount mount) {
+        String nodes = RunSummary.named(damage.nodes());
+        String version = mount.expectation().label();
+        return trouble.hangs()
+                ? Messages.text("run.cause.silent", mount.plugin(), version, nodes)
+                : Messages.text("run.cause", nodes, mount.plugin(), version);
+    }
+
+    /// Counts what a long list hides, and names the nodes that were not reached.
+    private Card notReloaded() {
+        boolean listed = plan.mounts().size() <= RunRows.SHORT && !plan.choice().nodeByNode();
+        List<Remark> remarks =
+                run.verdict().filter(_ -> !listed).map(Verdict::remarks).orElse(List.of());
+        String words =
+                remarks.stream()
+                        .filter(r -> r.topic() == Remark.Topic.NOT_RELOADED)
+                        .map(Remark::text)
+                        .collect(Collectors.joining(" "));
+        return Card.section("run-not-reloaded", "").with(TextLine.muted(words));
+    }
+
+    private Card lasting() {
+        boolean sent =
+                now.view().over()
+                        && (run.mountsNotTouched() < plan.mounts().size()
+                                || !connections.all().isEmpty());
+        return PlanCards.lasting("run-lasting", sent ? run.lasting() : List.of());
+    }
+
+    private TextLine elsewhere() {
+        String words = RunSummary.elsewhere(Journal.Where.of(plan));
+        return new TextLine(TextLine.Mark.WARNING, now.past() && !now.here() ? words : "");
+    }
+
+    /// Sums up the connections of reloaded engines that aren't down.
+    private Card connections() {
+        boolean listed = plan.changesSettings();
+        return spoken("run-connections")
+                .with(
+                        new TextLine(
+                                TextLine.Mark.UNKNOWN, listed ? "" : connections.openSentences()),
+                        TextLine.muted(listed ? "" : connections.fineSentences()));
+    }
+
+    private Card notRecorded() {
+        String why = now.view().progress().notRecorded();
+        Card card =
+                Card.framed(
+                        "reload-not-recorded", Tone.UNKNOWN, Messages.text("reload.notRecorded"));
+        return why.isEmpty()
+                ? card
+                : card.with(
+                        TextLine.plain(why),
+                        TextLine.muted(Messages.text("reload.notRecorded.advice")));
+    }
+
+    /// Names what is left set. Warns of writes to a mount that is down.
+    private Card warnings() {
+        List<String> standbys = now.known() ? trouble.endangered() : List.of();
+        String words = Messages.text("run.noWrites", RunSummary.named(standbys));
+        return spoken("run-warning")
+                .with(
+                        new TextLine(TextLine.Mark.WARNING, standbys.isEmpty() ? "" : words),
+                        new TextLine(TextLine.Mark.WARNING, leftovers));
+    }
+}

@@ -1,0 +1,131 @@
+package dev.reseat.ui.reload.run;
+
+import dev.reseat.reload.ConnectionResult;
+import dev.reseat.reload.PlannedMount;
+import dev.reseat.reload.state.ConnectionResults;
+import dev.reseat.reload.state.Damage;
+import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.ui.reload.model.RunSituation;
+import dev.reseat.ui.reload.model.RunSummary;
+import dev.reseat.ui.reload.plan.MountList.Item;
+import dev.reseat.ui.text.CellBadge;
+import dev.reseat.ui.text.CellStatus;
+import dev.reseat.ui.text.Messages;
+import dev.reseat.ui.text.Tone;
+import dev.reseat.vault.plugins.MountLocation;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/// Lists the mounts and database connections of a run with their states, those with trouble first. Pure.
+final class RunRows {
+    /// Limits the mounts that aren't down, because each update formats them. The Results screen has all.
+    private static final int MOST = 100;
+
+    /// The rows that the list shows without scrolling.
+    static final int SHORT = 10;
+
+    private RunRows() {}
+
+    static List<Item> of(RunSituation now) {
+        ReloadRun run = now.run();
+        Map<MountLocation, List<Damage.Place>> down =
+                now.view().damage().places().stream()
+                        .collect(
+                                Collectors.groupingBy(
+                                        Damage.Place::mount,
+                                        LinkedHashMap::new,
+                                        Collectors.toList()));
+        List<Item> rows = new ArrayList<>();
+        down.values().forEach(places -> rows.add(down(now, places)));
+        rows.addAll(connections(now));
+        List<PlannedMount> mounts = run.plan().mounts();
+        List<CellStatus> states = now.view().mounts();
+        List<Integer> others =
+                IntStream.range(0, mounts.size())
+                        .filter(m -> !down.containsKey(run.plan().locate(mounts.get(m))))
+                        .boxed()
+                        .sorted(Comparator.comparingInt(m -> rank(states.get(m), mounts.size())))
+                        .toList();
+        for (int m : others.subList(0, Math.min(MOST, others.size()))) {
+            // a later check has found that it responds
+            boolean healed = states.get(m) == CellStatus.DOWN;
+            rows.add(
+                    new Item(
+                            mounts.get(m).path().value(),
+                            healed ? Messages.text("run.wasDown") : CellBadge.ofMount(run, m),
+                            healed ? Tone.NEUTRAL : states.get(m).tone()));
+        }
+        if (others.size() > MOST) {
+            rows.add(
+                    new Item(Messages.text("reload.more", others.size() - MOST), "", Tone.NEUTRAL));
+        }
+        return rows;
+    }
+
+    /// In a short list only trouble moves a row.
+    private static int rank(CellStatus state, int mounts) {
+        return switch (state) {
+            case DOWN, FAILED -> 0;
+            case UNKNOWN -> 1;
+            case RELOADING -> mounts > SHORT ? 2 : 3;
+            case UNVERIFIED, VERIFIED, WAITING, NOT_RELOADED -> 3;
+        };
+    }
+
+    private static Item down(RunSituation now, List<Damage.Place> places) {
+        Damage.Place first = places.getFirst();
+        String part =
+                switch (first.part()) {
+                    case RELOADED -> "";
+                    case NOT_REQUESTED -> CellStatus.NOT_RELOADED.word() + " · ";
+                    case NOT_PLANNED -> Messages.text("run.notPlanned") + " · ";
+                };
+        List<String> nodes = places.stream().map(Damage.Place::node).toList();
+        return new Item(
+                first.mount().seenFrom(now.run().plan().origin().namespace()),
+                part,
+                Messages.text(
+                        "board.stage.on",
+                        now.known() ? CellStatus.DOWN.word() : Messages.text("run.wasDown"),
+                        RunSummary.named(nodes)),
+                now.known() ? Tone.DANGER : Tone.NEUTRAL);
+    }
+
+    /// Lists all connections of a move. After a reload of engines, lists those that are down.
+    private static List<Item> connections(RunSituation now) {
+        boolean move = now.run().plan().changesSettings();
+        Map<Object, Item> rows = new LinkedHashMap<>();
+        if (move || now.view().over()) {
+            for (ConnectionResults.AtNode at : ConnectionResults.of(now.run()).all()) {
+                if (move || at.result().down()) {
+                    rows.put(at.result().connection(), connection(at.result(), now.known()));
+                }
+            }
+        }
+        if (move) {
+            String none = Messages.text("run.notChecked");
+            now.run()
+                    .plan()
+                    .connections()
+                    .forEach(c ->
+                            rows.putIfAbsent(
+                                    c.config(),
+                                    new Item(c.config().toString(), none, Tone.NEUTRAL)));
+        }
+        return List.copyOf(rows.values());
+    }
+
+    private static Item connection(ConnectionResult result, boolean known) {
+        Tone tone = result.down() ? Tone.DANGER : result.open() ? Tone.UNKNOWN : Tone.SUCCESS;
+        return new Item(
+                result.connection().toString(),
+                result.down() || result.open() ? "" : result.program() + " · ",
+                result.state().shown(),
+                known ? tone : Tone.NEUTRAL);
+    }
+}

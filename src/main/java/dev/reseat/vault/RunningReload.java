@@ -1,4 +1,0 @@
-package dev.reseat.vault;
-
-/// A reload that a node is working on, with the address of the client that sent it, which may be a proxy's.
-public record RunningReload(String from) {}

@@ -1,0 +1,18 @@
+package dev.reseat.vault.answer;
+
+import java.util.List;
+
+/// Status of a cluster-wide reload on Vault Enterprise. Its reports have opaque ids that don't identify nodes. There is no
+/// list of expected reports and no end marker.
+public record ReloadStatus(List<Report> reports) {
+    /// What a participant reports; without an error text, it succeeded.
+    public record Report(String participant, String error) {}
+
+    public ReloadStatus {
+        reports = List.copyOf(reports);
+    }
+
+    public long errors() {
+        return reports.stream().filter(r -> !r.error().isEmpty()).count();
+    }
+}

@@ -1,0 +1,34 @@
+package dev.reseat.vault.answer;
+
+import java.util.List;
+
+/// Result of a `TestRead` at one node. Never holds a value of the answer.
+public sealed interface TestResult {
+    /// The mount answered. Two answers of the same form are equal.
+    ///
+    /// @param fields the names of its fields, sorted; empty for a list
+    /// @param keys number of names in a list; 0 for a read
+    record Works(List<String> fields, int keys) implements TestResult {
+        public Works {
+            fields = List.copyOf(fields);
+        }
+    }
+
+    /// The server or the plugin refused.
+    ///
+    /// @param words the server's error text, or ours if it gave none
+    record Fails(int status, String words) implements TestResult {}
+
+    /// The result says nothing about the mount: forwarded, no answer, a bad token, or a path that is no test.
+    ///
+    /// @param limited true if a quota has kept the read from the mount, so that it can be sent again
+    record Unclear(String why, boolean limited) implements TestResult {
+        public Unclear(String why) {
+            this(why, false);
+        }
+
+        public static Unclear of(VaultFailure why) {
+            return new Unclear(why.brief(), why instanceof VaultFailure.RateLimited);
+        }
+    }
+}

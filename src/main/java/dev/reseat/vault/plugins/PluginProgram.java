@@ -1,0 +1,40 @@
+package dev.reseat.vault.plugins;
+
+import java.util.List;
+import java.util.regex.Pattern;
+
+/// The program of a catalog row.
+///
+/// @param command the name of its file in the plugin directory
+/// @param sha256 hex, as registered; empty if its declaration has none
+/// @param image the container image that it runs in (Vault); empty for an ordinary process, also one that OpenBao has
+///     downloaded from an image
+/// @param runtime the name of the container's runtime; empty for the default
+public record PluginProgram(
+        String command,
+        List<String> args,
+        String sha256,
+        String image,
+        String runtime,
+        EntrySource source) {
+    private static final Pattern MISSING =
+            Pattern.compile("validating the command path|no such file", Pattern.CASE_INSENSITIVE);
+
+    public PluginProgram {
+        args = List.copyOf(args);
+    }
+
+    /// Creates an ordinary program that was registered by a request.
+    public PluginProgram(String command, List<String> args, String sha256) {
+        this(command, args, sha256, "", "", EntrySource.API);
+    }
+
+    public LaunchSettings launch() {
+        return new LaunchSettings(args.size(), image, runtime);
+    }
+
+    /// Returns true if a server's words say that the program is missing or unreadable.
+    public static boolean missing(String words) {
+        return MISSING.matcher(words).find();
+    }
+}

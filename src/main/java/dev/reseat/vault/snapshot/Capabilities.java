@@ -1,0 +1,118 @@
+package dev.reseat.vault.snapshot;
+
+import dev.reseat.text.HiddenCharacters;
+import dev.reseat.vault.answer.PlannedRequest;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.PluginType;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/// Capabilities of the token, from `sys/capabilities-self`. They don't show policies with parameter limits, so the server
+/// may still refuse a request.
+///
+/// @param byPath capabilities by path, such as `update`, `sudo`, `root`, `deny`
+public record Capabilities(Map<String, Set<String>> byPath) {
+    /// The path on which a reload needs `update`.
+    public static final String RELOAD = "sys/plugins/reload/backend";
+
+    /// The path on which a step-down needs `update` and `sudo`. Only the root namespace has it.
+    public static final String STEP_DOWN = "sys/step-down";
+
+    /// The beginning of all names that a rehearsal makes.
+    public static final String REHEARSAL = "reseat-rehearsal-";
+
+    /// One capability on one path, as a policy grants it.
+    public record Right(String capability, String path) {
+        /// Returns what a request needs, apart from `sudo`.
+        public static Right of(PlannedRequest request) {
+            String path = request.path().replaceFirst("\\?.*", "");
+            return new Right(
+                    request.method().equals("DELETE") ? "delete" : "update",
+                    HiddenCharacters.inName(
+                            URLDecoder.decode(
+                                    path.substring("/v1/".length()), StandardCharsets.UTF_8)));
+        }
+
+        @Override
+        public String toString() {
+            return capability + " on " + path;
+        }
+    }
+
+    public Capabilities {
+        byPath = Map.copyOf(byPath);
+    }
+
+    public static List<String> paths() {
+        return List.of(
+                RELOAD,
+                "sys/plugins/catalog",
+                "sys/plugins/pins",
+                "sys/mounts",
+                "sys/auth",
+                "sys/ha-status",
+                STEP_DOWN,
+                program(PluginType.SECRET),
+                program(PluginType.AUTH),
+                mount(PluginType.SECRET),
+                mount(PluginType.AUTH));
+    }
+
+    /// The path on which a mount's version is set. For auth methods too, it needs no `sudo`.
+    public static String tune(MountPath mount) {
+        return "sys/mounts/" + mount.value() + "tune";
+    }
+
+    /// The path on which an entry of the catalog is added or removed. It also needs `sudo`.
+    public static String entry(PluginType type, String plugin) {
+        return "sys/plugins/catalog/" + type.word() + "/" + plugin;
+    }
+
+    /// The path on which a plugin is pinned to a version.
+    public static String pin(PluginType type, String plugin) {
+        return "sys/plugins/pins/" + type.word() + "/" + plugin;
+    }
+
+    /// Returns true for what Reseat changes in the root whatever the user's namespace, because all namespaces share it.
+    public static boolean onlyInRoot(String path) {
+        return path.startsWith("sys/plugins/catalog/")
+                || path.startsWith("sys/plugins/pins/")
+                || path.equals(STEP_DOWN);
+    }
+
+    private static String program(PluginType type) {
+        return entry(type, REHEARSAL);
+    }
+
+    private static String mount(PluginType type) {
+        return (type == PluginType.AUTH ? "sys/auth/" : "sys/mounts/") + REHEARSAL;
+    }
+
+    /// Returns true if the token may register and mount a plugin of this type for a rehearsal, and remove both.
+    public boolean mayRehearse(PluginType type) {
+        return may("sudo", program(type))
+                && may("update", program(type))
+                && may("delete", program(type))
+                && may("update", mount(type))
+                && may("delete", mount(type))
+                && may("update", RELOAD);
+    }
+
+    /// Returns true if the token is known to lack the capability on the path.
+    public boolean lacks(String capability, String path) {
+        return byPath.containsKey(path) && !may(capability, path);
+    }
+
+    public boolean lacks(Right right) {
+        return lacks(right.capability(), right.path());
+    }
+
+    /// Returns true if the token has the capability on the path. `root` includes every capability.
+    public boolean may(String capability, String path) {
+        Set<String> has = byPath.getOrDefault(path, Set.of());
+        return has.contains("root") || has.contains(capability);
+    }
+}

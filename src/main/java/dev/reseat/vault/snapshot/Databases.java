@@ -1,0 +1,63 @@
+package dev.reseat.vault.snapshot;
+
+import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.answer.VaultFailure;
+import dev.reseat.vault.plugins.Catalog;
+import dev.reseat.vault.plugins.MountPath;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Connections of all database engines in a namespace, as far as they could be read.
+///
+/// @param connections by engine and name; for some, only the name may be known
+/// @param closed engines that could not be read completely, and why: one entry per engine and missing right
+/// @param cut true if there are more than Reseat reads at once: the rest is known by name only, or not at all
+/// @param readAt when the connections of each engine were read; cached for a few minutes while their names stay the same
+public record Databases(
+        List<DatabaseConnection> connections,
+        List<Closed> closed,
+        boolean cut,
+        Map<MountPath, Instant> readAt) {
+    /// The plugin of a database engine's mount.
+    public static final String ENGINE = "database";
+
+    public static final Databases NONE = new Databases(List.of(), List.of(), false);
+
+    public record Closed(MountPath engine, VaultFailure why) {}
+
+    public Databases {
+        connections = List.copyOf(connections);
+        closed = List.copyOf(closed);
+        readAt = Map.copyOf(readAt);
+    }
+
+    /// Creates connections that were read together with the rest of the snapshot.
+    public Databases(List<DatabaseConnection> connections, List<Closed> closed, boolean cut) {
+        this(connections, closed, cut, Map.of());
+    }
+
+    /// Time of the oldest data of these engines. Empty if it is as old as the snapshot.
+    public Optional<Instant> oldest(Stream<MountPath> engines) {
+        return engines.flatMap(e -> Stream.ofNullable(readAt.get(e))).min(Instant::compareTo);
+    }
+
+    public List<DatabaseConnection> of(MountPath engine) {
+        return connections.stream().filter(c -> c.engine().equals(engine)).toList();
+    }
+
+    public List<DatabaseConnection> using(String plugin) {
+        return connections.stream().filter(c -> c.plugin().equals(plugin)).toList();
+    }
+
+    /// Returns the engines that need a reload because of a connection, each with the reason.
+    public Map<MountPath, String> outdated(Part<Catalog> catalog) {
+        Map<MountPath, String> engines = new HashMap<>();
+        connections.forEach(
+                c -> c.outdated(catalog).ifPresent(why -> engines.putIfAbsent(c.engine(), why)));
+        return engines;
+    }
+}

@@ -1,0 +1,96 @@
+package dev.reseat.vault.snapshot;
+
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.plugins.MountLocation;
+import dev.reseat.vault.plugins.PluginBuild;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// Mounts with external plugins in all namespaces that the token can see, as each node runs them.
+///
+/// @param rows one for each mount and node
+/// @param gaps a clause for each thing that could not be read
+/// @param nodeByGap the name of the node, for each gap that is about a whole node
+/// @param unprobed number of rows that haven't had their turn, because each reading probes only some
+/// @param forbidden the gaps about other namespaces that the token has no right to see
+/// @param hosts the nodes that run plugins, and so must answer for each mount
+public record ExternalMounts(
+        List<Row> rows,
+        List<String> gaps,
+        Map<String, String> nodeByGap,
+        int unprobed,
+        Set<String> forbidden,
+        List<Host> hosts) {
+    public static final ExternalMounts NONE = new ExternalMounts(List.of(), List.of());
+
+    public ExternalMounts {
+        rows = List.copyOf(rows);
+        gaps = List.copyOf(gaps);
+        nodeByGap = Map.copyOf(nodeByGap);
+        forbidden = Set.copyOf(forbidden);
+        hosts = List.copyOf(hosts);
+    }
+
+    public ExternalMounts(List<Row> rows, List<String> gaps, Map<String, String> nodeByGap) {
+        this(rows, gaps, nodeByGap, 0, Set.of(), List.of());
+    }
+
+    public ExternalMounts(List<Row> rows, List<String> gaps) {
+        this(rows, gaps, Map.of());
+    }
+
+    /// A node that runs plugins.
+    ///
+    /// @param asked the address in its rows; null if it wasn't asked
+    /// @param unread why rows of it are missing, as a clause; empty if its lists were read
+    public record Host(String name, @Nullable NodeAddress asked, String unread) {}
+
+    /// One mount at one node.
+    ///
+    /// @param plugin its name in the catalog
+    /// @param running as reported by that node
+    /// @param down the server's error text if the mount answered no probe there; empty if it did, or wasn't probed
+    /// @param cannotSave true if it answers, but its server can't write for it. See `Probe.CannotSave`.
+    /// @param unanswered why no probe shows whether it responds there, as a clause; empty if one does
+    public record Row(
+            NodeAddress node,
+            MountLocation mount,
+            String plugin,
+            PluginBuild running,
+            String down,
+            boolean cannotSave,
+            String unanswered) {
+        public Row(
+                NodeAddress node,
+                MountLocation mount,
+                String plugin,
+                PluginBuild running,
+                String down,
+                boolean cannotSave) {
+            this(node, mount, plugin, running, down, cannotSave, "");
+        }
+
+        /// Creates a row for a mount that isn't known to be down.
+        public Row(NodeAddress node, MountLocation mount, String plugin, PluginBuild running) {
+            this(node, mount, plugin, running, "", false);
+        }
+
+        public Row withRunning(PluginBuild build) {
+            return new Row(node, mount, plugin, build, down, cannotSave, unanswered);
+        }
+
+        public Row withDown(String words) {
+            return new Row(node, mount, plugin, running, words, false);
+        }
+
+        public Row withCannotSave() {
+            return new Row(node, mount, plugin, running, "", true);
+        }
+
+        public Row withUnanswered(String why) {
+            return new Row(node, mount, plugin, running, "", false, why);
+        }
+    }
+}

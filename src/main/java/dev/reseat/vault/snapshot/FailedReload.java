@@ -1,0 +1,135 @@
+package dev.reseat.vault.snapshot;
+
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.answer.MountReading;
+import dev.reseat.vault.answer.Probe;
+import dev.reseat.vault.plugins.MountLocation;
+import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.traits.ServerTraits;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+
+/// A reload that failed for one mount at one node. Often only the history knows it: a plugin that couldn't initialize shows the
+/// new build and answers every probe.
+///
+/// @param accessor empty if the server reported none
+/// @param tried the build that should start; without a sha256 if that was unknown
+/// @param showed the builds that the mount may report while it is failed
+/// @param words the server's error text, on one line
+/// @param run the ID of the run
+public record FailedReload(
+        MountLocation mount,
+        String accessor,
+        String plugin,
+        At node,
+        PluginBuild tried,
+        Set<PluginBuild> showed,
+        Sign sign,
+        Instant at,
+        String words,
+        String run) {
+    /// After this time somebody else may have repaired the mount unseen.
+    public static final Duration RECENT = Duration.ofHours(24);
+
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("yyyy-MM-dd 'at' HH:mm 'UTC'", Locale.ROOT)
+                    .withZone(ZoneOffset.UTC);
+
+    /// The evidence for a failure, the strongest first.
+    public enum Sign {
+        DOWN,
+        /// The mount responds, but the server's answer, its log or a test read shows the failure.
+        NAMED,
+        /// A request failed, and nothing tells whether it did for this mount at this node.
+        SUSPECTED,
+        /// The answer to a change of build was lost. That is no failure, and only decides which mount goes first next time.
+        UNANSWERED
+    }
+
+    /// The node of a reload.
+    ///
+    /// @param name its address if the token couldn't read the names
+    /// @param alone false if the result is about whichever node serves the mount, because standbys show nothing of their own
+    public record At(String name, NodeAddress asked, boolean alone) {
+        /// Returns true for the same node. An address counts only without a name, because it can lead to several nodes in turn.
+        public boolean is(String otherName, NodeAddress otherAsked) {
+            boolean unnamed = name.equals(asked.value()) || otherName.equals(otherAsked.value());
+            return name.equals(otherName) || (unnamed && asked.equals(otherAsked));
+        }
+
+        public boolean is(Node node) {
+            return is(node.name(), node.asked());
+        }
+
+        /// Finds the node that shows how the mount is now.
+        public Optional<Node> in(ClusterSnapshot snapshot) {
+            return alone
+                    ? snapshot.nodes().known().flatMap(n -> n.stream().filter(this::is).findFirst())
+                    : snapshot.active();
+        }
+    }
+
+    public FailedReload {
+        showed = Set.copyOf(showed);
+    }
+
+    /// Returns the same for a node that may have failed alike. That counts only while it runs the build.
+    public FailedReload suspectedAt(At other) {
+        return new FailedReload(
+                mount,
+                accessor,
+                plugin,
+                other,
+                tried,
+                Set.of(tried),
+                Sign.SUSPECTED,
+                at,
+                words,
+                run);
+    }
+
+    public boolean suspected() {
+        return sign == Sign.SUSPECTED;
+    }
+
+    /// Returns true if a node's own reading shows another mount, none, or another build.
+    public boolean endedBy(MountReading seen, ServerTraits traits) {
+        return switch (seen) {
+            case MountReading.NoMount _ -> true;
+            case MountReading.Own own ->
+                    !isAbout(own.accessor())
+                            || (!traits.failed(own.running()) && !showed.contains(own.running()));
+            case MountReading.Forwarded _, MountReading.NotTold _, MountReading.NotReadable _ ->
+                    false;
+        };
+    }
+
+    /// Returns true if the mount was down and answers. Any other mount has answered while it was failed, too.
+    public boolean endedBy(Probe probe) {
+        return sign == Sign.DOWN
+                && (probe instanceof Probe.Serves || probe instanceof Probe.CannotSave);
+    }
+
+    /// Returns false if the accessor belongs to a later mount at the same path.
+    public boolean isAbout(String otherAccessor) {
+        return accessor.isEmpty() || otherAccessor.isEmpty() || accessor.equals(otherAccessor);
+    }
+
+    /// Returns true for the build that failed. Another binary under the same version hasn't failed.
+    public boolean tried(PluginBuild build) {
+        return tried.version().equals(build.version())
+                && (tried.sha256().isEmpty()
+                        || build.sha256().isEmpty()
+                        || tried.sha256().equals(build.sha256()));
+    }
+
+    /// Formats the time alike on every computer, because plans and reports keep it.
+    public String when() {
+        return TIME.format(at);
+    }
+}

@@ -1,0 +1,78 @@
+package dev.reseat.vault.snapshot;
+
+import dev.reseat.vault.plugins.MountLocation;
+import java.util.List;
+import java.util.function.Predicate;
+
+/// The failed reloads of one cluster that this computer's history knows. Each list has the newest first.
+///
+/// @param standing recent failures since which nothing has changed
+/// @param old the same, but older than [FailedReload#RECENT], so that they are only notes
+/// @param past failures that say nothing about a mount here any more, although their version hasn't been reloaded there since
+/// @param unanswered recent changes of build whose answer is unknown, and whose mount runs that build now
+/// @param unread why failures may be missing, as a sentence; empty if none is
+public record FailedReloads(
+        List<FailedReload> standing,
+        List<FailedReload> old,
+        List<FailedReload> past,
+        List<FailedReload> unanswered,
+        String unread) {
+    public static final FailedReloads NONE =
+            new FailedReloads(List.of(), List.of(), List.of(), List.of(), "");
+
+    public FailedReloads {
+        standing = List.copyOf(standing);
+        old = List.copyOf(old);
+        past = List.copyOf(past);
+        unanswered = List.copyOf(unanswered);
+    }
+
+    /// Adds the failures of a mount to its state. What the cluster shows itself keeps its name.
+    static MountState state(MountState shown, List<FailedReload> failures) {
+        String sentence = sentence(failures);
+        return switch (shown) {
+            case MountState.InOrder _, MountState.Unknown _ ->
+                    new MountState.LastReloadFailed(sentence, true);
+            case MountState.LastReloadFailed s ->
+                    new MountState.LastReloadFailed(sentence, s.remembered());
+            case MountState.NeedsReload s -> new MountState.NeedsReload(s.why() + " " + sentence);
+            case MountState.Differs s ->
+                    new MountState.Differs(s.nodes(), s.why() + " " + sentence);
+            case MountState.Down _,
+                    MountState.CannotSave _,
+                    MountState.NoCatalogRow _,
+                    MountState.Unanswered _ ->
+                    shown;
+        };
+    }
+
+    /// Leaves out the standing failures of some mounts.
+    FailedReloads without(Predicate<MountLocation> mounts) {
+        return new FailedReloads(
+                standing.stream().filter(f -> !mounts.test(f.mount())).toList(),
+                old,
+                past,
+                unanswered,
+                unread);
+    }
+
+    /// Says that the last reload of one mount failed, where, when and with which words.
+    ///
+    /// @param failures one for each node, the newest first
+    public static String sentence(List<FailedReload> failures) {
+        FailedReload newest = failures.getFirst();
+        List<String> nodes =
+                failures.stream()
+                        .filter(f -> f.suspected() == newest.suspected())
+                        .map(f -> f.node().name())
+                        .distinct()
+                        .sorted()
+                        .toList();
+        return "Its last reload %s on %s on %s: %s"
+                .formatted(
+                        newest.suspected() ? "may have failed" : "failed",
+                        NodeReports.joined(nodes),
+                        newest.when(),
+                        newest.words());
+    }
+}

@@ -1,0 +1,188 @@
+package dev.reseat.vault.snapshot;
+
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.toList;
+
+import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.plugins.Mount;
+import dev.reseat.vault.plugins.MountLocation;
+import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.snapshot.ExternalMounts.Host;
+import dev.reseat.vault.snapshot.ExternalMounts.Row;
+import dev.reseat.vault.snapshot.MountState.Unanswered;
+import dev.reseat.vault.traits.ServerTraits;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/// Adds to a mount's state what single nodes report about it. The mount table shows the active node only.
+final class NodeStates {
+    private final Map<MountLocation, List<Row>> rows = new HashMap<>();
+    private final Map<NodeAddress, Node> nodes = new HashMap<>();
+    private final List<Host> hosts;
+    private final ServerTraits traits;
+    private final boolean spared;
+
+    NodeStates(ClusterSnapshot snapshot) {
+        this.traits = snapshot.traits();
+        this.hosts = snapshot.external().hosts();
+        this.spared = spared(snapshot);
+        snapshot.nodes()
+                .known()
+                .orElse(List.of())
+                .forEach(
+                        n -> nodes.merge(n.asked(), n, (one, other) -> one.active() ? one : other));
+        for (Row row : snapshot.external().rows()) {
+            rows.computeIfAbsent(row.mount(), _ -> new ArrayList<>()).add(row);
+        }
+    }
+
+    ServerTraits traits() {
+        return traits;
+    }
+
+    /// Returns the mounts of all namespaces that are down, with the names of the nodes.
+    Map<MountLocation, List<String>> down() {
+        Map<MountLocation, List<String>> found = new HashMap<>();
+        rows.forEach((mount, reported) -> {
+            List<Row> down = where(reported, r -> !r.down().isEmpty());
+            if (!down.isEmpty()) {
+                found.put(mount, names(down));
+            }
+        });
+        return found;
+    }
+
+    /// Returns the mounts of all namespaces that lack the answer of a node.
+    Map<MountLocation, Unanswered> unanswered() {
+        Map<MountLocation, Unanswered> found = new HashMap<>();
+        rows.forEach((mount, reported) ->
+                unanswered(reported).ifPresent(state -> found.put(mount, state)));
+        return found;
+    }
+
+    /// Only an answer is health: each node that runs plugins needs a row, and each row a probe with a clear answer.
+    private Optional<Unanswered> unanswered(List<Row> reported) {
+        Map<String, String> reasons = new LinkedHashMap<>();
+        List<Row> open = where(reported, r -> !r.unanswered().isEmpty());
+        open.forEach(r -> reasons.put(name(r), r.unanswered()));
+        for (Host host : without(reported)) {
+            reasons.put(
+                    host.name(),
+                    host.unread().isEmpty() ? "the node hasn’t listed it yet" : host.unread());
+        }
+        return reasons.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        new Unanswered(
+                                List.copyOf(reasons.keySet()),
+                                open.size() == reported.size(),
+                                reasons.values().stream().distinct().collect(joining("; "))));
+    }
+
+    /// Returns the nodes that run plugins, but have none of these rows.
+    private List<Host> without(List<Row> reported) {
+        return hosts.stream()
+                .filter(h -> reported.stream().noneMatch(r -> r.node().equals(h.asked())))
+                .toList();
+    }
+
+    /// @param own its state according to the mount table
+    MountState of(Mount mount, Namespace namespace, MountState own) {
+        List<Row> reported =
+                rows.getOrDefault(new MountLocation(namespace, mount.path()), List.of());
+        MountState found = found(mount, reported, own);
+        if (!mount.external() || !(found instanceof MountState.InOrder)) {
+            return found;
+        }
+        return spared
+                ? new Unanswered(
+                        List.of(), true, "each probe would take one of the token’s limited uses")
+                : unanswered(reported).map(MountState.class::cast).orElse(found);
+    }
+
+    /// Returns true if no mount is probed, because the token has a limited number of uses.
+    static boolean spared(ClusterSnapshot snapshot) {
+        return snapshot.token().known().filter(t -> t.usesLeft() > 0).isPresent()
+                && snapshot.everywhere().known().isEmpty();
+    }
+
+    private MountState found(Mount mount, List<Row> reported, MountState own) {
+        List<Row> down = where(reported, r -> !r.down().isEmpty());
+        if (!down.isEmpty()) {
+            boolean everywhere = down.size() == reported.size() && without(reported).isEmpty();
+            return MountState.Down.of(
+                    names(down),
+                    everywhere,
+                    everywhere && traits.othersRunPlugins()
+                            ? "any node"
+                            : NodeReports.joined(names(down)),
+                    down.getFirst().down());
+        }
+        if (reported.stream().anyMatch(Row::cannotSave)) {
+            return new MountState.CannotSave(
+                    "It was down when the active node took over. It responds again, but can’t save anything until"
+                            + " another node is active. Without another node, restart the server.");
+        }
+        // The lists of the nodes can be older than the mount table. They count only if they agree
+        // about the active node.
+        boolean current =
+                reported.stream().anyMatch(r -> active(r) && r.running().equals(mount.running()));
+        List<Row> others = where(reported, r -> !r.running().equals(mount.running()));
+        if (!current || others.isEmpty() || !(own instanceof MountState.InOrder)) {
+            return own;
+        }
+        return new MountState.Differs(names(others), difference(mount, others));
+    }
+
+    private boolean active(Row row) {
+        Node node = nodes.get(row.node());
+        return node != null && node.active();
+    }
+
+    private static List<Row> where(List<Row> rows, Predicate<Row> wanted) {
+        return rows.stream().filter(wanted).toList();
+    }
+
+    private List<String> names(List<Row> at) {
+        return at.stream().map(this::name).toList();
+    }
+
+    private String name(Row row) {
+        Node node = nodes.get(row.node());
+        return node == null ? row.node().value() : node.name();
+    }
+
+    private String difference(Mount mount, List<Row> others) {
+        PluginBuild here = Objects.requireNonNull(mount.running());
+        Map<PluginBuild, List<Row>> builds =
+                others.stream().collect(groupingBy(Row::running, LinkedHashMap::new, toList()));
+        boolean sameVersion =
+                builds.keySet().stream().allMatch(b -> b.version().equals(here.version()));
+        return "%s, the active node %s. %s brings it up to date."
+                .formatted(
+                        builds.entrySet().stream()
+                                .map(e -> clause(e.getValue(), e.getKey(), here))
+                                .collect(joining(", ")),
+                        here.label(),
+                        sameVersion || traits.standbyLearnsTune()
+                                ? "A reload there"
+                                : "Only a restart of " + NodeReports.joined(names(others)));
+    }
+
+    private String clause(List<Row> at, PluginBuild there, PluginBuild here) {
+        return "%s %s %s%s"
+                .formatted(
+                        NodeReports.joined(names(at)),
+                        at.size() == 1 ? "runs" : "run",
+                        there.version().equals(here.version()) ? "another binary of " : "",
+                        there.label());
+    }
+}

@@ -1,0 +1,116 @@
+package dev.reseat.client.read;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.reseat.client.HttpCluster;
+import dev.reseat.client.PlayedCluster;
+import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.plugins.Catalog;
+import dev.reseat.vault.plugins.EntrySource;
+import dev.reseat.vault.plugins.LaunchSettings;
+import dev.reseat.vault.plugins.PluginProgram;
+import dev.reseat.vault.plugins.PluginType;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+/// Reads what a catalog row starts.
+class ProgramReaderTest {
+    @AutoClose private final PlayedCluster played = new PlayedCluster();
+
+    private PluginProgram read(String row) {
+        played.answer(
+                "sys/plugins/catalog/secret/docs", "{\"data\":{\"sha256\":\"ab\"," + row + "}}");
+        return played.cluster(Namespace.ROOT)
+                .readProgram(played.server().address(), PluginType.SECRET, "docs", "v1.0.0")
+                .known()
+                .orElseThrow();
+    }
+
+    @Test
+    void aProgramHasACommand() {
+        assertEquals(
+                new PluginProgram("docs", List.of("-v"), "ab"),
+                read("\"command\":\"docs\",\"args\":[\"-v\"],\"oci\":false"));
+    }
+
+    /// Vault runs a plugin in its image. OpenBao only downloads the file from it.
+    @Test
+    void aContainerIsToldFromAProgram() {
+        PluginProgram container =
+                new PluginProgram("", List.of(), "ab", "registry/docs", "runsc", EntrySource.API);
+        assertEquals(
+                container,
+                read("\"command\":\"\",\"oci_image\":\"registry/docs\",\"runtime\":\"runsc\""));
+        assertEquals(
+                new LaunchSettings(0, "", ""),
+                read("\"command\":\"d\",\"args\":null,\"oci\":true").launch());
+    }
+
+    @Test
+    void aDeclaredRowIsToldFromARegisteredOne() {
+        assertEquals(EntrySource.API, read("\"command\":\"d\",\"declarative\":false").source());
+        assertEquals(
+                EntrySource.DECLARED_FILE, read("\"command\":\"d\",\"declarative\":true").source());
+        assertEquals(
+                EntrySource.DECLARED_IMAGE,
+                read("\"command\":\"d\",\"declarative\":true,\"oci\":true").source());
+    }
+
+    /// Only a missing right or file is lasting. After any other failure, nothing is known about the plugin.
+    @Test
+    void aSourceThatIsWithheldStaysUnknownAndAFailureEndsTheReading() {
+        String row = "/v1/sys/plugins/catalog/secret/lab-engine";
+        played.list(new NodeAddress("http://127.0.0.1:1"));
+        played.server().play("GET", row, 403, PlayedCluster.DENIED);
+        assertEquals(Optional.empty(), source(versions().orElseThrow()));
+        played.server()
+                .play("GET", row, 500, "{\"errors\":[\"lstat /p/e: no such file or directory\"]}");
+        assertEquals(Optional.empty(), source(versions().orElseThrow()));
+        played.server().play("GET", row, 500, "{\"errors\":[\"busy\"]}");
+        assertEquals(Optional.empty(), versions());
+    }
+
+    @Test
+    void withoutTheListTheVersionItselfIsRead() {
+        String row = "sys/plugins/catalog/secret/lab-engine";
+        played.list(new NodeAddress("http://127.0.0.1:1"));
+        played.server().play("GET", "/v1/sys/plugins/catalog", 403, PlayedCluster.DENIED);
+        played.answer(row, "{\"data\":{\"command\":\"e\",\"declarative\":true}}");
+        assertEquals(Optional.of(EntrySource.DECLARED_FILE), source(versions().orElseThrow()));
+        played.server().play("GET", "/v1/" + row, 403, PlayedCluster.DENIED);
+        assertEquals(Optional.empty(), versions());
+    }
+
+    private Optional<Catalog> versions() {
+        return played.cluster(Namespace.ROOT)
+                .readVersions(played.server().address(), PluginType.SECRET, "lab-engine", "v1.0.0")
+                .known();
+    }
+
+    private static Optional<EntrySource> source(Catalog read) {
+        return read.source(read.row(PluginType.SECRET, "lab-engine", "v1.0.0").orElseThrow());
+    }
+
+    /// Only the names tell that two versions share a file.
+    @Test
+    void afterAServerErrorTheNextRefreshAsksForTheFileAgain() {
+        String row = "sys/plugins/catalog/secret/lab-engine";
+        played.list(new NodeAddress("http://127.0.0.1:1"));
+        played.server().play("POST", "/v1/sys/capabilities-self", 403, PlayedCluster.DENIED);
+        played.server().play("GET", "/v1/" + row, 500, "{\"errors\":[\"busy\"]}");
+        HttpCluster cluster = played.cluster(Namespace.ROOT);
+        assertEquals(Optional.empty(), file(cluster));
+
+        played.answer(row, "{\"data\":{\"command\":\"engine\"}}");
+
+        assertEquals(Optional.of("engine"), file(cluster));
+    }
+
+    private static Optional<String> file(HttpCluster cluster) {
+        Catalog catalog = PlayedCluster.last(cluster).catalog().known().orElseThrow();
+        return catalog.file(catalog.row(PluginType.SECRET, "lab-engine", "v1.0.0").orElseThrow());
+    }
+}

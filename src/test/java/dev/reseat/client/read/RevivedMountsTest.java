@@ -1,0 +1,115 @@
+package dev.reseat.client.read;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+
+import dev.reseat.client.PlayedCluster;
+import dev.reseat.vault.Cluster;
+import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.answer.Probe;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.traits.Product;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/// A mount whose program was missing when its node became active can't save, however often it is reloaded
+/// (hashicorp/vault#23159, seen on Vault 1.19, 1.21 and 2.0).
+class RevivedMountsTest {
+    private static final MountPath DOCS = MountPath.secret("docs/");
+    private static final String HELP = "{\"help\":\"x\"}";
+    private static final String NIL =
+            "{\"errors\":[\"no handler for route \\\"docs/\\\". route entry found, but backend is nil.\"]}";
+
+    @AutoClose private final PlayedCluster played = new PlayedCluster();
+
+    @BeforeEach
+    void start() {
+        activeSince("2026-12-23T15:09:15Z");
+        mount("docs_1");
+    }
+
+    private void activeSince(String time) {
+        played.answer("sys/leader", "{\"is_self\":true,\"active_time\":\"" + time + "\"}");
+    }
+
+    private void mount(String accessor) {
+        played.answer(
+                "sys/mounts/docs",
+                "{\"data\":{\"type\":\"docs\",\"running_plugin_version\":\"v1\",\"accessor\":\""
+                        + accessor
+                        + "\"}}");
+    }
+
+    private Probe probe(Cluster cluster, int status, String body) {
+        played.server().play("GET", "/v1/docs/", status, body);
+        return cluster.probe(cluster.entry(), DOCS);
+    }
+
+    private Cluster vault() {
+        return played.cluster(Namespace.ROOT, Product.VAULT_COMMUNITY, "2.0.1");
+    }
+
+    @Test
+    void staysUnableToSaveAfterEachReload() {
+        Cluster vault = vault();
+        assertInstanceOf(Probe.Down.class, probe(vault, 404, NIL));
+
+        assertEquals(new Probe.CannotSave(), probe(vault, 200, HELP));
+        assertEquals(new Probe.CannotSave(), probe(vault, 200, HELP));
+    }
+
+    /// Otherwise the next reload would be called verified, though each write fails.
+    @Test
+    void aQuestionWithoutAnswerForgetsNothing() {
+        Cluster vault = vault();
+        probe(vault, 404, NIL);
+        for (String path : List.of("/v1/sys/leader", "/v1/sys/mounts/docs")) {
+            played.server().play("GET", path, 429, "{\"errors\":[\"quota exceeded\"]}");
+            assertEquals(new Probe.CannotSave(), probe(vault, 200, HELP));
+        }
+        activeSince("2026-12-23T15:09:15Z");
+        mount("docs_1");
+
+        assertEquals(new Probe.CannotSave(), probe(vault, 200, HELP));
+    }
+
+    @Test
+    void anEarlierSessionCountsWhileTheSameNodeIsActive() {
+        Instant begun = Instant.parse("2026-12-23T15:30:00Z");
+        Cluster vault = vault();
+        vault.recallUnsaved(vault.entry(), DOCS, "docs_1", begun);
+        assertEquals(new Probe.CannotSave(), probe(vault, 200, HELP));
+
+        activeSince("2026-12-23T16:00:00Z");
+        assertEquals(new Probe.Serves(), probe(vault, 200, HELP));
+    }
+
+    @Test
+    void savesAgainOnceItsNodeHasBecomeActiveAnew() {
+        Cluster vault = vault();
+        probe(vault, 404, NIL);
+        activeSince("2026-12-23T16:00:00Z");
+
+        assertEquals(new Probe.Serves(), probe(vault, 200, HELP));
+    }
+
+    @Test
+    void anotherMountAtItsPathCanSave() {
+        Cluster vault = vault();
+        probe(vault, 404, NIL);
+        mount("docs_2");
+
+        assertEquals(new Probe.Serves(), probe(vault, 200, HELP));
+    }
+
+    @Test
+    void aServerWithoutTheDefectIsNotAccused() {
+        Cluster bao = played.cluster(Namespace.ROOT, Product.OPENBAO, "2.7.2");
+        probe(bao, 404, NIL);
+
+        assertEquals(new Probe.Serves(), probe(bao, 200, HELP));
+    }
+}

@@ -1,0 +1,241 @@
+package dev.reseat.reload.execute;
+
+import static dev.reseat.fakes.Example.BAO_2_7;
+import static dev.reseat.fakes.Example.VAULT_1_20;
+import static dev.reseat.fakes.Example.known;
+import static dev.reseat.fakes.Plans.NEW;
+import static dev.reseat.fakes.Plans.OLD;
+import static dev.reseat.reload.Check.Level.WARNING;
+import static dev.reseat.reload.plan.CheckedPlans.assertSays;
+import static dev.reseat.reload.plan.CheckedPlans.assertSilent;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.reseat.fakes.Example;
+import dev.reseat.fakes.Plans;
+import dev.reseat.fakes.ScriptedCluster;
+import dev.reseat.reload.Check.Code;
+import dev.reseat.reload.Pace;
+import dev.reseat.reload.ReloadChoice;
+import dev.reseat.reload.ReloadEvent;
+import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.ReloadScope;
+import dev.reseat.reload.ReloadTarget.CatalogEntry;
+import dev.reseat.reload.SimulatedRun;
+import dev.reseat.reload.Verdict;
+import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.answer.Answer;
+import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.plugins.Catalog;
+import dev.reseat.vault.plugins.Mount;
+import dev.reseat.vault.plugins.Plugin;
+import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.plugins.PluginProgram;
+import dev.reseat.vault.plugins.PluginType;
+import dev.reseat.vault.snapshot.AllNamespaces;
+import dev.reseat.vault.snapshot.AllNamespaces.NamespaceMounts;
+import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.DatabaseConnection;
+import dev.reseat.vault.snapshot.Databases;
+import dev.reseat.vault.snapshot.NamespaceTree;
+import java.time.InstantSource;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/// A change of the catalog is checked against a new reading, and claims only what a reading shows.
+class CatalogFinalCheckTest {
+    private static final Plugin DOCS = Example.row("docs/", "docs", NEW);
+    private static final CatalogEntry REGISTER =
+            new CatalogEntry(PluginType.SECRET, "docs", NEW, false, "docs-2", 0, List.of(), "");
+    private static final CatalogEntry REMOVE = CatalogEntry.removed(PluginType.SECRET, "docs", NEW);
+    private static final Mount USER = Example.mount("late/", "docs", NEW.version(), OLD);
+    private static final Answer LOST = new Answer.Lost("the connection broke");
+    private static final Namespace TEAM = new Namespace("team/");
+
+    private final SimulatedRun stage = new SimulatedRun();
+
+    private static Part<Catalog> catalog(Plugin... rows) {
+        return known(new Catalog(List.of(rows), List.of()));
+    }
+
+    private static ClusterSnapshot vault(Part<Catalog> catalog, Mount... mounts) {
+        return Example.snapshot(VAULT_1_20, List.of(mounts), List.of()).withCatalog(catalog);
+    }
+
+    private static ReloadPlan plan(Assessment now, CatalogEntry entry) {
+        return Plans.planner(InstantSource.fixed(Example.START))
+                .plan(
+                        now,
+                        new ReloadChoice(entry, ReloadScope.LOCAL, Pace.CAREFUL),
+                        Plans.CONNECTION);
+    }
+
+    private static ReloadPlan plan(ClusterSnapshot snapshot, CatalogEntry entry) {
+        return plan(Assessment.of(snapshot), entry);
+    }
+
+    private ScriptedCluster cluster(ReloadPlan plan) {
+        return stage.cluster(plan)
+                .programs((_, _) -> known(new PluginProgram("docs-2", List.of(), NEW.sha256())));
+    }
+
+    private boolean sent(ReloadPlan plan, ScriptedCluster cluster) throws Exception {
+        assertTrue(plan.sendable(), plan.checks()::toString);
+        ReloadRun run = stage.run(cluster, plan);
+        assertEquals(
+                cluster.sends().isEmpty(),
+                run.stopped().filter(s -> s.cause() == ReloadEvent.Cause.GATE).isPresent());
+        return !cluster.sends().isEmpty();
+    }
+
+    private static AllNamespaces team(Part<List<Mount>> secrets) {
+        NamespaceTree tree =
+                new NamespaceTree(
+                        Namespace.ROOT,
+                        List.of(new NamespaceTree.Child(TEAM, false)),
+                        List.of(),
+                        false);
+        return new AllNamespaces(
+                known(tree), List.of(new NamespaceMounts(TEAM, secrets, known(List.of()))), true);
+    }
+
+    @Test
+    void aDatabasePluginStaysIfAConnectionUsesItNowOrCanNoLongerBeRead() throws Exception {
+        Mount engine = Example.mount("db/", "database", "", Example.builtin());
+        ClusterSnapshot then =
+                vault(catalog(new Plugin(PluginType.DATABASE, "store", NEW, false, "")), engine);
+        ReloadPlan plan = plan(then, CatalogEntry.removed(PluginType.DATABASE, "store", NEW));
+        Databases using =
+                new Databases(
+                        List.of(
+                                new DatabaseConnection(
+                                        engine.path(), "main", "store", NEW.version(), null)),
+                        List.of(),
+                        false);
+        Databases silent =
+                new Databases(
+                        List.of(),
+                        List.of(new Databases.Closed(engine.path(), Example.refused())),
+                        false);
+
+        ScriptedCluster same = cluster(plan).lists(then);
+        assertTrue(sent(plan, same));
+        assertEquals(
+                same.calls().indexOf("lists") - 1,
+                same.calls().indexOf("forget"),
+                "no cache answers");
+        assertFalse(sent(plan, cluster(plan).lists(then.withDatabases(known(using)))));
+        assertFalse(sent(plan, cluster(plan).lists(then.withDatabases(known(silent)))));
+    }
+
+    @Test
+    void aPluginStaysIfAMountUsesItNowOrTheMountsCanNoLongerBeRead() throws Exception {
+        ClusterSnapshot then = vault(catalog(DOCS));
+        ReloadPlan plan = plan(then, REMOVE);
+
+        assertFalse(sent(plan, cluster(plan).lists(vault(catalog(DOCS), USER))));
+        assertFalse(
+                sent(
+                        plan,
+                        cluster(plan)
+                                .lists(
+                                        then.withSecrets(
+                                                new Part.Unreadable<>(Example.refused())))));
+        assertFalse(
+                sent(
+                        plan,
+                        cluster(plan)
+                                .lists(
+                                        then.withSecrets(
+                                                Example.partial(
+                                                        List.of(), "read on sys/mounts")))));
+    }
+
+    @Test
+    void allNamespacesAreReadAgainIfThePlanReliedOnThem() throws Exception {
+        ClusterSnapshot root = Example.snapshot(Example.ENTERPRISE, List.of(), List.of(DOCS));
+        AllNamespaces unused = team(known(List.of()));
+        AllNamespaces closed = team(Example.denied("read on sys/mounts"));
+        ReloadPlan plan = plan(Assessment.of(root).with(unused), REMOVE);
+
+        assertTrue(sent(plan, cluster(plan).lists(root).allNamespaces(unused)));
+        assertFalse(
+                sent(plan, cluster(plan).lists(root).allNamespaces(team(known(List.of(USER))))));
+        assertFalse(sent(plan, cluster(plan).lists(root).allNamespaces(closed)));
+        assertSays(plan(Assessment.of(root).with(closed), REMOVE), WARNING, Code.USES_UNREAD);
+    }
+
+    @Test
+    void aMountOfTypePluginInAnotherNamespaceIsNamed() {
+        PluginBuild bare = Example.build("");
+        ClusterSnapshot root =
+                Example.snapshot(
+                        Example.ENTERPRISE, List.of(), List.of(Example.row("docs/", "docs", bare)));
+        AllNamespaces all =
+                team(known(List.of(Example.mount("legacy/", "plugin", "", PluginBuild.UNTOLD))));
+
+        assertSays(
+                plan(
+                        Assessment.of(root).with(all),
+                        CatalogEntry.removed(PluginType.SECRET, "docs", bare)),
+                WARNING,
+                Code.UNNAMED_MOUNTS,
+                "team/legacy/");
+    }
+
+    @Test
+    void anEntryThatThePlanDidNotShowIsNotOverwritten() throws Exception {
+        ReloadPlan fresh = plan(vault(catalog()), REGISTER);
+        assertTrue(sent(fresh, cluster(fresh)));
+        assertFalse(sent(fresh, cluster(fresh).versions(catalog(DOCS))));
+        assertFalse(sent(fresh, cluster(fresh).versions(new Part.Unreadable<>(Example.refused()))));
+
+        ReloadPlan again = plan(vault(catalog(DOCS)), REGISTER);
+        Plugin replaced = Example.row("docs/", "docs", Example.build(NEW.version(), "beef"));
+        assertTrue(sent(again, cluster(again).versions(catalog(DOCS))));
+        assertFalse(sent(again, cluster(again).versions(catalog(replaced))));
+    }
+
+    @Test
+    void withoutTheCatalogARegistrationWarnsAndStillSparesAnEntryThatItFinds() throws Exception {
+        Part<Catalog> denied = Example.denied("read on sys/plugins/catalog");
+        ReloadPlan plan = plan(vault(denied), REGISTER);
+
+        assertSays(plan, WARNING, Code.CATALOG_UNREAD, "docs v2.0.0");
+        assertFalse(sent(plan, cluster(plan).versions(catalog(DOCS))));
+        assertTrue(sent(plan, cluster(plan).versions(denied)));
+    }
+
+    @Test
+    void withoutTheMountsARegistrationWarnsOfThoseSetToLatest() {
+        ClusterSnapshot bao = Example.snapshot(BAO_2_7, List.of(), List.of());
+        assertSilent(plan(bao, REGISTER), Code.FOLLOWS_LATEST);
+        assertSays(
+                plan(bao.withSecrets(Example.denied("read on sys/mounts")), REGISTER),
+                WARNING,
+                Code.FOLLOWS_LATEST);
+    }
+
+    @Test
+    void aLostAnswerStaysUnknownIfTheEntryLookedTheSameBefore() throws Exception {
+        ReloadPlan plan = plan(vault(catalog(DOCS)), REGISTER);
+        ScriptedCluster cluster = cluster(plan).versions(catalog(DOCS)).answers(LOST);
+
+        assertEquals(Verdict.Word.UNKNOWN, SimulatedRun.word(stage.run(cluster, plan)));
+    }
+
+    @Test
+    void anEntryWithoutASumIsNotTakenForRemoved() throws Exception {
+        ReloadPlan plan = plan(vault(catalog(DOCS)), REMOVE);
+        ScriptedCluster cluster =
+                cluster(plan)
+                        .lists(vault(catalog(DOCS)))
+                        .answers(LOST)
+                        .programs((_, _) -> known(new PluginProgram("docs-2", List.of(), "")));
+
+        assertEquals(Verdict.Word.UNKNOWN, SimulatedRun.word(stage.run(cluster, plan)));
+    }
+}

@@ -1,0 +1,175 @@
+package dev.reseat.reload.execute;
+
+import static dev.reseat.fakes.Example.BAO_2_7;
+import static dev.reseat.reload.SimulatedRun.word;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.reseat.fakes.Example;
+import dev.reseat.fakes.Plans;
+import dev.reseat.fakes.RecordedCalls;
+import dev.reseat.fakes.ScriptedCluster;
+import dev.reseat.reload.Pace;
+import dev.reseat.reload.PlannedMount;
+import dev.reseat.reload.ReloadEvent;
+import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.ReloadScope;
+import dev.reseat.reload.SimulatedRun;
+import dev.reseat.reload.Verdict;
+import dev.reseat.reload.Verdict.Word;
+import dev.reseat.reload.state.CellState;
+import dev.reseat.reload.state.EventText;
+import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.vault.TestRead;
+import dev.reseat.vault.answer.TestResult;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/// A read that a person named for a mount, compared before and after its reload.
+class TestReadRunTest {
+    private static final TestResult WORKS = new TestResult.Works(List.of("max_ttl"), 0);
+    private static final TestResult FAILS = new TestResult.Fails(500, "no key");
+
+    private final SimulatedRun stage = new SimulatedRun();
+
+    /// A careful plan for every node whose first mount has a test read.
+    private static ReloadPlan plan(int mounts) {
+        ReloadPlan p = Plans.changing(BAO_2_7, ReloadScope.GLOBAL, Pace.CAREFUL, mounts);
+        List<PlannedMount> tested =
+                p.mounts().stream()
+                        .map(m ->
+                                new PlannedMount(
+                                        m.path(),
+                                        m.plugin(),
+                                        m.before(),
+                                        m.configuredVersion(),
+                                        m.expectation(),
+                                        m.accessor(),
+                                        m.path().value().equals("docs-0/")
+                                                ? new TestRead("docs-0/config")
+                                                : null))
+                        .toList();
+        return Plans.with(p, p.choice(), tested, p.steps(), p.interrupted(), p.checks());
+    }
+
+    /// Runs the plan. The first result is that before the reload.
+    private ReloadRun run(
+            ScriptedCluster cluster, ReloadPlan plan, TestResult before, TestResult after)
+            throws Exception {
+        cluster.testing((_, _) -> cluster.sends().isEmpty() ? before : after);
+        return stage.run(cluster, plan);
+    }
+
+    @Test
+    void aReadThatStillWorksIsSentTwiceToEachNodeAndSaid() throws Exception {
+        ReloadPlan plan = plan(1);
+        ScriptedCluster cluster = stage.cluster(plan);
+
+        ReloadRun run = run(cluster, plan, WORKS, WORKS);
+
+        assertEquals(Word.VERIFIED, word(run));
+        assertEquals(
+                "Still works: docs-0/config on 3 nodes.", run.verdict().orElseThrow().beside());
+        assertEquals(6, cluster.tested().size());
+        assertEquals(3, Set.copyOf(cluster.tested()).size());
+    }
+
+    @Test
+    void aReadThatNoLongerWorksOnOneNodeIsAFailureAndStopsTheRun() throws Exception {
+        ReloadPlan plan = plan(3);
+        ScriptedCluster cluster = stage.cluster(plan);
+        cluster.testing((node, _) ->
+                node.value().contains("bao-1") && !cluster.sends().isEmpty() ? FAILS : WORKS);
+
+        ReloadRun run = stage.run(cluster, plan);
+
+        assertEquals(
+                new CellState.Failed("docs-0/config worked before and now fails: no key"),
+                run.cells().at(0, 1).state());
+        assertInstanceOf(CellState.Verified.class, run.cells().at(0, 0).state());
+        assertEquals(1, cluster.sends().size());
+        assertEquals(Word.PARTIAL, word(run));
+        Verdict verdict = run.verdict().orElseThrow();
+        assertEquals(
+                "Reloaded, but the test read now fails for docs-0/ on bao-1.", verdict.sentence());
+        assertTrue(
+                verdict.beside().contains("No longer works: docs-0/config on bao-1."),
+                verdict.beside());
+    }
+
+    static Stream<Arguments> results() {
+        return Stream.of(
+                Arguments.of(FAILS, FAILS, "Already failed before"),
+                Arguments.of(FAILS, WORKS, "Works again"),
+                Arguments.of(
+                        WORKS,
+                        new TestResult.Works(List.of("ttl"), 0),
+                        "Still works, but with other fields or another number of names"),
+                Arguments.of(
+                        WORKS,
+                        new TestResult.Unclear("no answer"),
+                        "Worked before, but couldn’t be tried again"));
+    }
+
+    @ParameterizedTest(name = "{2}")
+    @MethodSource("results")
+    void whatIsNoFailureIsOnlySaid(TestResult before, TestResult after, String words)
+            throws Exception {
+        ReloadPlan plan = plan(1);
+
+        ReloadRun run = run(stage.cluster(plan), plan, before, after);
+
+        assertEquals(
+                !(before instanceof TestResult.Works && after instanceof TestResult.Unclear),
+                run.verdict().orElseThrow().confirmed());
+        assertEquals(words + ": docs-0/config on 3 nodes.", run.verdict().orElseThrow().beside());
+    }
+
+    @Test
+    void aReadThatWasNotSentAgainIsSaid() throws Exception {
+        ReloadPlan plan = plan(1);
+        ScriptedCluster cluster =
+                stage.cluster(plan)
+                        .probes((node, _, since) ->
+                                since != null && node.equals("bao-1")
+                                        ? RecordedCalls.CANNOT_TELL
+                                        : RecordedCalls.SERVES);
+
+        ReloadRun run = run(cluster, plan, WORKS, WORKS);
+
+        assertEquals(
+                "Still works: docs-0/config on 2 nodes."
+                        + " Worked before, but couldn’t be tried again: docs-0/config on bao-1.",
+                run.verdict().orElseThrow().beside());
+    }
+
+    @Test
+    void aMountThatIsDownIsNotRead() throws Exception {
+        ReloadPlan plan = plan(1);
+        ScriptedCluster cluster =
+                stage.cluster(plan)
+                        .probes((_, _, since) ->
+                                since == null ? RecordedCalls.SERVES : RecordedCalls.DOWN);
+
+        ReloadRun run = run(cluster, plan, WORKS, WORKS);
+
+        assertEquals(3, cluster.tested().size());
+        assertInstanceOf(CellState.Down.class, run.cells().at(0, 0).state());
+    }
+
+    @Test
+    void theEventNamesNodePathAndWords() {
+        assertEquals(
+                "bao-1: docs-0/config fails with 500: no key",
+                EventText.of(
+                        new ReloadEvent.Tested(
+                                1, Example.START, new ReloadEvent.CellRef(0, 1), FAILS, 3),
+                        ReloadRun.of(plan(1))));
+    }
+}

@@ -1,0 +1,104 @@
+package dev.reseat.reload.plan;
+
+import static dev.reseat.fakes.Example.BAO_2_6;
+import static dev.reseat.fakes.Example.BAO_2_7;
+import static dev.reseat.fakes.Example.BAO_2_7_1;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.reseat.fakes.Example;
+import dev.reseat.fakes.Plans;
+import dev.reseat.reload.Check;
+import dev.reseat.reload.ReloadPlan;
+import dev.reseat.vault.plugins.Mount;
+import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.snapshot.Node;
+import dev.reseat.vault.traits.ServerTraits;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/// The order in which nodes are reloaded one after the other. `bao-0` is active.
+class NodeByNodePlanTest {
+    private static final PluginBuild AGAIN = Example.build("v1.0.0", "beef");
+
+    /// A mount whose version was registered again with another binary.
+    private static ReloadPlan sameVersion(ServerTraits traits, List<Node> nodes) {
+        Mount mount = Example.mount("docs/", "docs", Plans.OLD.version(), Plans.OLD);
+        return Plans.atNodes(
+                Example.snapshot(
+                        traits, List.of(mount), List.of(Example.row("docs/", "docs", AGAIN))),
+                nodes);
+    }
+
+    /// Each step as the node that is asked and the roles of its mounts.
+    private static List<String> steps(ReloadPlan plan) {
+        return plan.steps().stream()
+                .map(s -> plan.nodes().get(plan.askedNode(s)).name() + " " + s.mounts())
+                .toList();
+    }
+
+    private static boolean has(ReloadPlan plan, Check.Code code, String value) {
+        return plan.checks().stream().anyMatch(c -> c.code() == code && c.text().contains(value));
+    }
+
+    @Test
+    void standbysComeFirstAndEachNodeBeginsWithOneMount() {
+        ReloadPlan plan = Plans.nodeByNode(BAO_2_7, 3);
+
+        assertEquals(
+                List.of(
+                        "bao-1 [0]", "bao-1 [1, 2]",
+                        "bao-2 [0]", "bao-2 [1, 2]",
+                        "bao-0 [0]", "bao-0 [1, 2]"),
+                steps(plan));
+        assertTrue(plan.steps().stream().noneMatch(s -> s.wire().body().contains("scope")));
+        assertTrue(plan.sendable());
+    }
+
+    @Test
+    void theActiveNodeComesFirstWhereAStandbyWouldReloadIt() {
+        for (ServerTraits traits : List.of(BAO_2_6, BAO_2_7_1)) {
+            ReloadPlan plan = sameVersion(traits, Example.threeNodes());
+
+            assertEquals(List.of("bao-0 [0]", "bao-1 [0]", "bao-2 [0]"), steps(plan));
+            assertTrue(has(plan, Check.Code.STANDBY_RELOADS_ACTIVE, ""));
+        }
+    }
+
+    @Test
+    void aStandbyThatNeverLearnsTheVersionIsRestartedInstead() {
+        ReloadPlan plan = Plans.nodeByNode(BAO_2_6, 1);
+
+        assertEquals(List.of("bao-0 [0]"), steps(plan));
+        assertEquals(3, plan.nodes().size());
+        assertTrue(has(plan, Check.Code.NEEDS_RESTART, "bao-1, bao-2"));
+        assertTrue(plan.sendable());
+    }
+
+    @Test
+    void nothingCanBeSentWhereOnlyARestartHelps() {
+        Mount mount = Example.mount("docs/", "docs", Plans.NEW.version(), Plans.OLD);
+        ReloadPlan plan =
+                Plans.atNodes(
+                        Example.snapshot(
+                                BAO_2_6,
+                                List.of(mount),
+                                List.of(Example.row("docs/", "docs", Plans.NEW))),
+                        Example.threeNodes().subList(1, 3));
+
+        assertEquals(List.of(), steps(plan));
+        assertFalse(plan.sendable());
+        assertFalse(has(plan, Check.Code.UNSEEN_NODES, ""));
+    }
+
+    @Test
+    void onlyTheChosenNodesAreAsked() {
+        ReloadPlan plan =
+                sameVersion(
+                        BAO_2_7, List.of(Example.threeNodes().get(0), Example.threeNodes().get(2)));
+
+        assertEquals(List.of("bao-2 [0]", "bao-0 [0]"), steps(plan));
+        assertTrue(has(plan, Check.Code.OTHER_NODES_KEEP, "bao-1"));
+    }
+}

@@ -1,0 +1,176 @@
+package dev.reseat.reload.plan;
+
+import static dev.reseat.fakes.Example.BAO_2_4;
+import static dev.reseat.fakes.Example.BAO_2_6;
+import static dev.reseat.fakes.Example.BAO_2_7;
+import static dev.reseat.fakes.Example.BAO_2_7_1;
+import static dev.reseat.fakes.Example.ENTERPRISE;
+import static dev.reseat.fakes.Example.VAULT_1_15;
+import static dev.reseat.fakes.Example.known;
+import static dev.reseat.reload.Check.Level.NOTE;
+import static dev.reseat.reload.Check.Level.PASS;
+import static dev.reseat.reload.Check.Level.STOP;
+import static dev.reseat.reload.Check.Level.WARNING;
+import static dev.reseat.reload.plan.CheckedPlans.assertSays;
+import static dev.reseat.reload.plan.CheckedPlans.assertSilent;
+import static dev.reseat.reload.plan.CheckedPlans.global;
+import static dev.reseat.reload.plan.CheckedPlans.local;
+import static dev.reseat.reload.plan.CheckedPlans.tuned;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.reseat.fakes.Example;
+import dev.reseat.fakes.Plans;
+import dev.reseat.reload.Check.Code;
+import dev.reseat.reload.Pace;
+import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.ReloadScope;
+import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.answer.SealStatus;
+import dev.reseat.vault.answer.VaultFailure;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.Node;
+import dev.reseat.vault.snapshot.NodeRole;
+import dev.reseat.vault.snapshot.Raft;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/// Checks for the scope and for the nodes that the requests reach.
+class ReachChecksTest {
+    @Test
+    void whatAGlobalScopeDoesOnThisServerIsSaid() {
+        assertSays(global(tuned(BAO_2_6)), WARNING, Code.GLOBAL_IGNORED);
+        assertSays(global(tuned(VAULT_1_15)), WARNING, Code.GLOBAL_NOT_DONE);
+        assertSays(global(tuned(BAO_2_7)), PASS, Code.RELOADS_ALL_NODES);
+        assertSays(global(tuned(ENTERPRISE)), NOTE, Code.REPORTS_UNNAMED);
+    }
+
+    @Test
+    void whatALocalScopeLeavesIsSaid() {
+        assertSays(local(tuned(BAO_2_7)), WARNING, Code.STARTS_LATER);
+        assertSays(local(tuned(BAO_2_6)), NOTE, Code.STARTS_LATER);
+        assertSays(local(tuned(BAO_2_7_1)), WARNING, Code.RELOAD_SPREADS);
+        assertSilent(local(tuned(BAO_2_7_1)), Code.STARTS_LATER);
+        assertSays(local(tuned(VAULT_1_15)), NOTE, Code.NEEDS_FILE, "bao-1, bao-2", "docs v2.0.0");
+        assertSays(local(tuned(BAO_2_4)), NOTE, Code.NEEDS_FILE, "bao-1, bao-2", "docs v2.0.0");
+        assertSilent(local(tuned(VAULT_1_15)), Code.STARTS_LATER);
+    }
+
+    @Test
+    void manyClusterWideRequestsAreWarnedOfWhereTheyWereSeenToKillAServer() {
+        assertSays(
+                Plans.changing(ENTERPRISE, ReloadScope.GLOBAL, Pace.ONE_BY_ONE, 21),
+                WARNING,
+                Code.MANY_GLOBAL_REQUESTS,
+                "21");
+        assertSilent(
+                Plans.changing(ENTERPRISE, ReloadScope.GLOBAL, Pace.ONE_BY_ONE, 20),
+                Code.MANY_GLOBAL_REQUESTS);
+        assertSilent(
+                Plans.changing(ENTERPRISE, ReloadScope.LOCAL, Pace.ONE_BY_ONE, 21),
+                Code.MANY_GLOBAL_REQUESTS);
+    }
+
+    @Test
+    void standbysThatNeverLearnATunedVersionAreSaidWhereItMatters() {
+        assertSays(local(tuned(BAO_2_6)), WARNING, Code.STANDBYS_KEEP_VERSION);
+        assertSilent(local(tuned(BAO_2_7)), Code.STANDBYS_KEEP_VERSION);
+        assertSilent(
+                Plans.sameBinary(BAO_2_6, ReloadScope.LOCAL, Pace.CAREFUL, 1),
+                Code.STANDBYS_KEEP_VERSION);
+    }
+
+    @Test
+    void noActiveNodeStopsButNodesThatMayNotBeListedOnlyWarn() {
+        ClusterSnapshot leaderless =
+                tuned(BAO_2_7).withNodes(known(List.of(Example.node("bao-1", NodeRole.STANDBY))));
+        ClusterSnapshot denied = tuned(BAO_2_7).withNodes(Example.denied("read on sys/ha-status"));
+
+        assertFalse(local(leaderless).sendable());
+        assertSays(local(leaderless), STOP, Code.NO_ACTIVE_NODE);
+        assertTrue(local(denied).sendable());
+        assertSays(local(denied), WARNING, Code.NODES_UNREAD);
+    }
+
+    @Test
+    void aListOfNodesThatIsDeniedMayLackOthers() {
+        Part<List<Node>> one =
+                Example.partial(Example.threeNodes().subList(0, 1), "read on sys/ha-status");
+
+        assertSays(
+                local(tuned(BAO_2_7).withNodes(one)),
+                WARNING,
+                Code.NODES_PARTLY_READ,
+                "read on sys/ha-status");
+    }
+
+    private static Node withClusterAddress(Node n) {
+        return Node.listed(n.name(), n.apiAddress(), n.role(), "", n.lastEcho(), n.name() + ":8201")
+                .answered(n.asked(), n.role(), n.seal(), n.version());
+    }
+
+    @Test
+    void aMemberThatIsNotAmongTheNodesIsStoppedUnlessNoStandbyIsListedYet() {
+        List<Node> nodes =
+                Example.threeNodes().stream().map(ReachChecksTest::withClusterAddress).toList();
+        List<Raft.Server> servers =
+                nodes.stream()
+                        .map(n -> new Raft.Server(n.name(), n.clusterAddress(), n.active(), true))
+                        .toList();
+        ClusterSnapshot whole =
+                tuned(BAO_2_7)
+                        .withNodes(known(nodes))
+                        .withRaft(known(new Raft(servers, Example.denied("read"))));
+        ClusterSnapshot one = whole.withNodes(known(nodes.subList(0, 2)));
+
+        assertEquals(List.of("bao-2"), global(one).lasting().getFirst().nodes());
+        assertEquals(List.of(), global(one).unseen());
+        assertEquals(List.of(), global(whole).lasting());
+
+        ReloadPlan justElected = global(whole.withNodes(known(nodes.subList(0, 1))));
+        assertEquals(List.of(), justElected.lasting());
+        assertEquals(1, justElected.unseen().size());
+    }
+
+    @Test
+    void whatMayNotGetTheTokenIsSaidAndStopsARequestThatWouldGoThere() {
+        VaultFailure.NotAccepted why = new VaultFailure.NotAccepted(Example.tried());
+        Node active = Example.node("bao-0", NodeRole.ACTIVE);
+        Node standby = Example.node("bao-1", NodeRole.STANDBY);
+        ClusterSnapshot other =
+                tuned(BAO_2_7).withNodes(known(List.of(active, standby.failed(why))));
+        ClusterSnapshot leader =
+                tuned(BAO_2_7).withNodes(known(List.of(active.failed(why), standby)));
+
+        assertSays(
+                global(other),
+                WARNING,
+                Code.UNSEEN_NODES,
+                "can’t check bao-1 (you haven’t accepted");
+        assertSilent(global(other), Code.NODE_SILENT);
+        assertTrue(global(other).sendable());
+        assertSays(local(leader), STOP, Code.TOKEN_WITHHELD, "bao-0");
+        assertFalse(local(leader).sendable());
+    }
+
+    @Test
+    void nodeInTroubleNodesOfDifferentVersionsAndASharedAddressAreSaid() {
+        Node active = Example.node("bao-0", NodeRole.ACTIVE);
+        Node away = Example.node("bao-1", NodeRole.STANDBY).failed(Example.refused());
+        Node older =
+                Example.node("bao-2", NodeRole.STANDBY)
+                        .answered(active.asked(), NodeRole.STANDBY, SealStatus.UNSEALED, "2.6.1");
+        ClusterSnapshot snapshot = tuned(BAO_2_7).withNodes(known(List.of(active, away, older)));
+        ReloadPlan plan = local(snapshot);
+
+        assertEquals(
+                List.of("bao-0", "bao-1", "bao-2"), global(snapshot).unseen().getFirst().nodes());
+        assertSays(plan, NOTE, Code.UNSEEN_OUTSIDE_PLAN, "bao-1");
+        assertSays(plan, WARNING, Code.MIXED_SERVER_VERSIONS, "2.7.2, 2.6.1");
+        assertSays(plan, WARNING, Code.UNSEEN_NODES);
+        assertEquals("one of 2 nodes", plan.nodes().getFirst().receiver());
+        assertSilent(local(tuned(BAO_2_7)), Code.MIXED_SERVER_VERSIONS);
+        assertSilent(local(tuned(BAO_2_7)), Code.UNSEEN_NODES);
+    }
+}
