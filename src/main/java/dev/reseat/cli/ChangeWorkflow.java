@@ -269,7 +269,7 @@ final class ChangeWorkflow {
         Map<String, String> risks = new LinkedHashMap<>();
         Approval.risks(plan)
                 .forEach(c -> risks.merge(c.code().name(), c.text(), (a, b) -> a + " " + b));
-        session.doubts(plan)
+        session.historyChecks(plan)
                 .forEach(d -> risks.merge(d.code().name(), d.text(), (a, b) -> a + " " + b));
         options.accepted.forEach(risks::remove);
         return risks;
@@ -404,7 +404,7 @@ final class ChangeWorkflow {
         List<ReloadEvent> all = new ArrayList<>(events);
         out.document().remove(List.of("accept", "confirm"));
         out.document().putArray("next");
-        boolean open = !done || !run.outside().halfStarted().isEmpty();
+        boolean open = !done || !run.otherMounts().halfStarted().isEmpty();
         if (run.verdict().isPresent() && (open || !session.series(run).earlier().isEmpty())) {
             CheckedRun after = CheckedRun.of(session, run, true);
             all.addAll(after.check());

@@ -133,9 +133,9 @@ final class RunProgress {
             Tone tone =
                     counts.down() + counts.failed() > 0
                             ? Tone.BAD
-                            : counts.unseen() > 0
+                            : counts.unknown() > 0
                                     ? Tone.WARNING
-                                    : counts.proved() + counts.done() == counts.all()
+                                    : counts.verified() + counts.unverified() == counts.all()
                                             ? Tone.GOOD
                                             : Tone.PLAIN;
             lines.add(
@@ -154,9 +154,9 @@ final class RunProgress {
         return Stream.of(
                         Map.entry("down", counts.down()),
                         Map.entry("failed", counts.failed()),
-                        Map.entry("verified", counts.proved()),
-                        Map.entry("unverified", counts.done()),
-                        Map.entry("unknown", counts.unseen()),
+                        Map.entry("verified", counts.verified()),
+                        Map.entry("unverified", counts.unverified()),
+                        Map.entry("unknown", counts.unknown()),
                         Map.entry("reloading", counts.reloading()),
                         Map.entry(over ? "not reloaded" : "waiting", counts.waiting()))
                 .filter(count -> count.getValue() > 0)

@@ -69,12 +69,12 @@ final class StatusDocument {
                         "state",
                         ExpectedNodes.absent(now.snapshot(), node)
                                 ? "DOWN"
-                                : node.troubled().isPresent() ? "UNREAD" : "OK")
+                                : node.failure().isPresent() ? "UNREAD" : "OK")
                 .put(
                         "why",
                         node.seal().closed()
                                 ? node.seal().label()
-                                : node.troubled().map(VaultFailure::brief).orElse(""));
+                                : node.failure().map(VaultFailure::brief).orElse(""));
         now.at(node).down().forEach(to.putArray("down")::add);
         now.at(node).unanswered().forEach(to.putArray("unknown")::add);
     }

@@ -78,11 +78,11 @@ final class MarkdownReport {
         }
         if (!stored.plan().mounts().isEmpty()) {
             report.cells();
-            report.unseen();
+            report.notVerified();
         }
         report.connections(stored.events());
-        report.outside();
-        report.leftovers();
+        report.otherMounts();
+        report.pendingVersions();
         report.logs(stored.events());
         report.explained();
         report.requests();
@@ -227,7 +227,7 @@ final class MarkdownReport {
                 : build.label() + (build.sha256().isEmpty() ? "" : " (" + build.shortSha() + "…)");
     }
 
-    private void unseen() {
+    private void notVerified() {
         Map<String, Integer> reasons = new LinkedHashMap<>();
         run.placedCells()
                 .filter(p -> !(p.cell().state() instanceof CellState.Verified))
@@ -238,7 +238,8 @@ final class MarkdownReport {
             out.item(words("Other nodes, if there are any: " + unlisted));
         }
         reasons.forEach((why, count) -> out.item(words(Plurals.of(count, "mount") + " on " + why)));
-        List<Check> others = Stream.concat(plan.unseen().stream(), run.lasting().stream()).toList();
+        List<Check> others =
+                Stream.concat(plan.unseenNodeChecks().stream(), run.lasting().stream()).toList();
         others.forEach(check -> out.item(words(check.text())));
         boolean confirmed =
                 run.verdict().filter(v -> v.detail() == Verdict.Detail.UNCONFIRMED).isEmpty();
@@ -306,7 +307,7 @@ final class MarkdownReport {
                 + ended(r.answer());
     }
 
-    private void outside() {
+    private void otherMounts() {
         Damage damage = Damage.of(run);
         if (!damage.none()) {
             out.heading(2, "Down");
@@ -342,7 +343,7 @@ final class MarkdownReport {
         }
     }
 
-    private void leftovers() {
+    private void pendingVersions() {
         PendingVersions left = PendingVersions.of(run);
         if (!left.none()) {
             out.heading(2, "Left set");
@@ -373,7 +374,7 @@ final class MarkdownReport {
                                                                 PluginErrorGuide.fileOf(
                                                                         p.mount().plugin(),
                                                                         p.mount().expected())))),
-                                run.outside().down().stream()
+                                run.otherMounts().down().stream()
                                         .map(d -> new Failure(d.words(), Optional.empty())))
                         .distinct()
                         .flatMap(f ->

@@ -38,7 +38,7 @@ public final class SqliteJournal implements Journal {
 
     private final InstantSource clock;
     private final RunLocks leases;
-    private final JournalErrors trouble;
+    private final JournalErrors errors;
     private final JournalThread thread;
 
     @FunctionalInterface
@@ -48,7 +48,7 @@ public final class SqliteJournal implements Journal {
 
     SqliteJournal(Path file, InstantSource clock, Connections connections) throws JournalException {
         this.clock = clock;
-        this.trouble = new JournalErrors(file);
+        this.errors = new JournalErrors(file);
         this.leases = new RunLocks(file.toAbsolutePath());
         try {
             Path folder = file.toAbsolutePath().getParent();
@@ -58,9 +58,9 @@ public final class SqliteJournal implements Journal {
             OwnerOnly.create(file);
             this.thread = new JournalThread(() -> opened(connections.open(file)));
         } catch (ExecutionException e) {
-            throw trouble.of(e);
+            throw errors.of(e);
         } catch (IOException e) {
-            throw trouble.folder(e);
+            throw errors.folder(e);
         }
     }
 
@@ -93,11 +93,10 @@ public final class SqliteJournal implements Journal {
     public RunLog begin(ReloadPlan plan) throws JournalException {
         // Lock first: another process may take over a stored run that isn't locked.
         Lease lease =
-                lease(plan.id())
-                        .orElseThrow(() -> trouble.refused("another Reseat holds this run"));
+                lease(plan.id()).orElseThrow(() -> errors.refused("another Reseat holds this run"));
         try {
             if (call(file -> file.plan(plan.id())).isPresent()) {
-                throw trouble.refused("this run has been begun before");
+                throw errors.refused("this run has been begun before");
             }
             Instant at = clock.instant();
             String json = StoredJson.of(plan);
@@ -110,7 +109,7 @@ public final class SqliteJournal implements Journal {
                                 return run;
                             }));
             return new SqliteRunLog(
-                    thread, trouble, new SqliteRunLog.Begun(ordinal, plan, lease), 0);
+                    thread, errors, new SqliteRunLog.Begun(ordinal, plan, lease), 0);
         } catch (JournalException | RuntimeException e) {
             lease.close();
             throw e;
@@ -146,7 +145,7 @@ public final class SqliteJournal implements Journal {
             SqliteRunLog log =
                     new SqliteRunLog(
                             thread,
-                            trouble,
+                            errors,
                             new SqliteRunLog.Begun(row.get().ordinal(), stored.plan(), lease),
                             stored.events().size());
             kept = true;
@@ -202,7 +201,7 @@ public final class SqliteJournal implements Journal {
             return new Stored(plan, OldSentences.withRemarks(plan, events));
         } catch (JacksonException e) {
             String end = row.closed() ? "" : ", which has no verdict";
-            throw trouble.unreadable(which + " of " + row.name() + end, e);
+            throw errors.unreadable(which + " of " + row.name() + end, e);
         }
     }
 
@@ -210,9 +209,9 @@ public final class SqliteJournal implements Journal {
         try {
             return leases.take(run);
         } catch (IOException e) {
-            throw trouble.folder(e);
+            throw errors.folder(e);
         } catch (IllegalArgumentException e) {
-            throw trouble.refused(e.getMessage() == null ? "the run has no name" : e.getMessage());
+            throw errors.refused(e.getMessage() == null ? "the run has no name" : e.getMessage());
         }
     }
 
@@ -220,7 +219,7 @@ public final class SqliteJournal implements Journal {
         try {
             return thread.call(work);
         } catch (ExecutionException e) {
-            throw trouble.of(e);
+            throw errors.of(e);
         }
     }
 

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// that the record never has a gap.
 final class SqliteRunLog implements Journal.RunLog, JournalThread.Source {
     private final JournalThread thread;
-    private final JournalErrors trouble;
+    private final JournalErrors errors;
     private final Begun begun;
     private long last;
     private boolean runClosed;
@@ -28,9 +28,9 @@ final class SqliteRunLog implements Journal.RunLog, JournalThread.Source {
     /// The run with its plan and lock.
     record Begun(long ordinal, ReloadPlan plan, Lease lease) {}
 
-    SqliteRunLog(JournalThread thread, JournalErrors trouble, Begun begun, long last) {
+    SqliteRunLog(JournalThread thread, JournalErrors errors, Begun begun, long last) {
         this.thread = thread;
-        this.trouble = trouble;
+        this.errors = errors;
         this.begun = begun;
         this.last = last;
     }
@@ -67,13 +67,13 @@ final class SqliteRunLog implements Journal.RunLog, JournalThread.Source {
     private void check(ReloadEvent event) throws JournalException {
         Throwable earlier = lost;
         if (earlier != null) {
-            throw trouble.of(earlier);
+            throw errors.of(earlier);
         }
         if (given) {
-            throw trouble.refused("the log of this run has been closed");
+            throw errors.refused("the log of this run has been closed");
         }
         if (event.number() != last + 1) {
-            throw trouble.refused(
+            throw errors.refused(
                     "event " + event.number() + " came where " + (last + 1) + " was due");
         }
     }
@@ -104,7 +104,7 @@ final class SqliteRunLog implements Journal.RunLog, JournalThread.Source {
         } catch (ExecutionException e) {
             Throwable earlier = lost;
             lost = earlier == null ? e : earlier;
-            throw trouble.of(earlier == null ? e : earlier);
+            throw errors.of(earlier == null ? e : earlier);
         }
     }
 
@@ -113,7 +113,7 @@ final class SqliteRunLog implements Journal.RunLog, JournalThread.Source {
             JournalThread.await(written);
         } catch (ExecutionException e) {
             Throwable first = lost;
-            throw trouble.of(first == null ? e : first);
+            throw errors.of(first == null ? e : first);
         }
     }
 

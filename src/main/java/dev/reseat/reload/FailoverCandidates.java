@@ -12,7 +12,7 @@ public record FailoverCandidates(ClusterSnapshot snapshot) {
                 .anyMatch(n ->
                         !n.active()
                                 && !n.seal().closed()
-                                && (n.troubled().isEmpty() || (n.unrouted() && !n.absent()))
+                                && (n.failure().isEmpty() || (n.unrouted() && !n.absent()))
                                 && !cannotLead(n));
     }
 

@@ -61,7 +61,7 @@ public record PlannedNode(
     }
 
     /// Why its cells can never be read. Empty if they can.
-    public Optional<String> cannotBeSeen() {
+    public Optional<String> whyUnreadable() {
         return Optional.ofNullable(unseen);
     }
 

@@ -256,7 +256,7 @@ public record ReloadPlan(
     }
 
     /// The checks that name nodes which the reload reaches and Reseat can't see. The user has to accept them.
-    public List<Check> unseen() {
+    public List<Check> unseenNodeChecks() {
         return checks.stream().filter(c -> c.code() == Check.Code.UNSEEN_NODES).toList();
     }
 

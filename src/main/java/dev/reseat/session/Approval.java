@@ -13,14 +13,14 @@ import java.util.stream.Stream;
 /// @param reviewed true if the user has seen this very plan. Otherwise the user agrees to whichever plan its choice gives when it
 ///     is sent, as an unattended reload does.
 /// @param accepted the risks that the user has accepted. See [#risks(ReloadPlan)].
-/// @param doubts the same for [Session#doubts(ReloadPlan)]
+/// @param historyChecks the same for [Session#historyChecks(ReloadPlan)]
 /// @param name the connection's name as the user typed it; may be empty. See [Session#needsName(ReloadPlan)].
 /// @param ticket for the report; may be empty
 public record Approval(
         ReloadPlan plan,
         boolean reviewed,
         Set<Check.Code> accepted,
-        Set<HistoryCheck.Code> doubts,
+        Set<HistoryCheck.Code> historyChecks,
         String name,
         String ticket) {
     /// The codes that [#risks(ReloadPlan)] can have.
@@ -29,7 +29,7 @@ public record Approval(
 
     public Approval {
         accepted = Set.copyOf(accepted);
-        doubts = Set.copyOf(doubts);
+        historyChecks = Set.copyOf(historyChecks);
     }
 
     /// Approves a reviewed plan, but none of its risks.
@@ -39,12 +39,14 @@ public record Approval(
 
     /// Returns the checks of a plan that prevent it unless the user accepts their codes.
     public static List<Check> risks(ReloadPlan plan) {
-        return Stream.concat(plan.checks().stream().filter(Check::fails), plan.unseen().stream())
+        return Stream.concat(
+                        plan.checks().stream().filter(Check::fails),
+                        plan.unseenNodeChecks().stream())
                 .toList();
     }
 
     public Approval unreviewed() {
-        return new Approval(plan, false, accepted, doubts, name, ticket);
+        return new Approval(plan, false, accepted, historyChecks, name, ticket);
     }
 
     public Approval accepting(Collection<Check.Code> more) {
@@ -52,7 +54,7 @@ public record Approval(
                 plan,
                 reviewed,
                 Stream.concat(accepted.stream(), more.stream()).collect(Collectors.toSet()),
-                doubts,
+                historyChecks,
                 name,
                 ticket);
     }
@@ -63,14 +65,14 @@ public record Approval(
 
     /// Returns the same approval for the plan that is sent.
     Approval on(ReloadPlan sent) {
-        return new Approval(sent, true, accepted, doubts, name, ticket);
+        return new Approval(sent, true, accepted, historyChecks, name, ticket);
     }
 
     public Approval named(String typed) {
-        return new Approval(plan, reviewed, accepted, doubts, typed, ticket);
+        return new Approval(plan, reviewed, accepted, historyChecks, typed, ticket);
     }
 
     public Approval noted(String text) {
-        return new Approval(plan, reviewed, accepted, doubts, name, text);
+        return new Approval(plan, reviewed, accepted, historyChecks, name, text);
     }
 }

@@ -50,7 +50,7 @@ public final class DueReloads {
 
     /// Returns a doubt for each failed or interrupted run that has left mounts due, or can't be read. The newest run about a mount
     /// decides. Blocks.
-    static List<HistoryCheck> doubts(Assessment now, Connection on, RunHistory history)
+    static List<HistoryCheck> historyChecks(Assessment now, Connection on, RunHistory history)
             throws JournalException {
         List<Journal.Summary> rows =
                 history.recent(SEARCHED).stream()
@@ -62,21 +62,21 @@ public final class DueReloads {
                         .toList()
                         .reversed();
         List<Assessed> open = new ArrayList<>(due(now).toList());
-        List<HistoryCheck> doubts = new ArrayList<>();
+        List<HistoryCheck> historyChecks = new ArrayList<>();
         for (int i = 0; i < rows.size() && !open.isEmpty(); i++) {
             Journal.Summary row = rows.get(i);
             Optional<ReloadRun> run = history.runs(List.of(row)).findFirst();
             if (run.isPresent()) {
-                decide(run.get(), now, on, open).ifPresent(doubts::add);
+                decide(run.get(), now, on, open).ifPresent(historyChecks::add);
             } else if (!good(row)) {
-                doubts.add(
+                historyChecks.add(
                         new HistoryCheck(
                                 HistoryCheck.Code.LEFT_SET,
                                 "The reload %s can’t be read from the history. It may have left mounts set to a version that doesn’t start."
                                         .formatted(row.run())));
             }
         }
-        return doubts;
+        return historyChecks;
     }
 
     private static boolean good(Journal.Summary row) {
@@ -116,7 +116,7 @@ public final class DueReloads {
             }
             return then != null;
         });
-        return left.isEmpty() ? Optional.empty() : Optional.of(doubt(run, left));
+        return left.isEmpty() ? Optional.empty() : Optional.of(historyCheck(run, left));
     }
 
     /// Returns true if a good run makes up for an earlier failure. One that stopped, repaired single nodes or ran on a restored copy
@@ -144,7 +144,7 @@ public final class DueReloads {
                 };
     }
 
-    private static HistoryCheck doubt(ReloadRun run, List<String> mounts) {
+    private static HistoryCheck historyCheck(ReloadRun run, List<String> mounts) {
         return new HistoryCheck(
                 HistoryCheck.Code.LEFT_SET,
                 "The reload %s (%s) has left %s set to a version that may not start."

@@ -48,7 +48,7 @@ public final class JournaledRuns implements Runs, RunHistory, AutoCloseable {
     private final Opening opening;
     private final RunClock clock;
     private final Executor threads;
-    private final TemporaryMounts throwAways;
+    private final TemporaryMounts temporaryMounts;
     private final Semaphore rehearsing = new Semaphore(1);
     private final List<Begun> begun = new CopyOnWriteArrayList<>();
     private final Object starting = new Object();
@@ -133,10 +133,10 @@ public final class JournaledRuns implements Runs, RunHistory, AutoCloseable {
         }
     }
 
-    /// @param throwAways what rehearsals may have left behind
+    /// @param temporaryMounts what rehearsals may have left behind
     public JournaledRuns(
-            Opening opening, RunClock clock, Executor threads, TemporaryMounts throwAways) {
-        this.throwAways = throwAways;
+            Opening opening, RunClock clock, Executor threads, TemporaryMounts temporaryMounts) {
+        this.temporaryMounts = temporaryMounts;
         this.opening = opening;
         this.clock = clock;
         this.threads = threads;
@@ -159,7 +159,7 @@ public final class JournaledRuns implements Runs, RunHistory, AutoCloseable {
         threads.execute(() -> {
             try {
                 recallUnsaved(on);
-                if (!throwAways.all().isEmpty() && on.unmarked().isEmpty()) {
+                if (!temporaryMounts.all().isEmpty() && on.unmarked().isEmpty()) {
                     withRehearsal(on, Rehearsal::removeLeftovers);
                 }
             } finally {
@@ -213,7 +213,7 @@ public final class JournaledRuns implements Runs, RunHistory, AutoCloseable {
                             on.cluster(),
                             on.address(),
                             clock,
-                            throwAways,
+                            temporaryMounts,
                             plan -> journal().begin(plan)));
         } finally {
             // After a long silence the request is still open, but the user needn't wait for it.
@@ -449,7 +449,7 @@ public final class JournaledRuns implements Runs, RunHistory, AutoCloseable {
                 .forEach(b -> {
                     b.left = true;
                     if (b.finishes) {
-                        b.running.goOnUnseen();
+                        b.running.continueUnwatched();
                     } else {
                         b.running.leave();
                     }

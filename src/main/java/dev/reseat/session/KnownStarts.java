@@ -57,10 +57,10 @@ final class KnownStarts {
     }
 
     /// Returns a doubt if the newest rehearsal of a plan's new versions has left a node without a result.
-    synchronized Optional<HistoryCheck> doubt(ReloadPlan plan) {
+    synchronized Optional<HistoryCheck> historyCheck(ReloadPlan plan) {
         return rehearsed
                 .filter(r -> !r.running() && r.tried(plan))
-                .flatMap(RehearsedVersions::doubt);
+                .flatMap(RehearsedVersions::historyCheck);
     }
 
     synchronized boolean rehearsing() {

@@ -44,7 +44,7 @@ final class ManualSteps {
     private final ReloadPlan plan;
     private final Namespace home;
     private final Damage damage;
-    private final RunFailures trouble;
+    private final RunFailures failures;
     private final Assessment now;
 
     ManualSteps(ReloadRun run, Assessment now) {
@@ -52,7 +52,7 @@ final class ManualSteps {
         this.plan = run.plan();
         this.home = plan.origin().namespace();
         this.damage = Damage.of(run);
-        this.trouble = new RunFailures(run, damage);
+        this.failures = new RunFailures(run, damage);
         this.now = now;
     }
 
@@ -157,19 +157,19 @@ final class ManualSteps {
         List<String> nodes =
                 !repair.nodes().isEmpty()
                         ? repair.nodes().stream().map(PlannedNode::name).toList()
-                        : trouble.failedNodes().isEmpty()
+                        : failures.failedNodes().isEmpty()
                                 ? plan.nodes().stream().map(PlannedNode::name).toList()
-                                : trouble.failedNodes();
-        if (trouble.hangs()) {
+                                : failures.failedNodes();
+        if (failures.hangs()) {
             return new ManualStep(
                     Kind.REMOVE_CAUSE,
                     "Look in the server log of %s for what the plugin waits for."
                             .formatted(named(nodes)));
         }
-        Optional<PlannedMount> mount = trouble.broken();
+        Optional<PlannedMount> mount = failures.broken();
         Optional<PluginBuild> wanted =
                 mount.flatMap(PlannedMount::expected).filter(build -> !build.sha256().isEmpty());
-        List<String> messages = trouble.causes();
+        List<String> messages = failures.causes();
         boolean usual = messages.isEmpty() && wanted.isPresent() && mount.orElseThrow().changes();
         Optional<String> file = mount.flatMap(this::file);
         Optional<Advice> advice =

@@ -36,7 +36,7 @@ final class NextStepPlanner {
     private final Assessment now;
     private final Function<ReloadChoice, ReloadPlan> planner;
     private final ConnectionResults connections;
-    private final ManualSteps acts;
+    private final ManualSteps manualSteps;
     private final ExposedNeighbors exposed;
     private final List<Offer> offers = new ArrayList<>();
     private final List<FollowUp> stopped = new ArrayList<>();
@@ -58,7 +58,7 @@ final class NextStepPlanner {
         this.planner = planner;
         this.connections = ConnectionResults.of(run);
         this.exposed = ExposedNeighbors.of(series, now);
-        this.acts = new ManualSteps(run, now);
+        this.manualSteps = new ManualSteps(run, now);
     }
 
     /// Lists the steps that make sense after a run, whether or not they can be sent.
@@ -74,7 +74,7 @@ final class NextStepPlanner {
         Stream.concat(possible(series, now).stream(), NextStep.reopening(run).stream())
                 .distinct()
                 .forEach(this::tryOut);
-        acts.tainted().ifPresent(instead::add);
+        manualSteps.tainted().ifPresent(instead::add);
         Recommendation best =
                 Recommendation.of(
                         series,
@@ -98,7 +98,7 @@ final class NextStepPlanner {
             instead.addAll(elsewhere);
         } else {
             instead.addAll(warnings);
-            instead.forEach(act -> notes.add(act.text()));
+            instead.forEach(manual -> notes.add(manual.text()));
         }
         Recommendation first = best;
         offers.sort(Comparator.comparing(o -> !first.equals(new Recommendation.Plan(o.step()))));
@@ -132,7 +132,7 @@ final class NextStepPlanner {
         }
         if (plan.sendable() && stops.isEmpty()) {
             Stream<ManualStep> unseen =
-                    plan.unseen().stream()
+                    plan.unseenNodeChecks().stream()
                             .map(c ->
                                     new ManualStep(
                                             ManualStep.Kind.REACH_NODES,
@@ -154,12 +154,12 @@ final class NextStepPlanner {
             return;
         }
         stopped.add(step);
-        Optional<ManualStep> unread = acts.unread();
+        Optional<ManualStep> unread = manualSteps.unread();
         if (unread.isPresent()) {
             instead.add(unread.get());
         } else if (step instanceof NextStep stuck
                 && stops.stream().anyMatch(c -> c.code() == Check.Code.NO_SUCCESSOR)) {
-            instead.add(acts.restart(stuck.mounts()));
+            instead.add(manualSteps.restart(stuck.mounts()));
         } else if (step.kind() != Kind.CONTINUE
                 || offers.stream().noneMatch(NextStepPlanner::repairs)) {
             reasons.forEach(
@@ -213,7 +213,7 @@ final class NextStepPlanner {
                                                 .anyMatch(d.mount()::equals))
                                 .toList();
                 if (!halfStarted.isEmpty() && Damage.of(run).none()) {
-                    yield List.of(acts.beforeRestartOf(halfStarted));
+                    yield List.of(manualSteps.beforeRestartOf(halfStarted));
                 }
                 if (step instanceof NextStep reload
                         && NextStep.reopening(run).filter(reload::equals).isEmpty()) {
@@ -224,11 +224,11 @@ final class NextStepPlanner {
                                     && reload.mounts().stream()
                                             .flatMap(m -> now.mount(m).stream())
                                             .noneMatch(Assessment.Assessed::down);
-                    yield mended ? List.of() : List.of(acts.before(reload));
+                    yield mended ? List.of() : List.of(manualSteps.before(reload));
                 }
                 yield connections.down().isEmpty()
                         ? List.of()
-                        : List.of(acts.before(connections.down()));
+                        : List.of(manualSteps.before(connections.down()));
             }
         };
     }

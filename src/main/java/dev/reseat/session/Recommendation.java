@@ -117,7 +117,7 @@ public sealed interface Recommendation {
         Verdict verdict = run.verdict().orElseThrow();
         boolean bad =
                 run.cells().counts().down() + run.cells().counts().failed() > 0
-                        || !run.outside().down().isEmpty();
+                        || !run.otherMounts().down().isEmpty();
         boolean open =
                 verdict.word() == Verdict.Word.PARTIAL
                         || verdict.detail() == Verdict.Detail.UNCONFIRMED;
@@ -128,10 +128,10 @@ public sealed interface Recommendation {
     /// No check reaches the nodes that the plan already named as unseen.
     private static boolean lostSight(ReloadRun run) {
         List<String> accepted =
-                run.plan().unseen().stream().flatMap(c -> c.nodes().stream()).toList();
+                run.plan().unseenNodeChecks().stream().flatMap(c -> c.nodes().stream()).toList();
         return run.inspected()
                 .map(end -> !accepted.containsAll(end.unconfirmed()))
-                .orElse(run.cells().counts().unseen() > 0);
+                .orElse(run.cells().counts().unknown() > 0);
     }
 
     /// Returns true if only tainted mounts are down. They say nothing about the version, and going back doesn't cure them.

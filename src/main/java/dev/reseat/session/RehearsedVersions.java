@@ -59,7 +59,7 @@ public record RehearsedVersions(Subject subject, RehearsalResult result, boolean
     }
 
     /// Returns a doubt unless every node has shown whether the versions start. A node that fails is a risk of the next plan.
-    public Optional<HistoryCheck> doubt() {
+    public Optional<HistoryCheck> historyCheck() {
         List<String> nodes =
                 result.trials().stream()
                         .filter(t -> !t.fails() && !(t.outcome() instanceof RehearsalResult.Starts))

@@ -32,7 +32,7 @@ public enum Scope {
     /// Returns the nodes that can be reloaded now.
     public static List<Node> inService(ClusterSnapshot snapshot) {
         return snapshot.nodes().known().orElse(List.of()).stream()
-                .filter(n -> n.troubled().isEmpty() && !n.seal().closed())
+                .filter(n -> n.failure().isEmpty() && !n.seal().closed())
                 .toList();
     }
 
@@ -44,7 +44,7 @@ public enum Scope {
             return List.of();
         }
         List<Node> there = on.cluster().nodesAt(on.address());
-        boolean named = there.size() == 1 && there.getFirst().troubled().isEmpty();
+        boolean named = there.size() == 1 && there.getFirst().failure().isEmpty();
         // Without a route to the active node, the request goes to this address anyway.
         boolean sentThere = !named && snapshot.active().filter(Node::unrouted).isPresent();
         return sentThere || there.stream().allMatch(n -> passesOn(n, snapshot.traits()))

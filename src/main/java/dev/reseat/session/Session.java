@@ -45,14 +45,14 @@ import org.jspecify.annotations.Nullable;
 public final class Session {
     private final Connection connection;
     private final Shared shared;
-    private final NameConfirmation errand;
+    private final NameConfirmation nameConfirmation;
     private final StandingFailures failures;
     private volatile @Nullable Assessment newest;
     private volatile boolean left;
     private volatile DueMounts due = new DueMounts(Set.of(), List.of());
 
     /// The mounts that this session has chosen because they are due.
-    private record DueMounts(Set<MountPath> paths, List<HistoryCheck> doubts) {}
+    private record DueMounts(Set<MountPath> paths, List<HistoryCheck> historyChecks) {}
 
     /// The parts that outlast a connection.
     ///
@@ -75,7 +75,7 @@ public final class Session {
     private Session(Connection connection, Shared shared) {
         this.connection = connection;
         this.shared = shared;
-        this.errand = new NameConfirmation(shared.clock());
+        this.nameConfirmation = new NameConfirmation(shared.clock());
         this.failures =
                 new StandingFailures(connection, shared.runs(), shared.clock(), shared.opened());
         shared.runs().connected(connection);
@@ -170,17 +170,17 @@ public final class Session {
                         Set.copyOf(paths),
                         history.isEmpty()
                                 ? List.of()
-                                : DueReloads.doubts(now, connection, history.get()));
+                                : DueReloads.historyChecks(now, connection, history.get()));
         return paths;
     }
 
     /// Returns the risks that a plan doesn't contain. Asks nobody.
-    public List<HistoryCheck> doubts(ReloadPlan plan) {
+    public List<HistoryCheck> historyChecks(ReloadPlan plan) {
         DueMounts chosen = due;
         boolean ofDue = plan.mounts().stream().anyMatch(m -> chosen.paths().contains(m.path()));
         return Stream.concat(
-                        ofDue ? chosen.doubts().stream() : Stream.empty(),
-                        shared.starts().doubt(plan).stream())
+                        ofDue ? chosen.historyChecks().stream() : Stream.empty(),
+                        shared.starts().historyCheck(plan).stream())
                 .toList();
     }
 
@@ -203,7 +203,7 @@ public final class Session {
                 new Planner(
                         shared.clock(),
                         mount -> shared.testReads().of(connection, mount),
-                        plan -> TrialText.findings(plan, known.trials(plan)));
+                        plan -> TrialText.evidence(plan, known.trials(plan)));
         ReloadPlan plan =
                 planner.plan(
                         now.with(failures.known()),
@@ -267,7 +267,7 @@ public final class Session {
 
     /// Returns true if an approval of this plan has to carry the connection's name.
     public boolean needsName(ReloadPlan plan) {
-        return connection.production() && !errand.includes(plan);
+        return connection.production() && !nameConfirmation.includes(plan);
     }
 
     /// Returns why a rehearsal would be refused, as far as that is known without asking a server.
@@ -310,8 +310,8 @@ public final class Session {
                                 Approval.risks(approval.plan()).stream()
                                         .filter(c -> !approval.accepted().contains(c.code()))
                                         .map(Check::text),
-                                doubts(approval.plan()).stream()
-                                        .filter(d -> !approval.doubts().contains(d.code()))
+                                historyChecks(approval.plan()).stream()
+                                        .filter(d -> !approval.historyChecks().contains(d.code()))
                                         .map(HistoryCheck::text))
                         .toList();
         return objectionToRehearsal(approval)
@@ -374,9 +374,9 @@ public final class Session {
             return new Refusal(Refusal.Code.WITHDRAWN, "Nothing was sent, because you canceled.");
         }
         if (plan.choice().target() instanceof ReloadTarget.CatalogEntry) {
-            errand.prepare(plan);
+            nameConfirmation.prepare(plan);
         } else {
-            errand.end();
+            nameConfirmation.end();
         }
         return shared.runs().start(connection, plan.noted(approval.ticket()), secrets, publish);
     }
@@ -400,7 +400,7 @@ public final class Session {
         if (before.isEmpty()) {
             return refusal(Refusal.Code.REHEARSAL_RUNS, "Wait for the rehearsal to finish.");
         }
-        errand.prepare(plan);
+        nameConfirmation.prepare(plan);
         RehearsalResult end = RehearsalResult.NONE;
         try {
             end =

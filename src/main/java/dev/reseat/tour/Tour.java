@@ -397,7 +397,8 @@ public final class Tour {
                         state.run()
                                 .map(RunView::run)
                                 .filter(r ->
-                                        r.verdict().isPresent() || r.cells().counts().proved() > 0)
+                                        r.verdict().isPresent()
+                                                || r.cells().counts().verified() > 0)
                                 .isPresent());
         stage.widePicture("board-progress");
         stage.press("shell-go-evidence");

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.app.system.SystemClock;
 import dev.reseat.fakes.MemoryJournal;
-import dev.reseat.fakes.MemoryThrowAwayMounts;
+import dev.reseat.fakes.MemoryTemporaryMounts;
 import dev.reseat.fakes.Plans;
 import dev.reseat.practice.BadDay;
 import dev.reseat.practice.PracticeCluster;
@@ -101,7 +101,7 @@ class BadDaysFlowTest {
 
         assertEquals(
                 List.of("corp-sso v0.9.2 on bao-3"),
-                TrialText.findings(plan, TrialText.known(plan, RehearsalResult.NONE, rows))
+                TrialText.evidence(plan, TrialText.known(plan, RehearsalResult.NONE, rows))
                         .missing());
     }
 
@@ -111,7 +111,7 @@ class BadDaysFlowTest {
         Operator operator = operator(practice);
         ReloadPlan plan = plan(operator, ReloadScope.GLOBAL);
 
-        RehearsalResult result = operator.rehearse(plan, new MemoryThrowAwayMounts());
+        RehearsalResult result = operator.rehearse(plan, new MemoryTemporaryMounts());
 
         assertEquals(
                 List.of("bao-3"),
@@ -150,7 +150,7 @@ class BadDaysFlowTest {
                 new CellState.Failed(
                         "auth/corp/config worked before and now fails: unknown storage format"),
                 run.cells().at(0, 3).state());
-        assertEquals(4, run.cells().counts().proved());
+        assertEquals(4, run.cells().counts().verified());
     }
 
     @Test

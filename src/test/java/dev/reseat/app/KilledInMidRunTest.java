@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.app.system.SystemClock;
-import dev.reseat.fakes.MemoryThrowAwayMounts;
+import dev.reseat.fakes.MemoryTemporaryMounts;
 import dev.reseat.history.SqliteJournal;
 import dev.reseat.practice.BadDay;
 import dev.reseat.practice.PracticeCluster;
@@ -71,7 +71,7 @@ class KilledInMidRunTest {
                 () -> SqliteJournal.open(journal(), Clock.systemUTC()),
                 new SystemClock(),
                 Runnable::run,
-                new MemoryThrowAwayMounts());
+                new MemoryTemporaryMounts());
     }
 
     /// After a picture that can't be written, a tour draws no others, which would take longest.

@@ -14,7 +14,7 @@ import dev.reseat.app.files.SeenClusters;
 import dev.reseat.app.files.TemporaryMountsFile;
 import dev.reseat.app.system.SystemClock;
 import dev.reseat.fakes.FakeServices;
-import dev.reseat.fakes.MemoryThrowAwayMounts;
+import dev.reseat.fakes.MemoryTemporaryMounts;
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.history.RunReports;
 import dev.reseat.history.SqliteJournal;
@@ -305,6 +305,6 @@ class StoredByReleasesTest {
                 () -> SqliteJournal.open(journal, Clock.systemUTC()),
                 new SystemClock(),
                 Runnable::run,
-                new MemoryThrowAwayMounts());
+                new MemoryTemporaryMounts());
     }
 }

@@ -69,7 +69,7 @@ class SharedAddressesTest {
             assertEquals("node-1", first.name());
             assertEquals(own.address(), first.asked());
             assertEquals(Node.Way.OWN, first.way());
-            assertTrue(first.troubled().isEmpty());
+            assertTrue(first.failure().isEmpty());
             assertInstanceOf(VaultFailure.AddressShared.class, nodes.getLast().trouble());
         }
     }

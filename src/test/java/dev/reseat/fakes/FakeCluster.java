@@ -255,7 +255,7 @@ public final class FakeCluster extends PartialCluster {
                 last.nodes().known().stream()
                         .flatMap(List::stream)
                         .filter(n -> n.asked().equals(address))
-                        .flatMap(n -> n.troubled().stream())
+                        .flatMap(n -> n.failure().stream())
                         .findFirst();
         if (trouble.isPresent()) {
             return new MountReading.NotReadable(trouble.get());

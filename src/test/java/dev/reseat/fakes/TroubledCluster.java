@@ -23,7 +23,7 @@ public final class TroubledCluster {
         ClusterSnapshot sample = SampleCluster.full();
         List<Row> rows = new ArrayList<>();
         for (Node node : sample.nodes().known().orElseThrow()) {
-            if (node.troubled().isEmpty()) {
+            if (node.failure().isEmpty()) {
                 sample.mounts().stream()
                         .filter(Mount::external)
                         .forEach(m -> rows.add(row(sample, node, m)));

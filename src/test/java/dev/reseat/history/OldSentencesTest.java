@@ -41,7 +41,7 @@ class OldSentencesTest {
 
     /// Only the first of four mounts was reloaded.
     private static List<ReloadEvent> stoppedEarly() {
-        List<ReloadEvent> events = new ArrayList<>(Samples.canaryProved());
+        List<ReloadEvent> events = new ArrayList<>(Samples.canaryVerified());
         events.add(notRead(8, "this node has no such mount"));
         Verdict verdict =
                 new Verdict(Verdict.Word.PARTIAL, "Stopped.", "3 mounts not reloaded. By you.");

@@ -37,14 +37,14 @@ import tools.jackson.databind.JsonNode;
 /// Content of the reports.
 class RunReportsTest {
     private static final Journal.Stored RUN =
-            new Journal.Stored(Samples.plan(), Samples.canaryProved());
+            new Journal.Stored(Samples.plan(), Samples.canaryVerified());
 
     private static String render(Journal.Stored run, ReportFormat format) {
         return new RunReports(ZoneOffset.ofHours(2)).render(run, format);
     }
 
     private static Journal.Stored closed() {
-        List<ReloadEvent> events = new ArrayList<>(Samples.canaryProved());
+        List<ReloadEvent> events = new ArrayList<>(Samples.canaryVerified());
         events.add(Samples.closed(8));
         return new Journal.Stored(Samples.plan(), events);
     }
@@ -216,7 +216,7 @@ class RunReportsTest {
 
     @Test
     void anAnswerWithoutARequestIdIsFoundByTimePathAndNode() {
-        List<ReloadEvent> events = new ArrayList<>(Samples.canaryProved().subList(0, 3));
+        List<ReloadEvent> events = new ArrayList<>(Samples.canaryVerified().subList(0, 3));
         String page = render(new Journal.Stored(Samples.plan(), events), ReportFormat.MARKDOWN);
         assertTrue(page.contains("sent 2026-11-24 14:00:01 +02:00. No answer was recorded."), page);
         assertTrue(page.contains("find it in its node’s audit log by time and path"), page);
@@ -252,13 +252,13 @@ class RunReportsTest {
         return Plans.changing(Example.BAO_2_7, ReloadScope.LOCAL, Pace.CAREFUL, 2);
     }
 
-    private static String notProved(RecordedCalls told) {
+    private static String notVerified(RecordedCalls told) {
         String page = render(closed(told), ReportFormat.MARKDOWN);
         return page.substring(page.indexOf("## Not verified"), page.indexOf("## Requests"));
     }
 
     @Test
-    void nodesThatNobodyMayListAreNotProvedEither() {
+    void nodesThatNobodyMayListAreNotVerifiedEither() {
         Mount mount = Example.mount("docs-0/", "docs", Plans.NEW.version(), Plans.OLD);
         ReloadPlan plan =
                 Plans.ofMounts(
@@ -267,19 +267,19 @@ class RunReportsTest {
                         ReloadScope.GLOBAL,
                         Pace.CAREFUL,
                         List.of(mount));
-        RecordedCalls proved =
+        RecordedCalls verified =
                 new RecordedCalls(plan)
                         .read(Plans.OLD)
                         .step(0, RecordedCalls.DONE)
                         .read(Plans.NEW)
                         .probed(RecordedCalls.SERVES);
-        assertTrue(notProved(proved).contains("Other nodes, if there are any: "));
-        assertFalse(notProved(proved).contains("None."), notProved(proved));
+        assertTrue(notVerified(verified).contains("Other nodes, if there are any: "));
+        assertFalse(notVerified(verified).contains("None."), notVerified(verified));
     }
 
     @Test
-    void onlyWhereEveryCellIsProvedNothingIsLeftWithoutProof() {
-        RecordedCalls proved =
+    void onlyWhereEveryCellIsVerifiedNothingIsLeftWithoutProof() {
+        RecordedCalls verified =
                 new RecordedCalls(
                                 Plans.sameBinary(
                                         Example.BAO_2_7, ReloadScope.LOCAL, Pace.CAREFUL, 1))
@@ -295,28 +295,28 @@ class RunReportsTest {
                         .step(0, RecordedCalls.DONE)
                         .serving(Plans.NEW)
                         .inspected();
-        assertTrue(notProved(onVault).contains("bao-1, bao-2 need docs"), notProved(onVault));
+        assertTrue(notVerified(onVault).contains("bao-1, bao-2 need docs"), notVerified(onVault));
         assertTrue(
-                notProved(proved).contains("None. Every mount was verified on bao-0."),
-                notProved(proved));
+                notVerified(verified).contains("None. Every mount was verified on bao-0."),
+                notVerified(verified));
         RecordedCalls refused = new RecordedCalls(twoMounts()).step(0, RecordedCalls.REFUSED);
-        assertTrue(notProved(refused).contains("not reloaded: its request was refused"));
-        assertTrue(notProved(refused).contains("not reloaded: its request was not sent"));
+        assertTrue(notVerified(refused).contains("not reloaded: its request was refused"));
+        assertTrue(notVerified(refused).contains("not reloaded: its request was not sent"));
         RecordedCalls full =
                 new RecordedCalls(twoMounts())
                         .step(0, new Answer.Refused(0, "The disk is full.", "it was never sent"));
-        assertFalse(notProved(full).contains("refused"), notProved(full));
+        assertFalse(notVerified(full).contains("refused"), notVerified(full));
         RecordedCalls failed =
                 new RecordedCalls(twoMounts())
                         .read(Plans.OLD)
                         .step(0, RecordedCalls.failed("docs-0/"));
-        assertTrue(notProved(failed).contains("failed: checksums did not match"));
+        assertTrue(notVerified(failed).contains("failed: checksums did not match"));
         RecordedCalls crash =
                 new RecordedCalls(twoMounts())
                         .sent(0)
                         .stopped(ReloadEvent.Cause.CRASH, "Reseat ended.");
         for (RecordedCalls told : List.of(refused, failed, crash)) {
-            assertFalse(notProved(told).contains("None."), notProved(told));
+            assertFalse(notVerified(told).contains("None."), notVerified(told));
         }
     }
 

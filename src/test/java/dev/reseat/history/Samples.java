@@ -350,7 +350,7 @@ final class Samples {
     }
 
     /// A canary that is proved at the node that answers for itself, and a list whose request was never sent.
-    static List<ReloadEvent> canaryProved() {
+    static List<ReloadEvent> canaryVerified() {
         return List.of(
                 new ReloadEvent.Read(1, AT, ROW0, OLD, 4),
                 new ReloadEvent.Intended(2, AT.plusSeconds(1), 0),

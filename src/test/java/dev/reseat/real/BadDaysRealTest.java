@@ -37,7 +37,7 @@ class BadDaysRealTest {
     private static final Duration SETTING_UP = Duration.ofSeconds(7);
 
     @Test
-    void aBinaryMissingOnOneStandbyIsDownThereAndProvedElsewhere(RaftCluster cluster) {
+    void aBinaryMissingOnOneStandbyIsDownThereAndVerifiedElsewhere(RaftCluster cluster) {
         tuned(cluster, "gap/a");
         ServerNode lacking = cluster.standbys().getFirst();
         ServerNode other = cluster.standbys().getLast();

@@ -43,8 +43,8 @@ class ForwardRealTest {
         return new ServerSetUp(cluster.api(node)).info(LabMove.bare(LabMove.THIRD)).version();
     }
 
-    private static int proved(Findings found, int column) {
-        return found.run().cells().countsOf(column).proved();
+    private static int verified(Findings found, int column) {
+        return found.run().cells().countsOf(column).verified();
     }
 
     @Test
@@ -55,8 +55,8 @@ class ForwardRealTest {
                             operator.run(move.plan(operator, ReloadScope.GLOBAL, Pace.TOGETHER)));
 
             assertFalse(found.verdict().confirmed(), found::whole);
-            assertEquals(3, proved(found, 0), found::whole);
-            assertEquals(6, found.run().cells().counts().unseen(), found::whole);
+            assertEquals(3, verified(found, 0), found::whole);
+            assertEquals(6, found.run().cells().counts().unknown(), found::whole);
         }
     }
 
@@ -70,7 +70,7 @@ class ForwardRealTest {
 
             Findings found = new Findings(operator.run(plan));
 
-            assertEquals(3, proved(found, 0), found::whole);
+            assertEquals(3, verified(found, 0), found::whole);
             assertEquals(LabMove.NEW.version(), runsAt(standby));
             assertEquals(LabMove.OLD.version(), runsAt(active));
         }
@@ -84,9 +84,9 @@ class ForwardRealTest {
                             operator.run(move.plan(operator, ReloadScope.GLOBAL, Pace.TOGETHER)));
 
             assertFalse(found.verdict().confirmed(), found::whole);
-            assertEquals(0, proved(found, 0), found::whole);
-            assertEquals(3, proved(found, 1), found::whole);
-            assertEquals(6, found.run().cells().counts().unseen(), found::whole);
+            assertEquals(0, verified(found, 0), found::whole);
+            assertEquals(3, verified(found, 1), found::whole);
+            assertEquals(6, found.run().cells().counts().unknown(), found::whole);
             assertTrue(found.run().finished(), found::whole);
             assertEquals(
                     List.of(LabMove.NEW.version()),
@@ -107,7 +107,7 @@ class ForwardRealTest {
                     new Findings(
                             operator.run(move.plan(operator, ReloadScope.GLOBAL, Pace.TOGETHER)));
 
-            assertEquals(9, found.is(Verdict.Word.VERIFIED).run().cells().counts().proved());
+            assertEquals(9, found.is(Verdict.Word.VERIFIED).run().cells().counts().verified());
         }
     }
 

@@ -137,7 +137,7 @@ class KubernetesRealTest extends ThroughPods {
                             .toList();
 
             assertEquals(List.of(standby.hostName()), silent.stream().map(Node::name).toList());
-            String words = silent.getFirst().troubled().orElseThrow().what();
+            String words = silent.getFirst().failure().orElseThrow().what();
             assertTrue(words.contains("can’t reach the kubelet of this pod"), words);
         } finally {
             pods.api().cutOff();

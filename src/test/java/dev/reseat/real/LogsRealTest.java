@@ -30,8 +30,8 @@ class LogsRealTest extends ReadingLogs {
         try (Operator operator = reading(cluster)) {
             ReloadRun joined =
                     operator.run(operator.plan(Operator.mounts("joiner/"), ReloadScope.GLOBAL));
-            assertEquals(1, joined.cells().counts().proved(), joined.verdict()::toString);
-            assertEquals(2, joined.cells().counts().done());
+            assertEquals(1, joined.cells().counts().verified(), joined.verdict()::toString);
+            assertEquals(2, joined.cells().counts().unverified());
 
             // That reload has started the present process.
             new Findings(

@@ -29,7 +29,7 @@ class NodeAddressesRealTest {
 
                 assertEquals(3, nodes.size());
                 for (Node node : nodes) {
-                    assertEquals(Optional.empty(), node.troubled());
+                    assertEquals(Optional.empty(), node.failure());
                     assertInstanceOf(
                             MountReading.Own.class,
                             read.readMount(node.asked(), new MountPath("cubbyhole/")));

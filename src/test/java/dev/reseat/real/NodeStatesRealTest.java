@@ -77,7 +77,7 @@ class NodeStatesRealTest {
                             .filter(n -> n.apiAddress().equals(gone))
                             .findFirst()
                             .orElseThrow();
-            assertTrue(dead.troubled().isPresent());
+            assertTrue(dead.failure().isPresent());
             assertFalse(dead.active());
             assertFalse(operator.read().mounts().isEmpty());
         } finally {

@@ -59,7 +59,7 @@ class OlderServerRealTest {
     }
 
     @Test
-    void anUpgradeIsProvedByItsOneNode() {
+    void anUpgradeIsVerifiedByItsOneNode() {
         server.setUp().mount("up", OLD);
         server.setUp().tune("up", "v1.1.0");
         try (Operator operator = Operator.at(server)) {

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import dev.reseat.client.HttpSignIn;
 import dev.reseat.fakes.MemoryJournal;
-import dev.reseat.fakes.MemoryThrowAwayMounts;
+import dev.reseat.fakes.MemoryTemporaryMounts;
 import dev.reseat.profile.ClusterIdentity;
 import dev.reseat.reload.Check;
 import dev.reseat.reload.Pace;
@@ -156,7 +156,7 @@ public final class Operator implements AutoCloseable {
                         history::orElseThrow,
                         new WallClock(),
                         threads,
-                        new MemoryThrowAwayMounts());
+                        new MemoryTemporaryMounts());
         return Session.open(connection(), runs, InstantSource.system(), (_, _) -> Optional.empty())
                 .probeAll();
     }
@@ -189,7 +189,7 @@ public final class Operator implements AutoCloseable {
     public ReloadPlan plan(ReloadChoice choice, Session.TestReads reads) {
         Basis basis = new Basis(history.isEmpty() ? Assessment.of(read()) : status(), reads);
         ReloadPlan plan =
-                session(basis, history.orElseGet(MemoryJournal::new), new MemoryThrowAwayMounts())
+                session(basis, history.orElseGet(MemoryJournal::new), new MemoryTemporaryMounts())
                         .plan(choice);
         bases.put(plan.id(), basis);
         return plan;
@@ -247,7 +247,7 @@ public final class Operator implements AutoCloseable {
 
     /// Begins a run. If the nodes have answered something new since the plan was made, goes on all the same.
     public StartResult.Begun start(ReloadPlan plan, Journal journal, Consumer<Progress> publish) {
-        Session session = session(basis(plan), journal, new MemoryThrowAwayMounts());
+        Session session = session(basis(plan), journal, new MemoryTemporaryMounts());
         Approval approval = Approval.of(plan).accepting(EnumSet.allOf(Check.Code.class));
         StartResult started = session.apply(approval, SecretValues.NONE, publish);
         if (started instanceof Refusal r && r.code() == Refusal.Code.CHANGED) {

@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.reseat.fakes.MemoryThrowAwayMounts;
+import dev.reseat.fakes.MemoryTemporaryMounts;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.plan.PluginChange;
@@ -39,7 +39,7 @@ class RehearsalRealTest {
     private static final PluginFile NEW = LabPlugins.engine("v1.1.0");
     private static final List<String> LIVE = List.of("live", "due", "other");
 
-    private final MemoryThrowAwayMounts kept = new MemoryThrowAwayMounts();
+    private final MemoryTemporaryMounts kept = new MemoryTemporaryMounts();
     private Map<String, List<Long>> processes = Map.of();
 
     @BeforeEach

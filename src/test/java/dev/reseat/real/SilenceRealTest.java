@@ -124,7 +124,8 @@ class SilenceRealTest {
             for (ServerNode standby : standbys) {
                 String name = plan.nodes().get(Findings.column(plan, standby)).name();
                 assertTrue(
-                        plan.unseen().stream().anyMatch(check -> check.nodes().contains(name)),
+                        plan.unseenNodeChecks().stream()
+                                .anyMatch(check -> check.nodes().contains(name)),
                         plan.checks()::toString);
                 assertInstanceOf(CellState.Unknown.class, found.cell(CANARY, standby));
             }

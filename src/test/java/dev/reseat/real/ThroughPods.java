@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.reseat.fakes.MemoryThrowAwayMounts;
+import dev.reseat.fakes.MemoryTemporaryMounts;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.Verdict;
@@ -69,9 +69,7 @@ abstract class ThroughPods {
                 .map(node ->
                         node.name()
                                 + " "
-                                + node.troubled()
-                                        .map(VaultFailure::what)
-                                        .orElse(node.seal().name()))
+                                + node.failure().map(VaultFailure::what).orElse(node.seal().name()))
                 .toList();
     }
 
@@ -87,7 +85,7 @@ abstract class ThroughPods {
             List<ProcessHandle> shared = user.running("kubectl", "port-forward");
 
             RehearsalResult rehearsed =
-                    operator.rehearse(upgrade.plan(operator), new MemoryThrowAwayMounts());
+                    operator.rehearse(upgrade.plan(operator), new MemoryTemporaryMounts());
             upgrade.assertVerified(operator);
 
             assertEquals(

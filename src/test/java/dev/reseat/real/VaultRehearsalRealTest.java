@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.reseat.fakes.MemoryThrowAwayMounts;
+import dev.reseat.fakes.MemoryTemporaryMounts;
 import dev.reseat.reload.Check;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 class VaultRehearsalRealTest {
     private static final PluginFile NEW = LabPlugins.engine("v1.1.0");
 
-    private final MemoryThrowAwayMounts kept = new MemoryThrowAwayMounts();
+    private final MemoryTemporaryMounts kept = new MemoryTemporaryMounts();
 
     @BeforeEach
     void mount(RaftCluster cluster) {
@@ -54,7 +54,7 @@ class VaultRehearsalRealTest {
             assertInstanceOf(expected, result.trials().getFirst().outcome());
             assertEquals(List.of(), kept.all());
             assertEquals(process, cluster.setUp().info("rehearsed").pid());
-            return TrialText.findings(plan, TrialText.known(plan, result, RehearsalResult.NONE))
+            return TrialText.evidence(plan, TrialText.known(plan, result, RehearsalResult.NONE))
                     .checks()
                     .getFirst();
         }

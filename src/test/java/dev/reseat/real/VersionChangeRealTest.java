@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 @SharedCluster
 class VersionChangeRealTest {
     @Test
-    void anUpgradeIsProvedOnEveryNode(RaftCluster cluster) {
+    void anUpgradeIsVerifiedOnEveryNode(RaftCluster cluster) {
         PluginFile next = LabPlugins.engineWithoutSharing("v1.1.0");
         String[] mounts = {"up/a/", "up/b/", "up/c/"};
         ServerSetUp setUp = cluster.setUp();
@@ -66,7 +66,7 @@ class VersionChangeRealTest {
     }
 
     @Test
-    void theSameBinaryIsAcceptedAndNeverCalledProved(RaftCluster cluster) {
+    void theSameBinaryIsAcceptedAndNeverCalledVerified(RaftCluster cluster) {
         cluster.mount("same", LabPlugins.engineWithoutSharing("v1.0.0"));
         Insides before = Insides.of(cluster, "same/");
         try (Operator operator = Operator.at(cluster)) {

@@ -4,7 +4,7 @@ import dev.reseat.fakes.Example;
 import dev.reseat.fakes.FakeClock;
 import dev.reseat.fakes.FakeCluster;
 import dev.reseat.fakes.FakeRuns;
-import dev.reseat.fakes.MemoryThrowAwayMounts;
+import dev.reseat.fakes.MemoryTemporaryMounts;
 import dev.reseat.fakes.Plans;
 import dev.reseat.fakes.RecordedCalls;
 import dev.reseat.history.SqliteJournal;
@@ -126,7 +126,7 @@ final class FailureRig implements AutoCloseable {
                         Set.of(),
                         new ClusterIdentity(clusterId, ""),
                         "");
-        Runs runs = new JournaledRuns(opening, clock, Runnable::run, new MemoryThrowAwayMounts());
+        Runs runs = new JournaledRuns(opening, clock, Runnable::run, new MemoryTemporaryMounts());
         return Session.open(on, runs, clock::now, (_, _) -> Optional.empty());
     }
 

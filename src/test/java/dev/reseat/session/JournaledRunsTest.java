@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.FakeClock;
 import dev.reseat.fakes.MemoryJournal;
-import dev.reseat.fakes.MemoryThrowAwayMounts;
+import dev.reseat.fakes.MemoryTemporaryMounts;
 import dev.reseat.fakes.Plans;
 import dev.reseat.fakes.RecordedCalls;
 import dev.reseat.fakes.ScriptedCluster;
@@ -67,7 +67,7 @@ class JournaledRunsTest {
                     MemoryJournal::new,
                     new FakeClock(),
                     Runnable::run,
-                    new MemoryThrowAwayMounts());
+                    new MemoryTemporaryMounts());
 
     /// A connection to the cluster that a plan is for.
     private static Connection here(Cluster cluster, ReloadPlan plan) {
@@ -78,7 +78,7 @@ class JournaledRunsTest {
     @Test
     void whatARehearsalLeftIsRemovedAtTheNextConnection() throws Exception {
         NodeAddress address = new NodeAddress(plan.origin().address());
-        MemoryThrowAwayMounts left = new MemoryThrowAwayMounts();
+        MemoryTemporaryMounts left = new MemoryTemporaryMounts();
         left.add(
                 new TemporaryMount(
                         "reseat-rehearsal-1",
@@ -120,7 +120,7 @@ class JournaledRunsTest {
         run.awaitEnd();
         ScriptedCluster later = new ScriptedCluster(stuck, clock);
 
-        new JournaledRuns(() -> journal, clock, Runnable::run, new MemoryThrowAwayMounts())
+        new JournaledRuns(() -> journal, clock, Runnable::run, new MemoryTemporaryMounts())
                 .connected(here(later, stuck));
 
         assertEquals(List.of("docs-0/ at " + stuck.nodes().getFirst().asked()), later.unsaved());
@@ -156,7 +156,7 @@ class JournaledRunsTest {
                         MemoryJournal::new,
                         new FakeClock(),
                         silent::add,
-                        new MemoryThrowAwayMounts());
+                        new MemoryTemporaryMounts());
 
         patient.withRehearsal(here(cluster, plan), _ -> RehearsalResult.NONE);
         assertEquals(1, cluster.holds(), "the request isn't cut");
@@ -198,7 +198,7 @@ class JournaledRunsTest {
         CountDownLatch held = slow.holdReload();
         JournaledRuns runs =
                 new JournaledRuns(
-                        () -> journal, clock, clock.threads(), new MemoryThrowAwayMounts());
+                        () -> journal, clock, clock.threads(), new MemoryTemporaryMounts());
         var _ = runs.start(here(slow, one), one, SecretValues.NONE, _ -> {});
         slow.awaitReload();
         Thread left =
@@ -259,7 +259,7 @@ class JournaledRunsTest {
         CountDownLatch answer = slow.holdReload();
         JournaledRuns starting =
                 new JournaledRuns(
-                        MemoryJournal::new, clock, clock.threads(), new MemoryThrowAwayMounts());
+                        MemoryJournal::new, clock, clock.threads(), new MemoryTemporaryMounts());
         AtomicInteger followed = new AtomicInteger();
         starting.followLeft(_ -> followed.incrementAndGet());
 
@@ -285,7 +285,7 @@ class JournaledRunsTest {
         CountDownLatch answer = slow.holdReload();
         JournaledRuns held =
                 new JournaledRuns(
-                        MemoryJournal::new, clock, clock.threads(), new MemoryThrowAwayMounts());
+                        MemoryJournal::new, clock, clock.threads(), new MemoryTemporaryMounts());
         Connection on = here(slow, two);
         assertInstanceOf(StartResult.Begun.class, held.start(on, two, SecretValues.NONE, _ -> {}));
         slow.awaitReload();

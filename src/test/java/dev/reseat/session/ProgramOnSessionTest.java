@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.MemoryJournal;
-import dev.reseat.fakes.MemoryThrowAwayMounts;
+import dev.reseat.fakes.MemoryTemporaryMounts;
 import dev.reseat.practice.BadDay;
 import dev.reseat.practice.PracticeCluster;
 import dev.reseat.practice.SimulatedServer;
@@ -76,7 +76,7 @@ class ProgramOnSessionTest {
                                 () -> journal,
                                 new WallClock(),
                                 threads,
-                                new MemoryThrowAwayMounts());
+                                new MemoryTemporaryMounts());
                 program.accept(
                         Session.open(
                                 new Connection(signedIn.cluster(), "prod-eu", environment, address),

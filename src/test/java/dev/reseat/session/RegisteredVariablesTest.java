@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.FakeClock;
 import dev.reseat.fakes.MemoryJournal;
-import dev.reseat.fakes.MemoryThrowAwayMounts;
+import dev.reseat.fakes.MemoryTemporaryMounts;
 import dev.reseat.fakes.Plans;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadChoice;
@@ -30,7 +30,7 @@ class RegisteredVariablesTest {
     private final MemoryJournal journal = new MemoryJournal();
     private final RunHistory history =
             new JournaledRuns(
-                    () -> journal, new FakeClock(), Runnable::run, new MemoryThrowAwayMounts());
+                    () -> journal, new FakeClock(), Runnable::run, new MemoryTemporaryMounts());
 
     /// Records a registration, and returns its origin.
     private Journal.Where registered(List<String> variables, Verdict.Word word)

@@ -26,7 +26,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class RehearsedVersionsTest {
-    private static Optional<String> doubt(Outcome... outcomes) {
+    private static Optional<String> historyCheck(Outcome... outcomes) {
         PluginChange change =
                 new PluginChange(
                         PluginType.AUTH,
@@ -48,7 +48,7 @@ class RehearsedVersionsTest {
         RehearsedVersions.Subject subject =
                 new RehearsedVersions.Subject(List.of(change), "", "", Namespace.ROOT);
         return new RehearsedVersions(subject, new RehearsalResult(trials, ""), false)
-                .doubt()
+                .historyCheck()
                 .map(HistoryCheck::text);
     }
 
@@ -56,14 +56,15 @@ class RehearsedVersionsTest {
     void aRehearsalIsInDoubtUnlessEveryNodeHasAResult() {
         assertEquals(
                 Optional.empty(),
-                doubt(new RehearsalResult.Starts(), new RehearsalResult.WouldFail("exit 1")));
+                historyCheck(
+                        new RehearsalResult.Starts(), new RehearsalResult.WouldFail("exit 1")));
         assertEquals(
                 Optional.of("The rehearsal has no result for bao-1, bao-2."),
-                doubt(
+                historyCheck(
                         new RehearsalResult.Starts(),
                         new RehearsalResult.CannotTell("no answer"),
                         new RehearsalResult.Awaited()));
-        assertEquals(Optional.of("The rehearsal has no result for any node."), doubt());
+        assertEquals(Optional.of("The rehearsal has no result for any node."), historyCheck());
     }
 
     @Test

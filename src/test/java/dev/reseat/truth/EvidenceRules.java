@@ -65,7 +65,8 @@ final class EvidenceRules {
         return played.scenario().fault() instanceof Fault.Unreachable(_, _, var step)
                 && step < 0
                 && played.hidden(spot(place).node())
-                && played.plan().unseen().stream().anyMatch(c -> c.nodes().contains(name));
+                && played.plan().unseenNodeChecks().stream()
+                        .anyMatch(c -> c.nodes().contains(name));
     }
 
     private void whole(Verdict verdict) {

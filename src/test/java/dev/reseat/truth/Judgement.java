@@ -36,7 +36,7 @@ record Judgement(
                 played.advice().problems(),
                 verdict.hidden(),
                 all,
-                counts.unseen());
+                counts.unknown());
     }
 
     /// Whether all of it holds.

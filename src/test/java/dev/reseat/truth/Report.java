@@ -91,7 +91,7 @@ record Report(Played played, Judgement judgement) {
                                 "verdict: %s: %s %s\n"
                                         .formatted(v.word(), v.sentence(), v.beside())));
         whole.append("set: ").append(played.set()).append('\n');
-        whole.append("outside: ").append(played.run().outside()).append("\n\n");
+        whole.append("outside: ").append(played.run().otherMounts()).append("\n\n");
         whole.append(
                 "truth: before (%s)\n  at the verdict (%s)\n  settled (%s)\n\n"
                         .formatted(

@@ -98,14 +98,14 @@ final class Summary {
     /// Tells how many runs are verified, and how many cells at the node that was asked and at the others.
     private static String verified(String kind, List<ReloadRun> runs) {
         long[] cells = new long[2];
-        long[] proved = new long[2];
+        long[] verified = new long[2];
         for (ReloadRun run : runs) {
             run.placedCells()
                     .forEach(p -> {
                         Step step = run.plan().steps().get(run.stepOf(p.place()));
                         int where = run.plan().askedNode(step) == p.place().node() ? 0 : 1;
                         cells[where]++;
-                        proved[where] += p.cell().state() instanceof CellState.Verified ? 1 : 0;
+                        verified[where] += p.cell().state() instanceof CellState.Verified ? 1 : 0;
                     });
         }
         long whole =
@@ -117,8 +117,8 @@ final class Summary {
                 .formatted(
                         kind,
                         share(whole, runs.size()),
-                        share(proved[0], cells[0]),
-                        share(proved[1], cells[1]));
+                        share(verified[0], cells[0]),
+                        share(verified[1], cells[1]));
     }
 
     private String share(long part) {

@@ -43,7 +43,7 @@ final class VerdictRules {
                 cell(mount, node);
             }
         }
-        outside();
+        otherMounts();
         damage();
         word(played.run().verdict().get());
         requests();
@@ -76,7 +76,7 @@ final class VerdictRules {
         }
         Optional<String> wrong =
                 switch (said) {
-                    case CellState.Verified(var build) -> proved(build, spot, fair);
+                    case CellState.Verified(var build) -> verified(build, spot, fair);
                     case CellState.Unverified(var why) -> done(why, spot, fair);
                     case CellState.Failed _ -> failed(spot, fair);
                     case CellState.Down _ ->
@@ -103,7 +103,7 @@ final class VerdictRules {
         }
     }
 
-    private Optional<String> proved(PluginBuild build, Spot spot, State fair) {
+    private Optional<String> verified(PluginBuild build, Spot spot, State fair) {
         if (!(fair instanceof State.Alive alive)) {
             return Optional.of("it serves nothing");
         }
@@ -181,9 +181,9 @@ final class VerdictRules {
                 : Optional.empty();
     }
 
-    private void outside() {
+    private void otherMounts() {
         played.run()
-                .outside()
+                .otherMounts()
                 .down()
                 .forEach(down -> {
                     String namespace = down.mount().namespace().path();

@@ -218,7 +218,7 @@ final class NodeRoutes {
                 return n;
             }
             Node moved = n.routed(entered, Way.OWN);
-            return there.troubled()
+            return there.failure()
                     .map(moved::failed)
                     .orElseGet(() ->
                             moved.answered(

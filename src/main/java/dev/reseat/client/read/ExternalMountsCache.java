@@ -65,7 +65,7 @@ final class ExternalMountsCache {
     /// A node that fails, returns or takes over starts its plugins again.
     private static List<String> states(ClusterSnapshot now) {
         return now.nodes().known().orElse(List.of()).stream()
-                .map(n -> n.asked() + " " + n.role() + n.seal() + n.troubled().isEmpty())
+                .map(n -> n.asked() + " " + n.role() + n.seal() + n.failure().isEmpty())
                 .toList();
     }
 

@@ -103,7 +103,7 @@ public final class ExternalMountsReader {
                 hosts.add(new Host(n.name(), n.asked(), unlisted.getOrDefault(n.asked(), ""))));
         for (Node n : nodes.known().orElse(List.of())) {
             if (own() && !n.absent()) {
-                n.troubled().ifPresent(why -> hosts.add(new Host(n.name(), null, why.brief())));
+                n.failure().ifPresent(why -> hosts.add(new Host(n.name(), null, why.brief())));
             }
         }
         return hosts;
@@ -133,8 +133,8 @@ public final class ExternalMountsReader {
     }
 
     private boolean runsPlugins(Node node) {
-        node.troubled().ifPresent(why -> unread(node, why));
-        return node.troubled().isEmpty() && !node.seal().closed();
+        node.failure().ifPresent(why -> unread(node, why));
+        return node.failure().isEmpty() && !node.seal().closed();
     }
 
     private List<Part<List<Mount>>> tables(Place place) {

@@ -81,7 +81,8 @@ public record RunSeries(List<ReloadRun> runs) {
                         run.plan().mounts().stream().map(PlannedMount::path),
                         Stream.concat(
                                         Damage.of(run).mounts().stream(),
-                                        run.outside().halfStarted().stream().map(DownMount::mount))
+                                        run.otherMounts().halfStarted().stream()
+                                                .map(DownMount::mount))
                                 .filter(m -> m.namespace().equals(run.plan().origin().namespace()))
                                 .map(m -> m.path()))
                 .collect(Collectors.toCollection(HashSet::new));
@@ -175,7 +176,7 @@ public record RunSeries(List<ReloadRun> runs) {
             rest.or(lost);
             // A request that fails at the active node isn't passed on, so the standbys still need
             // it after the repair.
-            boolean behind = !isLast(run) && run.cells().countsOf(n).unseen() > 0;
+            boolean behind = !isLast(run) && run.cells().countsOf(n).unknown() > 0;
             for (int m = 0; behind && m < plan.mounts().size(); m++) {
                 rest.set(m, rest.get(m) || run.behind(new CellRef(m, n)));
             }
@@ -221,7 +222,7 @@ public record RunSeries(List<ReloadRun> runs) {
     public List<DownMount> halfStarted() {
         Map<DownMount.Key, DownMount> open = new LinkedHashMap<>();
         for (ReloadRun run : runs) {
-            run.outside().halfStarted().forEach(d -> open.put(d.key(), d));
+            run.otherMounts().halfStarted().forEach(d -> open.put(d.key(), d));
             if (!open.isEmpty()) {
                 Reach reloaded = Reach.reloaded(run);
                 open.values()

@@ -148,7 +148,7 @@ public final class WayBack {
                         });
             }
         }
-        for (ReloadEvent.DownMount d : series.last().outside().down()) {
+        for (ReloadEvent.DownMount d : series.last().otherMounts().down()) {
             if (d.mount().namespace().equals(plan.origin().namespace())) {
                 now.mount(d.mount().path())
                         .map(Assessed::mount)

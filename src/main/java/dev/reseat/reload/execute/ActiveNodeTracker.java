@@ -142,9 +142,7 @@ record ActiveNodeTracker(Cluster cluster, EventRecorder recorder, RunClock clock
                 .filter(n ->
                         n.active()
                                 && (n.unrouted()
-                                        || n.troubled()
-                                                .filter(ActiveNodeTracker::isGone)
-                                                .isEmpty()))
+                                        || n.failure().filter(ActiveNodeTracker::isGone).isEmpty()))
                 .findFirst();
     }
 

@@ -136,9 +136,9 @@ public final class CheckAgain {
         if (!unlisted.isEmpty()) {
             untold.add("other nodes: " + unlisted);
         }
-        List<DownMount> outside = recorder.run().outside().down();
-        if (!outside.isEmpty() && !nodes.isEmpty()) {
-            tasks.add(() -> outside(outside, nodes.getFirst(), threads));
+        List<DownMount> otherMounts = recorder.run().otherMounts().down();
+        if (!otherMounts.isEmpty() && !nodes.isEmpty()) {
+            tasks.add(() -> probeOtherMounts(otherMounts, nodes.getFirst(), threads));
         }
         recorder.perform(threads, tasks);
         if (activeOnly() && !nodes.isEmpty()) {
@@ -226,21 +226,21 @@ public final class CheckAgain {
         if (!activeOnly()) {
             return run.nodes();
         }
-        ActiveNodeTracker succession = new ActiveNodeTracker(cluster, recorder, clock);
-        Optional<Node> active = succession.active();
+        ActiveNodeTracker tracker = new ActiveNodeTracker(cluster, recorder, clock);
+        Optional<Node> active = tracker.active();
         if (active.isEmpty()) {
             untold.add(CellState.NO_ACTIVE_NODE);
             return List.of();
         }
-        if (leftOpen(run) && !succession.isShown(active.get())) {
-            succession.record(active);
+        if (leftOpen(run) && !tracker.isShown(active.get())) {
+            tracker.record(active);
         }
         return List.of(PlannedNode.of(active.get()));
     }
 
     private static boolean leftOpen(ReloadRun run) {
         Cells.Counts counts = run.cells().counts();
-        return counts.unseen() + counts.down() > 0;
+        return counts.unknown() + counts.down() > 0;
     }
 
     /// Checks what was reloaded at a node, and what was only set: the node may have started that by itself since.
@@ -284,7 +284,7 @@ public final class CheckAgain {
 
     private void other(Node node, Executor threads) {
         ReloadPlan plan = recorder.run().plan();
-        node.troubled()
+        node.failure()
                 .ifPresentOrElse(
                         why -> untold.add(node.name() + ": " + why.brief()),
                         () ->
@@ -391,7 +391,7 @@ public final class CheckAgain {
 
     /// Returns true if a run touched anything that can be checked again.
     public static boolean finds(ReloadRun run) {
-        return !run.outside().down().isEmpty()
+        return !run.otherMounts().down().isEmpty()
                 || !run.connectionChecks().isEmpty()
                 || run.plan().steps().stream()
                         .anyMatch(s ->
@@ -422,7 +422,7 @@ public final class CheckAgain {
     /// Mounts outside the plan, which can lie on nodes that the plan doesn't list.
     ///
     /// @param active asked for all of them where standbys run no plugins
-    private void outside(List<DownMount> mounts, PlannedNode active, Executor threads) {
+    private void probeOtherMounts(List<DownMount> mounts, PlannedNode active, Executor threads) {
         Map<String, NodeAddress> addresses = new HashMap<>();
         if (!activeOnly()) {
             cluster.readNodes()
@@ -443,11 +443,16 @@ public final class CheckAgain {
                 return;
             }
             new ProbeRound(cluster, clock, threads)
-                    .each(there, node, untold, (at, mount) -> outside(at, mount, node, address));
+                    .each(
+                            there,
+                            node,
+                            untold,
+                            (at, mount) -> probeOtherMount(at, mount, node, address));
         });
     }
 
-    private Probe outside(Cluster at, MountLocation mount, String node, NodeAddress address) {
+    private Probe probeOtherMount(
+            Cluster at, MountLocation mount, String node, NodeAddress address) {
         Probe probe = probe(at, mount, node, address);
         if (probe instanceof Probe.CannotTell
                 && at.readMount(address, mount.path()) instanceof MountReading.NoMount) {

@@ -137,7 +137,7 @@ final class DamageSurvey {
         List<PlannedNode> running =
                 nodes.stream()
                         .filter(n -> others || n.role() == NodeRole.ACTIVE)
-                        .filter(n -> !n.seal().closed() && n.troubled().isEmpty())
+                        .filter(n -> !n.seal().closed() && n.failure().isEmpty())
                         .map(PlannedNode::of)
                         .toList();
         return running.isEmpty()
@@ -161,7 +161,7 @@ final class DamageSurvey {
                         clock.elapsed().plus(WaitTimes.AFTER_TROUBLE));
         boolean activeOnly = recorder.run().plan().followsActive();
         Set<String> names = nodes.stream().map(PlannedNode::name).collect(Collectors.toSet());
-        recorder.run().outside().down().stream()
+        recorder.run().otherMounts().down().stream()
                 .filter(d -> !activeOnly || names.contains(d.node()))
                 .forEach(d -> found.down().put(d.key(), d));
         if (spreads()) {
@@ -174,13 +174,13 @@ final class DamageSurvey {
         for (PlannedNode node : nodes) {
             int column = column(node);
             Set<MountLocation> reloaded = column < 0 ? Set.of() : reloadedAt(column);
-            List<MountLocation> outside =
+            List<MountLocation> otherMounts =
                     mounts.stream()
                             .filter(m ->
                                     !reloaded.contains(m)
                                             && (again
                                                     || !recorder.run()
-                                                            .outside()
+                                                            .otherMounts()
                                                             .wasDown(m, node.name())))
                             .toList();
             tasks.add(() -> {
@@ -192,7 +192,7 @@ final class DamageSurvey {
                 }
                 new ProbeRound(cluster, clock, threads)
                         .each(
-                                outside,
+                                otherMounts,
                                 node.name(),
                                 found.untold(),
                                 (there, mount) -> probe(node, there, mount, found));
@@ -265,16 +265,16 @@ final class DamageSurvey {
         ReloadRun run = recorder.run();
         String name = run.nodes().get(column).name();
         mute.remove(name);
-        HangBudget patience = new HangBudget();
+        HangBudget hangBudget = new HangBudget();
         Duration end = clock.elapsed().plus(WaitTimes.AFTER_TROUBLE);
         for (Step step : run.plan().steps()) {
             if (step.number() < until
                     && step.nodes().contains(column)
                     && run.steps().get(step.number()).touched()
                     && !new NodeWatcher(cluster, recorder, clock, threads, step, column)
-                            .again(end, patience)) {
+                            .again(end, hangBudget)) {
                 mute.add(name);
-                if (!patience.lasts()
+                if (!hangBudget.lasts()
                         || clock.elapsed().compareTo(end.plus(WaitTimes.FOR_CHANGE)) > 0) {
                     // Each further step would wait as long.
                     return;

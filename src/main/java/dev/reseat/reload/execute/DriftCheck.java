@@ -34,19 +34,19 @@ final class DriftCheck {
     private final EventRecorder recorder;
     private final RunClock clock;
     private final Executor threads;
-    private final Map<Integer, HangBudget> patience;
+    private final Map<Integer, HangBudget> hangBudgets;
     private final Queue<String> differences = new ConcurrentLinkedQueue<>();
     private final Queue<String> unread = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean looked = new AtomicBoolean();
 
-    /// @param patience by node, for the whole run
+    /// @param hangBudgets by node, for the whole run
     DriftCheck(
             Cluster cluster,
             EventRecorder recorder,
             RunClock clock,
             Executor threads,
-            Map<Integer, HangBudget> patience) {
-        this.patience = patience;
+            Map<Integer, HangBudget> hangBudgets) {
+        this.hangBudgets = hangBudgets;
         this.cluster = cluster;
         this.clock = clock;
         this.recorder = recorder;
@@ -67,7 +67,8 @@ final class DriftCheck {
                 threads,
                 atEachNode.apply((watcher, node) -> {
                     NodeWatcher.Before found =
-                            watcher.before(patience.computeIfAbsent(node, _ -> new HangBudget()));
+                            watcher.before(
+                                    hangBudgets.computeIfAbsent(node, _ -> new HangBudget()));
                     unread.addAll(found.unread());
                     if (node == asked) {
                         differences.addAll(found.differences());

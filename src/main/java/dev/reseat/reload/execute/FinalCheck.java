@@ -28,8 +28,8 @@ record FinalCheck(
 
     void take(BooleanSupplier watching) {
         ReloadPlan plan = recorder.run().plan();
-        ActiveNodeTracker succession = new ActiveNodeTracker(cluster, recorder, clock);
-        boolean changed = succession.followToTheEnd(threads, watching);
+        ActiveNodeTracker tracker = new ActiveNodeTracker(cluster, recorder, clock);
+        boolean changed = tracker.followToTheEnd(threads, watching);
         Optional<Step> last =
                 plan.steps().reversed().stream()
                         .filter(s -> recorder.run().steps().get(s.number()).touched())
@@ -40,7 +40,7 @@ record FinalCheck(
             }
             return;
         }
-        changed |= !plan.followsActive() && succession.noticeChange(watching);
+        changed |= !plan.followsActive() && tracker.noticeChange(watching);
         // After a step that stops the run, everything has just been looked at.
         boolean surveyed = StopConditions.after(recorder.run(), last.get().number()).isPresent();
         boolean whole = recorder.run().finished() && recorder.run().cells().counts().failed() == 0;

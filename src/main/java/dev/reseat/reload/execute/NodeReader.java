@@ -189,8 +189,8 @@ final class NodeReader {
     /// Probes a mount, unless the node was silent in this round or too many mounts hang.
     ///
     /// @return false if that told nothing about the mount
-    boolean probe(int mount, HangBudget patience) {
-        if (silent != null || !patience.lasts()) {
+    boolean probe(int mount, HangBudget hangBudget) {
+        if (silent != null || !hangBudget.lasts()) {
             return false;
         }
         // The reload of a plugin that hangs is slow, which lengthens the limit. One such wait is
@@ -202,7 +202,7 @@ final class NodeReader {
         Duration limit = hung ? Cluster.PROBE_LIMIT : recorder.run().probeLimit();
         Duration start = clock.elapsed();
         Probe probe =
-                patience.spend(
+                hangBudget.spend(
                         new RateLimit(clock)
                                 .probe(() ->
                                         cluster.probe(

@@ -57,8 +57,8 @@ public final class NodeWatcher {
     private final Step step;
     private final int node;
     private final NodeReader reader;
-    private final ParallelProbes sweep;
-    private final HangBudget patience = new HangBudget();
+    private final ParallelProbes parallel;
+    private final HangBudget hangBudget = new HangBudget();
     private final Set<Integer> probedSinceTheEnd = ConcurrentHashMap.newKeySet();
     private final Set<Integer> probedAgain = ConcurrentHashMap.newKeySet();
 
@@ -75,7 +75,7 @@ public final class NodeWatcher {
         this.step = step;
         this.node = node;
         this.reader = new NodeReader(cluster, recorder, clock, step, node);
-        this.sweep = new ParallelProbes(threads);
+        this.parallel = new ParallelProbes(threads);
     }
 
     /// Findings before a step is sent, as clauses for the user.
@@ -101,7 +101,7 @@ public final class NodeWatcher {
             difference(mount, seen).ifPresent(differences::add);
             unread(seen).ifPresent(why -> unread.add(planned(mount).path() + ": " + why));
         }
-        sweep.each(
+        parallel.each(
                 toProbe(),
                 mount -> {
                     reader.probe(mount, waiting);
@@ -128,7 +128,7 @@ public final class NodeWatcher {
         return switch (seen) {
             case MountReading.NotReadable(var why) when !(why instanceof VaultFailure.Denied) ->
                     Optional.of(why.brief());
-            case MountReading.Forwarded _ when earlier.proved() + earlier.done() > 0 ->
+            case MountReading.Forwarded _ when earlier.verified() + earlier.unverified() > 0 ->
                     Optional.of(
                             recorder.run().nodes().get(node).name() + " " + NodeReader.FORWARDED);
             default -> Optional.empty();
@@ -190,7 +190,7 @@ public final class NodeWatcher {
     /// @return false if one of them told nothing
     boolean again(Duration end, HangBudget waiting) {
         AtomicBoolean told = new AtomicBoolean(true);
-        sweep.each(
+        parallel.each(
                 step.mounts().stream().filter(m -> planned(m).external()).toList(),
                 mount -> {
                     if (!again(mount, end, waiting)) {
@@ -228,7 +228,7 @@ public final class NodeWatcher {
     /// down.
     void probeBlindly() {
         if (recorder.run().steps().get(step.number()).touched()) {
-            sweep.each(step.mounts(), mount -> reader.probe(mount, patience));
+            parallel.each(step.mounts(), mount -> reader.probe(mount, hangBudget));
         }
     }
 
@@ -326,7 +326,7 @@ public final class NodeWatcher {
     private Set<Integer> round(List<Integer> open, StepState.Ended ended, ReloadArrival arrival) {
         reader.nextRound();
         Set<Integer> decided = ConcurrentHashMap.newKeySet();
-        sweep.each(
+        parallel.each(
                 open,
                 mount -> {
                     if (decide(mount, ended, arrival)) {
@@ -345,11 +345,11 @@ public final class NodeWatcher {
                 left > 0 && watching.getAsBoolean() && reader.waited();
                 left--) {
             reader.nextRound();
-            sweep.each(
+            parallel.each(
                     unchanged,
                     mount -> {
                         if (cell(mount).responds()) {
-                            reader.probe(mount, patience);
+                            reader.probe(mount, hangBudget);
                         }
                     });
         }
@@ -397,15 +397,15 @@ public final class NodeWatcher {
         if (!late && !(conclusive && probedSinceTheEnd.add(mount))) {
             return false;
         }
-        if (!patience.lasts()) {
+        if (!hangBudget.lasts()) {
             giveUp(mount, "not probed, because many mounts hang");
             return true;
         }
         boolean logged = cell(mount).log().namesRestart();
-        reader.probe(mount, patience);
+        reader.probe(mount, hangBudget);
         if (!logged && cell(mount).log().namesRestart()) {
             // That probe left before the line, so the old process may have answered it.
-            reader.probe(mount, patience);
+            reader.probe(mount, hangBudget);
         }
         if (!late && seen instanceof MountReading.Own && untold(mount) && probedAgain.add(mount)) {
             // The plugin was on its way out: it restarts, or somebody unmounts it.

@@ -79,7 +79,7 @@ public record Preconditions(Cluster cluster, RateLimit limit, ReloadPlan plan) {
                 nodes.stream()
                         .filter(n -> n.asked().equals(step.asked()))
                         .min(Comparator.comparing(n -> !planned.is(n)));
-        if (node.isEmpty() || node.get().troubled().isPresent()) {
+        if (node.isEmpty() || node.get().failure().isPresent()) {
             return Optional.of(step.asked().value() + " doesn’t answer. Plan again when it does.");
         }
         if (node.get().seal() == SealStatus.SEALED) {
@@ -137,7 +137,9 @@ public record Preconditions(Cluster cluster, RateLimit limit, ReloadPlan plan) {
     /// Names the nodes whose results the plan counts on, and that are sealed or out of reach now.
     public static List<String> left(ReloadPlan plan, List<Node> nodes) {
         Set<String> accepted =
-                plan.unseen().stream().flatMap(c -> c.nodes().stream()).collect(Collectors.toSet());
+                plan.unseenNodeChecks().stream()
+                        .flatMap(c -> c.nodes().stream())
+                        .collect(Collectors.toSet());
         Stream<String> planned =
                 plan.nodes().stream()
                         .filter(n ->
@@ -149,7 +151,7 @@ public record Preconditions(Cluster cluster, RateLimit limit, ReloadPlan plan) {
                 nodes.stream()
                         .filter(n ->
                                 plan.reachesAll()
-                                        && n.troubled().isPresent()
+                                        && n.failure().isPresent()
                                         && !n.absent()
                                         && !accepted.contains(n.name()))
                         .map(Node::name);
@@ -159,7 +161,7 @@ public record Preconditions(Cluster cluster, RateLimit limit, ReloadPlan plan) {
     /// Returns true if a listed node shows that a planned one no longer answers at its address.
     private static boolean isLost(PlannedNode planned, Node now) {
         return now.asked().equals(planned.asked())
-                ? now.troubled().isPresent() || now.seal().closed() || !planned.is(now)
+                ? now.failure().isPresent() || now.seal().closed() || !planned.is(now)
                 : planned.is(now);
     }
 

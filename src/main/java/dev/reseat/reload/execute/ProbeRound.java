@@ -18,13 +18,13 @@ final class ProbeRound {
 
     private final Cluster cluster;
     private final RunClock clock;
-    private final ParallelProbes sweep;
-    private final HangBudget patience = new HangBudget();
+    private final ParallelProbes parallel;
+    private final HangBudget hangBudget = new HangBudget();
 
     ProbeRound(Cluster cluster, RunClock clock, Executor threads) {
         this.cluster = cluster;
         this.clock = clock;
-        this.sweep = new ParallelProbes(threads);
+        this.parallel = new ParallelProbes(threads);
     }
 
     /// @param untold receives a clause about the mounts that were left out
@@ -35,10 +35,10 @@ final class ProbeRound {
             Queue<String> untold,
             BiFunction<Cluster, MountLocation, Probe> probe) {
         AtomicInteger leftOut = new AtomicInteger();
-        sweep.each(
+        parallel.each(
                 mounts,
                 mount -> {
-                    if (!patience.lasts()) {
+                    if (!hangBudget.lasts()) {
                         leftOut.incrementAndGet();
                         return;
                     }
@@ -47,11 +47,11 @@ final class ProbeRound {
                             mount.namespace().equals(cluster.namespace())
                                     ? cluster
                                     : cluster.in(mount.namespace());
-                    if (patience.spend(probe.apply(there, mount)) instanceof Probe.CannotTell
+                    if (hangBudget.spend(probe.apply(there, mount)) instanceof Probe.CannotTell
                             && clock.elapsed().minus(begun).compareTo(SLOW) > 0) {
                         // It wasn't the mount but the node, so each further mount would wait as
                         // long.
-                        patience.end();
+                        hangBudget.end();
                     }
                 });
         if (leftOut.get() > 0) {

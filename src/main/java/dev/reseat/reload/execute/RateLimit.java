@@ -18,11 +18,11 @@ record RateLimit(RunClock clock) {
     private static final Duration LONGEST = Duration.ofMinutes(2);
 
     <T> Part<T> part(Supplier<Part<T>> read) {
-        return patiently(read, RateLimit::wait);
+        return retried(read, RateLimit::wait);
     }
 
     MountReading mount(Supplier<MountReading> read) {
-        return patiently(
+        return retried(
                 read,
                 seen ->
                         seen instanceof MountReading.NotReadable(var why)
@@ -31,7 +31,7 @@ record RateLimit(RunClock clock) {
     }
 
     Probe probe(Supplier<Probe> probe) {
-        return patiently(
+        return retried(
                 probe,
                 p ->
                         Optional.of(SHORTEST)
@@ -39,7 +39,7 @@ record RateLimit(RunClock clock) {
     }
 
     TestResult test(Supplier<TestResult> test) {
-        return patiently(
+        return retried(
                 test,
                 result ->
                         Optional.of(SHORTEST)
@@ -47,7 +47,7 @@ record RateLimit(RunClock clock) {
                                         result instanceof TestResult.Unclear u && u.limited()));
     }
 
-    private <T> T patiently(Supplier<T> read, Function<T, Optional<Duration>> limited) {
+    private <T> T retried(Supplier<T> read, Function<T, Optional<Duration>> limited) {
         Duration end = clock.elapsed().plus(LONGEST);
         T result = read.get();
         Optional<Duration> wait = limited.apply(result);
@@ -67,7 +67,7 @@ record RateLimit(RunClock clock) {
         return part.known().filter(List.class::isInstance).stream()
                 .flatMap(list -> ((List<?>) list).stream())
                 .filter(Node.class::isInstance)
-                .flatMap(n -> ((Node) n).troubled().flatMap(RateLimit::wait).stream())
+                .flatMap(n -> ((Node) n).failure().flatMap(RateLimit::wait).stream())
                 .findFirst();
     }
 

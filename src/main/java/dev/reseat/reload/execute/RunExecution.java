@@ -53,7 +53,7 @@ public final class RunExecution {
     private final DamageSurvey survey;
     private final LogWatcher logs;
     private final SecretValues secrets;
-    private final Map<Integer, HangBudget> patience = new ConcurrentHashMap<>();
+    private final Map<Integer, HangBudget> hangBudgets = new ConcurrentHashMap<>();
     private final CountDownLatch ended = new CountDownLatch(1);
     private volatile boolean stopAsked;
     private volatile boolean stopsUnseen;
@@ -93,14 +93,14 @@ public final class RunExecution {
     }
 
     /// Goes on though no window shows the run any more. If the end needs attention, it stays open until somebody is told.
-    public void goOnUnseen() {
+    public void continueUnwatched() {
         seen = false;
         logs.leave();
     }
 
     /// Stops before the next request, because no window shows the run any more.
     public void leave() {
-        goOnUnseen();
+        continueUnwatched();
         if (!stopAsked) {
             stopsUnseen = true;
             stopAsked = true;
@@ -190,7 +190,7 @@ public final class RunExecution {
     }
 
     private Optional<Stop> changed(Step step) {
-        return new DriftCheck(cluster, recorder, clock, threads, patience)
+        return new DriftCheck(cluster, recorder, clock, threads, hangBudgets)
                 .closed(step, look -> atEachNode(step, plan().askedNode(step), look));
     }
 

@@ -27,7 +27,7 @@ record SettingsReader(Cluster cluster, ReloadRun run, RunClock clock, Executor t
     Settings read(List<Node> nodes) {
         ReloadPlan plan = run.plan();
         Optional<Node> active =
-                nodes.stream().filter(n -> n.active() && n.troubled().isEmpty()).findFirst();
+                nodes.stream().filter(n -> n.active() && n.failure().isEmpty()).findFirst();
         List<Integer> mounts =
                 plan.allMounts().stream()
                         .filter(m ->

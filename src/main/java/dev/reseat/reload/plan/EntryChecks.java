@@ -109,7 +109,7 @@ record EntryChecks(Assessment assessment, ReloadPlan plan, CheckList found) {
                         .flatMap(c -> RehearsalLimits.why(c, catalog, plan.traits()).stream())
                         .toList();
         if (plan.traits().rehearsable() && !changes.isEmpty()) {
-            RehearsalLimits.unseen(
+            RehearsalLimits.unreadableNodes(
                             plan.traits(), assessment.snapshot().nodes().known().orElse(List.of()))
                     .or(() ->
                             reasons.stream()

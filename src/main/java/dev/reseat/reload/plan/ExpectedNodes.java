@@ -52,7 +52,7 @@ public final class ExpectedNodes {
             if (first.is(n) || absent(snapshot, n) || runsNoPlugins(traits, n)) {
                 continue;
             }
-            String why = unseen == null ? n.troubled().map(_ -> why(n)).orElse(null) : unseen;
+            String why = unseen == null ? n.failure().map(_ -> why(n)).orElse(null) : unseen;
             PlannedNode column = new PlannedNode(n.name(), n.asked(), n.role(), why);
             columns.add(unseen == null ? shared(nodes, column) : column);
         }
@@ -75,7 +75,7 @@ public final class ExpectedNodes {
     private static boolean runsNoPlugins(ServerTraits traits, Node node) {
         return traits.standbys() == ServerTraits.Standbys.SHOW_REPLICATED_STATE
                 && node.role() == NodeRole.STANDBY
-                && node.troubled().isEmpty();
+                && node.failure().isEmpty();
     }
 
     /// Returns true if the cluster is read through a standby that answers for itself, but doesn't tell which one it is.
@@ -83,7 +83,7 @@ public final class ExpectedNodes {
         return snapshot.traits().standbys() == ServerTraits.Standbys.ANSWER_FOR_THEMSELVES
                 && snapshot.active().filter(Node::unrouted).isPresent()
                 && snapshot.nodes().known().orElse(List.of()).stream()
-                        .allMatch(n -> n.troubled().isPresent());
+                        .allMatch(n -> n.failure().isPresent());
     }
 
     private static PlannedNode unnamedStandby(NodeAddress at) {
@@ -108,7 +108,7 @@ public final class ExpectedNodes {
         List<Node> nodes = snapshot.nodes().known().orElse(List.of());
         Optional<Node> standby =
                 nodes.stream()
-                        .filter(n -> n.troubled().isEmpty() && !n.seal().closed())
+                        .filter(n -> n.failure().isEmpty() && !n.seal().closed())
                         .min(Comparator.comparing(n -> !n.asked().equals(connected)));
         NodeAddress door = standby.map(Node::asked).orElse(connected);
         ServerTraits traits = snapshot.traits();
@@ -129,7 +129,7 @@ public final class ExpectedNodes {
 
     /// Says why a node with trouble can't be read, as a clause.
     static String why(Node node) {
-        VaultFailure trouble = node.troubled().orElseThrow();
+        VaultFailure trouble = node.failure().orElseThrow();
         boolean silent =
                 trouble instanceof VaultFailure.Unreachable
                         || trouble instanceof VaultFailure.TimedOut;

@@ -34,7 +34,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /// Checks what a reload may break on the way, and if there is a way back.
-record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, StartEvidence findings) {
+record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, StartEvidence evidence) {
     private ClusterSnapshot snapshot() {
         return assessment.snapshot();
     }
@@ -113,7 +113,7 @@ record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, Start
         }
         if (plan.mayRestartStandbys()
                 && snapshot().nodes().known().orElse(List.of()).size() > 1
-                && !findings.start()) {
+                && !evidence.start()) {
             standbyFails();
         }
     }
@@ -136,14 +136,14 @@ record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, Start
                 "If a standby can’t start %s, it restarts all its plugins. Then every mount whose program is missing there goes down.%s"
                         .formatted(
                                 what,
-                                findings.missing().isEmpty()
+                                evidence.missing().isEmpty()
                                         ? ""
                                         : " Missing now: "
-                                                + Plurals.some(findings.missing())
+                                                + Plurals.some(evidence.missing())
                                                 + ".");
         if (!starting.isEmpty()
-                || !findings.missing().isEmpty()
-                || findings.checks().stream().anyMatch(Check::fails)) {
+                || !evidence.missing().isEmpty()
+                || evidence.checks().stream().anyMatch(Check::fails)) {
             found.warn(RiskKind.NODE_RESTARTS, Code.STANDBY_MAY_RESTART, text);
         } else {
             found.note(Code.STANDBY_MAY_RESTART, text);

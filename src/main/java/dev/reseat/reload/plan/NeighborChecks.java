@@ -81,6 +81,6 @@ record NeighborChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found
     private boolean ofSilentNode(String gap) {
         String node = snapshot.external().nodeByGap().get(gap);
         return snapshot.nodes().known().orElse(List.of()).stream()
-                .anyMatch(n -> n.troubled().isPresent() && n.name().equals(node));
+                .anyMatch(n -> n.failure().isPresent() && n.name().equals(node));
     }
 }

@@ -89,7 +89,7 @@ record NodeChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) {
                         "The request would go to %s, which may not get your token: %s."
                                 .formatted(
                                         active.get().name(),
-                                        active.get().troubled().orElseThrow().brief()));
+                                        active.get().failure().orElseThrow().brief()));
             }
             return;
         }
@@ -122,7 +122,7 @@ record NodeChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) {
         PlannedNode first = plan.nodes().getFirst();
         Optional<String> named =
                 nodes().stream()
-                        .filter(n -> n.asked().equals(first.asked()) && n.troubled().isEmpty())
+                        .filter(n -> n.asked().equals(first.asked()) && n.failure().isEmpty())
                         .map(Node::name)
                         .filter(name -> !name.equals(first.asked().value()))
                         .findFirst();
@@ -159,8 +159,7 @@ record NodeChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) {
         for (PlannedNode n : plan.nodes()) {
             if (!n.unnamedStandby()
                     && nodes().stream()
-                            .noneMatch(
-                                    m -> m.asked().equals(n.asked()) && m.troubled().isEmpty())) {
+                            .noneMatch(m -> m.asked().equals(n.asked()) && m.failure().isEmpty())) {
                 found.stop(
                         Code.NODE_SILENT,
                         List.of(n.name()),

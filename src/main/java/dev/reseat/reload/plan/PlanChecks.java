@@ -30,7 +30,7 @@ final class PlanChecks {
     private final ServerTraits traits;
     private final ReloadPlan plan;
     private final Instant now;
-    private final StartEvidence findings;
+    private final StartEvidence evidence;
     private final FailureChecks failures;
     private final CheckList found = new CheckList();
 
@@ -38,14 +38,14 @@ final class PlanChecks {
             Assessment assessment,
             ReloadPlan plan,
             Instant now,
-            StartEvidence findings,
+            StartEvidence evidence,
             FailureChecks failures) {
         this.assessment = assessment;
         this.snapshot = assessment.snapshot();
         this.traits = snapshot.traits();
         this.plan = plan;
         this.now = now;
-        this.findings = findings;
+        this.evidence = evidence;
         this.failures = failures;
     }
 
@@ -65,7 +65,7 @@ final class PlanChecks {
             }
             case ReloadTarget.Connections c -> {
                 token();
-                findings.checks().forEach(found::add);
+                evidence.checks().forEach(found::add);
                 new ConnectionChecks(snapshot, plan, found).move(c);
                 snapshot.catalog()
                         .known()
@@ -80,13 +80,13 @@ final class PlanChecks {
 
     private void reload() {
         failures.addTo(found, now);
-        findings.checks().forEach(found::add);
+        evidence.checks().forEach(found::add);
         rights();
         token();
         server();
         TestSentences.planned(plan).ifPresent(text -> found.note(Code.TEST_READS, text));
         new NodeChecks(snapshot, plan, found).add();
-        new HarmChecks(assessment, plan, found, findings).add();
+        new HarmChecks(assessment, plan, found, evidence).add();
         new NeighborChecks(snapshot, plan, found).add();
         new PinChecks(assessment, plan, found).add();
         new EntryChecks(assessment, plan, found).add();

@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 public final class Planner {
     private final InstantSource clock;
     private final Function<MountPath, Optional<TestRead>> testReads;
-    private final Function<ReloadPlan, StartEvidence> findings;
+    private final Function<ReloadPlan, StartEvidence> evidence;
 
     /// Name and address of the connection.
     ///
@@ -65,14 +65,14 @@ public final class Planner {
     }
 
     /// @param testReads the reads that the user named for mounts
-    /// @param findings what is known about a plan beyond its snapshot
+    /// @param evidence what is known about a plan beyond its snapshot
     public Planner(
             InstantSource clock,
             Function<MountPath, Optional<TestRead>> testReads,
-            Function<ReloadPlan, StartEvidence> findings) {
+            Function<ReloadPlan, StartEvidence> evidence) {
         this.clock = clock;
         this.testReads = testReads;
-        this.findings = findings;
+        this.evidence = evidence;
     }
 
     public Planner(InstantSource clock, Function<MountPath, Optional<TestRead>> testReads) {
@@ -164,7 +164,7 @@ public final class Planner {
                                         assessment,
                                         located,
                                         clock.instant(),
-                                        findings.apply(located),
+                                        evidence.apply(located),
                                         failures)
                                 .all();
         return located.with(located.origin(), located.interrupted(), checks);

@@ -58,7 +58,7 @@ public final class RehearsalLimits {
     }
 
     /// Returns why a rehearsal would start programs where Reseat can't see them, as a clause. Empty if it wouldn't.
-    public static Optional<String> unseen(ServerTraits traits, List<Node> nodes) {
+    public static Optional<String> unreadableNodes(ServerTraits traits, List<Node> nodes) {
         List<String> names =
                 nodes.stream()
                         .filter(n -> n.active() || traits.othersRunPlugins())

@@ -62,7 +62,7 @@ record UnseenChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) 
         List<String> planned = List.copyOf(unseen.keySet());
         List<String> beside = new ArrayList<>();
         for (Node n : snapshot.nodes().known().orElse(List.of())) {
-            if (n.troubled().isPresent() && !ExpectedNodes.absent(snapshot, n)) {
+            if (n.failure().isPresent() && !ExpectedNodes.absent(snapshot, n)) {
                 if (plan.reachesAll()) {
                     unseen.putIfAbsent(n.name(), ExpectedNodes.why(n));
                 } else {

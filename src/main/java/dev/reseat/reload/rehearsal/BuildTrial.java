@@ -132,16 +132,16 @@ final class BuildTrial {
     }
 
     /// Creates the mount and lets each node start the new build there.
-    void run(TemporaryMount mount, TemporaryMountRequests commands) {
+    void run(TemporaryMount mount, TemporaryMountRequests requests) {
         PluginProgram before = firstProgram;
         PluginProgram after = program;
         if (before == null || after == null) {
             endAll("the catalog doesn’t say how the plugin is started");
             return;
         }
-        Optional<String> trouble = commands.register(mount.first(), before);
-        if (trouble.isPresent()) {
-            String words = trouble.get();
+        Optional<String> error = requests.register(mount.first(), before);
+        if (error.isPresent()) {
+            String words = error.get();
             // Vault looks for the program only now, and only on the active node.
             if (alone() && PluginProgram.missing(words)) {
                 List.copyOf(waiting).forEach(node -> end(node, new WouldFail(words)));
@@ -149,52 +149,51 @@ final class BuildTrial {
             endAll(words);
             return;
         }
-        Answer mounted = commands.mount();
+        Answer mounted = requests.mount();
         if (alone()) {
-            List.copyOf(waiting).forEach(node -> end(node, outcome(mounted, commands, node)));
+            List.copyOf(waiting).forEach(node -> end(node, outcome(mounted, requests, node)));
             return;
         }
         // A node that learns of the mount and its new version at once would start only the new one,
         // and restart if it fails.
-        trouble =
-                TemporaryMountRequests.trouble(mounted)
-                        .or(() -> commands.awaitStarted(reached))
+        error =
+                TemporaryMountRequests.error(mounted)
+                        .or(() -> requests.awaitStarted(reached))
                         .or(() ->
-                                commands.register(mount.tried(), after)
+                                requests.register(mount.tried(), after)
                                         .map(w -> PluginProgram.missing(w) ? ACTIVE_FIRST : w));
-        if (trouble.isPresent()) {
-            endAll(trouble.get());
+        if (error.isPresent()) {
+            endAll(error.get());
             return;
         }
         for (PlannedNode node : List.copyOf(waiting)) {
-            end(node, tryAt(node, mount, commands));
+            end(node, tryAt(node, mount, requests));
         }
     }
 
-    private Outcome tryAt(PlannedNode node, TemporaryMount mount, TemporaryMountRequests commands) {
-        Optional<String> trouble = commands.setTo(mount.tried(), node);
-        if (trouble.isPresent()) {
-            return new CannotTell(trouble.get());
+    private Outcome tryAt(PlannedNode node, TemporaryMount mount, TemporaryMountRequests requests) {
+        Optional<String> error = requests.setTo(mount.tried(), node);
+        if (error.isPresent()) {
+            return new CannotTell(error.get());
         }
-        Outcome outcome = outcome(commands.reload(node), commands, node);
+        Outcome outcome = outcome(requests.reload(node), requests, node);
         if (!(outcome instanceof Starts)) {
-            commands.revive(node);
+            requests.revive(node);
         }
         return outcome;
     }
 
-    private Outcome outcome(Answer answer, TemporaryMountRequests commands, PlannedNode node) {
+    private Outcome outcome(Answer answer, TemporaryMountRequests requests, PlannedNode node) {
         return switch (answer) {
             case Answer.Done _ ->
-                    switch (commands.probe(node)) {
-                        case Probe.Serves _ when commands.runs(change.to(), node) -> new Starts();
+                    switch (requests.probe(node)) {
+                        case Probe.Serves _ when requests.runs(change.to(), node) -> new Starts();
                         case Probe.Serves _, Probe.CannotSave _ ->
                                 new CannotTell("it doesn’t report " + change.to().label());
                         case Probe.Down d -> new WouldFail(d.words());
                         case Probe.CannotTell c -> new CannotTell(c.why());
                     };
-            case Answer.Failed _ ->
-                    new WouldFail(TemporaryMountRequests.trouble(answer).orElse(""));
+            case Answer.Failed _ -> new WouldFail(TemporaryMountRequests.error(answer).orElse(""));
             case Answer.Refused r -> new CannotTell(r.words());
             case Answer.Lost l -> new CannotTell(l.why());
         };

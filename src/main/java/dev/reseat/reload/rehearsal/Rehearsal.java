@@ -80,9 +80,9 @@ public final class Rehearsal {
             Predicate<PluginChange> hasVariables,
             Consumer<RehearsalResult> publish) {
         List<Node> listed = listed();
-        Optional<String> unseen = RehearsalLimits.unseen(cluster.traits(), listed);
-        if (unseen.isPresent()) {
-            return result.leaving("Nothing was tried, because " + unseen.get() + ".");
+        Optional<String> obstacle = RehearsalLimits.unreadableNodes(cluster.traits(), listed);
+        if (obstacle.isPresent()) {
+            return result.leaving("Nothing was tried, because " + obstacle.get() + ".");
         }
         List<PlannedNode> nodes = nodes(listed);
         if (nodes.isEmpty()) {
@@ -141,13 +141,13 @@ public final class Rehearsal {
             return;
         }
         try (RehearsalLog log = new RehearsalLog(records, clock, plan, change, mount, nodes)) {
-            TemporaryMountRequests commands =
+            TemporaryMountRequests requests =
                     new TemporaryMountRequests(cluster, clock, mount, nodes, log::requested);
             String left;
             try {
-                trial.run(mount, commands);
+                trial.run(mount, requests);
             } finally {
-                left = remove(mount, commands);
+                left = remove(mount, requests);
             }
             List<Trial> trials =
                     result.trials().stream().filter(t -> t.change().equals(change)).toList();
@@ -164,8 +164,8 @@ public final class Rehearsal {
     }
 
     /// Returns why something is left, as a sentence. Empty if nothing is.
-    private String remove(TemporaryMount mount, TemporaryMountRequests commands) {
-        Optional<String> left = commands.remove();
+    private String remove(TemporaryMount mount, TemporaryMountRequests requests) {
+        Optional<String> left = requests.remove();
         if (left.isEmpty()) {
             mounts.remove(mount);
         } else {

@@ -59,11 +59,11 @@ final class TemporaryMountRequests {
     }
 
     private Optional<String> send(PlannedRequest request) {
-        return trouble(ask(active, request));
+        return error(ask(active, request));
     }
 
     /// Returns why the request may not have been carried out. Empty if it was.
-    static Optional<String> trouble(Answer answer) {
+    static Optional<String> error(Answer answer) {
         return switch (answer) {
             case Answer.Done _ -> Optional.empty();
             case Answer.Failed f ->
@@ -77,7 +77,7 @@ final class TemporaryMountRequests {
     Optional<String> register(String version, PluginProgram program) {
         Answer answer = ask(active, mount.register(version, program));
         unmade = version.equals(mount.first()) && answer instanceof Answer.Refused;
-        return trouble(answer);
+        return error(answer);
     }
 
     Answer mount() {
@@ -94,14 +94,14 @@ final class TemporaryMountRequests {
                 clock.pause(BETWEEN_READINGS);
                 probe = probe(node);
             }
-            String trouble =
+            String error =
                     switch (probe) {
                         case Probe.Serves _, Probe.CannotSave _ -> "";
                         case Probe.Down down -> down.words();
                         case Probe.CannotTell c -> c.why();
                     };
-            if (!trouble.isEmpty()) {
-                return Optional.of("the trial didn’t begin on " + node.name() + ": " + trouble);
+            if (!error.isEmpty()) {
+                return Optional.of("the trial didn’t begin on " + node.name() + ": " + error);
             }
         }
         return Optional.empty();
@@ -147,7 +147,7 @@ final class TemporaryMountRequests {
 
     /// Lets a node start the first version again. Returns why it doesn't.
     Optional<String> revive(PlannedNode node) {
-        return setTo(mount.first(), node).or(() -> trouble(reload(node)));
+        return setTo(mount.first(), node).or(() -> error(reload(node)));
     }
 
     /// Removes the mount and its plugin. Returns a sentence if something is left.
@@ -157,9 +157,9 @@ final class TemporaryMountRequests {
         }
         MountReading seen = cluster.readMount(active, mount.path());
         if (seen instanceof MountReading.Own own && mount.is(own)) {
-            Optional<String> trouble = unmount();
-            if (trouble.isPresent()) {
-                return left(trouble.get());
+            Optional<String> error = unmount();
+            if (error.isPresent()) {
+                return left(error.get());
             }
         } else if (!(seen instanceof MountReading.NoMount || seen instanceof MountReading.Own)) {
             return left("it can’t be read");
@@ -172,9 +172,9 @@ final class TemporaryMountRequests {
     private Optional<String> unmount() {
         for (PlannedNode node : nodes) {
             if (probe(node) instanceof Probe.Down) {
-                Optional<String> trouble = revive(node);
-                if (trouble.isPresent()) {
-                    return Optional.of("it is down on " + node.name() + ": " + trouble.get());
+                Optional<String> error = revive(node);
+                if (error.isPresent()) {
+                    return Optional.of("it is down on " + node.name() + ": " + error.get());
                 }
             }
         }

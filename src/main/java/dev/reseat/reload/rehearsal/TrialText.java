@@ -92,7 +92,7 @@ public final class TrialText {
     }
 
     /// Returns the checks that a plan gets from what is known.
-    public static StartEvidence findings(ReloadPlan plan, List<Trial> known) {
+    public static StartEvidence evidence(ReloadPlan plan, List<Trial> known) {
         List<Check> checks = new ArrayList<>();
         List<PluginChange> changes = PluginChange.of(plan);
         boolean start = !changes.isEmpty();

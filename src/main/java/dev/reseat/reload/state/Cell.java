@@ -44,7 +44,7 @@ public record Cell(
                     null,
                     CellLog.NONE);
 
-    static Cell unseen(String why) {
+    static Cell unknown(String why) {
         return WAITING.as(new CellState.Unknown(why));
     }
 

@@ -20,13 +20,13 @@ final class CellCounts {
 
     /// Counts a table in which every mount has the same row.
     static CellCounts of(List<Cell> row, int mounts) {
-        CellCounts tally =
+        CellCounts counts =
                 new CellCounts(new Counts[row.size()], new @Nullable Instant[row.size()]);
         for (int n = 0; n < row.size(); n++) {
-            tally.all = tally.all.plus(row.get(n).state(), mounts);
-            tally.byNode[n] = Counts.NONE.plus(row.get(n).state(), mounts);
+            counts.all = counts.all.plus(row.get(n).state(), mounts);
+            counts.byNode[n] = Counts.NONE.plus(row.get(n).state(), mounts);
         }
-        return tally;
+        return counts;
     }
 
     CellCounts copy() {
@@ -51,7 +51,7 @@ final class CellCounts {
     }
 
     private static boolean isDone(Counts c) {
-        return c.all() > 0 && c.proved() + c.done() == c.all();
+        return c.all() > 0 && c.verified() + c.unverified() == c.all();
     }
 
     Counts all() {

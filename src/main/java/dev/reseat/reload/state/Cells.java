@@ -15,32 +15,87 @@ public final class Cells {
     private static final int BLOCK = 128;
 
     private final Row[][] blocks;
-    private final CellCounts tally;
+    private final CellCounts totals;
 
     /// The cells of one mount, by node. Runs share the rows that no event between them changed.
     record Row(List<Cell> cells, Counts counts) {}
 
     /// Number of cells in each state.
     public record Counts(
-            int waiting, int reloading, int proved, int done, int failed, int down, int unseen) {
+            int waiting,
+            int reloading,
+            int verified,
+            int unverified,
+            int failed,
+            int down,
+            int unknown) {
         static final Counts NONE = new Counts(0, 0, 0, 0, 0, 0, 0);
 
         Counts plus(CellState state, int n) {
             return switch (state) {
                 case CellState.Waiting _ ->
-                        new Counts(waiting + n, reloading, proved, done, failed, down, unseen);
+                        new Counts(
+                                waiting + n,
+                                reloading,
+                                verified,
+                                unverified,
+                                failed,
+                                down,
+                                unknown);
                 case CellState.Reloading _ ->
-                        new Counts(waiting, reloading + n, proved, done, failed, down, unseen);
+                        new Counts(
+                                waiting,
+                                reloading + n,
+                                verified,
+                                unverified,
+                                failed,
+                                down,
+                                unknown);
                 case CellState.Verified _ ->
-                        new Counts(waiting, reloading, proved + n, done, failed, down, unseen);
+                        new Counts(
+                                waiting,
+                                reloading,
+                                verified + n,
+                                unverified,
+                                failed,
+                                down,
+                                unknown);
                 case CellState.Unverified _ ->
-                        new Counts(waiting, reloading, proved, done + n, failed, down, unseen);
+                        new Counts(
+                                waiting,
+                                reloading,
+                                verified,
+                                unverified + n,
+                                failed,
+                                down,
+                                unknown);
                 case CellState.Failed _ ->
-                        new Counts(waiting, reloading, proved, done, failed + n, down, unseen);
+                        new Counts(
+                                waiting,
+                                reloading,
+                                verified,
+                                unverified,
+                                failed + n,
+                                down,
+                                unknown);
                 case CellState.Down _ ->
-                        new Counts(waiting, reloading, proved, done, failed, down + n, unseen);
+                        new Counts(
+                                waiting,
+                                reloading,
+                                verified,
+                                unverified,
+                                failed,
+                                down + n,
+                                unknown);
                 case CellState.Unknown _ ->
-                        new Counts(waiting, reloading, proved, done, failed, down, unseen + n);
+                        new Counts(
+                                waiting,
+                                reloading,
+                                verified,
+                                unverified,
+                                failed,
+                                down,
+                                unknown + n);
             };
         }
 
@@ -49,13 +104,13 @@ public final class Cells {
         }
 
         public int all() {
-            return waiting + reloading + proved + done + failed + down + unseen;
+            return waiting + reloading + verified + unverified + failed + down + unknown;
         }
     }
 
-    private Cells(Row[][] blocks, CellCounts tally) {
+    private Cells(Row[][] blocks, CellCounts totals) {
         this.blocks = blocks;
-        this.tally = tally;
+        this.totals = totals;
     }
 
     /// Creates the cells before anything is sent. They are waiting, or not seen if the plan says that the node can't be
@@ -63,7 +118,7 @@ public final class Cells {
     static Cells of(ReloadPlan plan) {
         List<Cell> cells =
                 plan.nodes().stream()
-                        .map(n -> n.cannotBeSeen().map(Cell::unseen).orElse(Cell.WAITING))
+                        .map(n -> n.whyUnreadable().map(Cell::unknown).orElse(Cell.WAITING))
                         .toList();
         int size = plan.mounts().size();
         Counts counts = Counts.NONE;
@@ -91,11 +146,11 @@ public final class Cells {
     }
 
     public Counts counts() {
-        return tally.all();
+        return totals.all();
     }
 
     public Counts countsOf(int node) {
-        return tally.ofNode(node);
+        return totals.ofNode(node);
     }
 
     public Counts countsOfMount(int mount) {
@@ -104,12 +159,12 @@ public final class Cells {
 
     /// Number of mounts that are proved or done without proof at every node.
     public int mountsDone() {
-        return tally.mountsDone();
+        return totals.mountsDone();
     }
 
     /// Time of the node's newest evidence, including evidence from before its step began. Null for none.
     public @Nullable Instant latest(int node) {
-        return tally.latest(node);
+        return totals.latest(node);
     }
 
     Cells with(CellRef place, Cell cell) {
@@ -120,7 +175,7 @@ public final class Cells {
     @SuppressWarnings("ReferenceEquality")
     Cells withAll(Iterable<Integer> mounts, CellChange change) {
         Row[][] next = blocks.clone();
-        CellCounts total = tally.copy();
+        CellCounts nextTotals = totals.copy();
         for (int m : mounts) {
             Row row = row(m);
             Cell[] cells = row.cells().toArray(Cell[]::new);
@@ -130,17 +185,17 @@ public final class Cells {
                 cells[n] = change.of(m, n, old);
                 if (cells[n] != old) {
                     counts = counts.changed(old, cells[n]);
-                    total.change(n, old, cells[n]);
+                    nextTotals.change(n, old, cells[n]);
                 }
             }
-            total.changeMount(row.counts(), counts);
+            nextTotals.changeMount(row.counts(), counts);
             int block = m / BLOCK;
             if (next[block] == blocks[block]) {
                 next[block] = blocks[block].clone();
             }
             next[block][m % BLOCK] = new Row(List.of(cells), counts);
         }
-        return new Cells(next, total);
+        return new Cells(next, nextTotals);
     }
 
     @FunctionalInterface

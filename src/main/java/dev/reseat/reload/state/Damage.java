@@ -43,7 +43,7 @@ public record Damage(List<Place> places) {
 
     /// Collects what was down when the run ended.
     public static Damage atEnd(ReloadRun run) {
-        return of(run, run.outside().down(), run.cells().counts().down() > 0);
+        return of(run, run.otherMounts().down(), run.cells().counts().down() > 0);
     }
 
     private static Damage of(ReloadRun run, List<ReloadEvent.DownMount> others, boolean cells) {

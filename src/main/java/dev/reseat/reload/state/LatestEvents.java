@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The newest event of each kind that concerns a whole run, not one cell.
 ///
-/// @param outside surveys of mounts outside the plan
+/// @param otherMounts surveys of mounts outside the plan
 /// @param status status of a cluster-wide reload
 /// @param takenOver each change of the active node, oldest first
 /// @param checkedAgain the newest check after the verdict
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// @param logs the warnings and errors of the nodes' logs, and the gaps in them, oldest first
 /// @param newest the newest event of any kind
 record LatestEvents(
-        OtherMounts outside,
+        OtherMounts otherMounts,
         @Nullable ReloadStatus status,
         ReloadEvent.@Nullable Stopped stopped,
         List<ReloadEvent.TakenOver> takenOver,
@@ -31,15 +31,25 @@ record LatestEvents(
         List<ReloadEvent> logs,
         @Nullable ReloadEvent newest) {
     static LatestEvents none(ReloadPlan plan) {
-        OtherMounts outside = new OtherMounts(null, null, plan.followsActive());
+        OtherMounts otherMounts = new OtherMounts(null, null, plan.followsActive());
         return new LatestEvents(
-                outside, null, null, List.of(), null, null, null, null, List.of(), List.of(), null);
+                otherMounts,
+                null,
+                null,
+                List.of(),
+                null,
+                null,
+                null,
+                null,
+                List.of(),
+                List.of(),
+                null);
     }
 
     /// @param sent true once a request was sent
     LatestEvents after(ReloadEvent event, boolean sent) {
         return new LatestEvents(
-                event instanceof ReloadEvent.Surveyed e ? outside.after(e, sent) : outside,
+                event instanceof ReloadEvent.Surveyed e ? otherMounts.after(e, sent) : otherMounts,
                 event instanceof ReloadEvent.Reported e ? e.status() : status,
                 event instanceof ReloadEvent.Stopped e ? e : stopped,
                 event instanceof ReloadEvent.TakenOver e

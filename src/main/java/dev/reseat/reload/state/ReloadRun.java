@@ -204,8 +204,8 @@ public final class ReloadRun {
         return IntStream.range(0, stepOf.length).anyMatch(n -> touched(new CellRef(mount, n)));
     }
 
-    public OtherMounts outside() {
-        return latest.outside();
+    public OtherMounts otherMounts() {
+        return latest.otherMounts();
     }
 
     /// Status of a cluster-wide reload, if the server has it.

@@ -192,13 +192,13 @@ final class RunFold {
 
     /// Marks cells that were still reloading as not seen, because nothing is read after the verdict.
     private Cells ended(ReloadEvent.Closed event) {
-        CellState unseen = new CellState.Unknown("not checked, because the reload stopped early");
+        CellState unknown = new CellState.Unknown("not checked, because the reload stopped early");
         return run.cells()
                 .withAll(
                         plan.allMounts(),
                         (_, _, cell) ->
                                 cell.state() instanceof CellState.Reloading
-                                        ? cell.to(unseen, event)
+                                        ? cell.to(unknown, event)
                                         : cell);
     }
 

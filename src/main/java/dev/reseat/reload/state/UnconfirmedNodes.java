@@ -20,8 +20,8 @@ public final class UnconfirmedNodes {
                 names.add(run.nodes().get(node).name());
             }
         }
-        run.plan().unseen().forEach(check -> names.addAll(check.nodes()));
-        names.addAll(run.outside().silent());
+        run.plan().unseenNodeChecks().forEach(check -> names.addAll(check.nodes()));
+        names.addAll(run.otherMounts().silent());
         run.inspected().ifPresent(end -> names.addAll(end.unconfirmed()));
         return List.copyOf(names);
     }
@@ -30,7 +30,7 @@ public final class UnconfirmedNodes {
     public static boolean any(ReloadRun run) {
         return run.inspected().isEmpty()
                 || !run.plan().origin().unlisted().isEmpty()
-                || !run.plan().unseen().isEmpty()
+                || !run.plan().unseenNodeChecks().isEmpty()
                 || run.takenOver().filter(t -> t.asked() == null).isPresent()
                 || !nodes(run).isEmpty();
     }

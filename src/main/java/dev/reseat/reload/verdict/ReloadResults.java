@@ -140,7 +140,7 @@ public record ReloadResults(
         Cells.Counts counts = run.cells().countsOfMount(mount);
         return run.plan().everywhere()
                 && run.plan().origin().unlisted().isEmpty()
-                && counts.proved() + counts.done() == counts.all();
+                && counts.verified() + counts.unverified() == counts.all();
     }
 
     /// @param explained true if a mount of the same request is down, which accounts for its error

@@ -40,7 +40,7 @@ public final class StopConditions {
                 .or(() -> stop(Code.BAD_ANSWER, reported(run)))
                 .or(() ->
                         stop(Code.BAD_ANSWER, run.answer(number).flatMap(StopConditions::inAnswer)))
-                .or(() -> stop(Code.OTHER_MOUNT_DOWN, outside(run).or(() -> earlier(run))));
+                .or(() -> stop(Code.OTHER_MOUNT_DOWN, otherMountDown(run).or(() -> earlier(run))));
     }
 
     private static Optional<Stop> stop(Code code, Optional<String> sign) {
@@ -56,7 +56,7 @@ public final class StopConditions {
     }
 
     private static Optional<String> silent(ReloadRun run) {
-        return run.outside().silent().stream()
+        return run.otherMounts().silent().stream()
                 .findFirst()
                 .map(node -> "other mounts no longer answer on " + node + ".");
     }
@@ -123,8 +123,8 @@ public final class StopConditions {
                 && !cell.runsAnotherThan(run.plan().mounts().get(place.mount()).expectation());
     }
 
-    private static Optional<String> outside(ReloadRun run) {
-        return run.outside().down().stream()
+    private static Optional<String> otherMountDown(ReloadRun run) {
+        return run.otherMounts().down().stream()
                 .findFirst()
                 .map(d ->
                         "%s, which was not reloaded, is down on %s."

@@ -38,19 +38,19 @@ record TakeoverVerdict(ReloadRun run, List<CellRef> touched, VerdictSentences se
                                     + active
                             : damage.sentence(run.plan().origin().namespace()) + active);
         }
-        List<CellRef> unseen =
+        List<CellRef> unknown =
                 touched.stream()
                         .filter(p ->
                                 run.cells().at(p).state() instanceof CellState.Unknown
                                         && !run.confirmed(p))
                         .toList();
-        if (!unseen.isEmpty()) {
+        if (!unknown.isEmpty()) {
             return said(
                     Verdict.Word.UNKNOWN,
                     "%s has become the active node, and %s couldn’t be checked there."
-                            .formatted(node, sentences.mounts(unseen)));
+                            .formatted(node, sentences.mounts(unknown)));
         }
-        if (!run.outside().down().isEmpty()) {
+        if (!run.otherMounts().down().isEmpty()) {
             return said(
                     Verdict.Word.PARTIAL,
                     node + " has become the active node, and other mounts are down there.");

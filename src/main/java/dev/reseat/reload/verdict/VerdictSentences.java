@@ -88,8 +88,8 @@ final class VerdictSentences {
                                     mounts > 1 ? "were" : "was")
                     + failover();
         }
-        long proved = open.stream().filter(c -> c.state() instanceof CellState.Verified).count();
-        if (proved == open.size() && !run.activeChanged()) {
+        long verified = open.stream().filter(c -> c.state() instanceof CellState.Verified).count();
+        if (verified == open.size() && !run.activeChanged()) {
             return why + ", but " + running(places);
         }
         long bad = open.stream().filter(c -> c.state().bad()).count();
@@ -99,7 +99,7 @@ final class VerdictSentences {
                                 .formatted(run.nodes().getFirst().name())
                         : ". Checked since: ")
                 + "%s verified, %s failed, %s unknown."
-                        .formatted(proved, bad, open.size() - proved - bad);
+                        .formatted(verified, bad, open.size() - verified - bad);
     }
 
     String refused() {
@@ -287,10 +287,10 @@ final class VerdictSentences {
                         .toList();
         return sure.isEmpty()
                 ? ""
-                : sure.stream().allMatch(this::proved) ? running(sure) : respond(sure);
+                : sure.stream().allMatch(this::verified) ? running(sure) : respond(sure);
     }
 
-    private boolean proved(CellRef place) {
+    private boolean verified(CellRef place) {
         return run.cells().at(place).state() instanceof CellState.Verified;
     }
 
@@ -303,7 +303,7 @@ final class VerdictSentences {
         List<CellRef> all = touched.stream().filter(p -> run.cells().at(p).responds()).toList();
         Set<Integer> open =
                 all.stream()
-                        .filter(p -> !proved(p))
+                        .filter(p -> !verified(p))
                         .map(CellRef::mount)
                         .collect(Collectors.toSet());
         List<CellRef> sure = all.stream().filter(p -> !open.contains(p.mount())).toList();
@@ -313,11 +313,13 @@ final class VerdictSentences {
             return running(sure);
         }
         List<CellRef> logged =
-                others.stream().filter(p -> proved(p) && run.cells().at(p).log().proves()).toList();
+                others.stream()
+                        .filter(p -> verified(p) && run.cells().at(p).log().proves())
+                        .toList();
         if (!logged.isEmpty()) {
             List<String> silent =
                     others.stream()
-                            .filter(p -> !proved(p))
+                            .filter(p -> !verified(p))
                             .map(p -> run.nodes().get(p.node()).name())
                             .distinct()
                             .toList();
@@ -422,7 +424,7 @@ final class VerdictSentences {
         lagging().ifPresent(other);
         failedBeside().ifPresent(other);
         unmounted().ifPresent(other);
-        Optional.ofNullable(run.outside().now())
+        Optional.ofNullable(run.otherMounts().now())
                 .filter(s -> !s.untold().isEmpty() && !plan.stepsDown())
                 .ifPresent(s -> other.accept("Unclear: " + Plurals.some(s.untold()) + "."));
         if (word == Verdict.Word.PARTIAL || word == Verdict.Word.FAILED) {

@@ -74,7 +74,7 @@ final class VerdictWithoutCells {
     ///
     /// @param not what didn't happen, as a clause
     /// @param maybe what may have happened if the answer was lost, as a clause
-    private Optional<Verdict> trouble(Step step, String not, String maybe) {
+    private Optional<Verdict> unsuccessful(Step step, String not, String maybe) {
         return switch (run.answer(step.number())
                 .orElse(new Answer.Lost("no answer was recorded"))) {
             case Answer.Done _ -> Optional.empty();
@@ -127,11 +127,11 @@ final class VerdictWithoutCells {
         boolean again = plan.says(Check.Code.ALREADY_REGISTERED);
         String maybe = again ? label + " has its new arguments and environment" : done;
         String not = label + (adds ? " wasn’t registered" : " wasn’t removed");
-        Optional<Verdict> trouble =
-                trouble(plan.steps().getFirst(), not, "It’s unknown whether " + maybe);
+        Optional<Verdict> failure =
+                unsuccessful(plan.steps().getFirst(), not, "It’s unknown whether " + maybe);
         if (run.listed().isEmpty()
-                || trouble.filter(t -> again || t.word() != UNKNOWN).isPresent()) {
-            return trouble.orElse(
+                || failure.filter(t -> again || t.word() != UNKNOWN).isPresent()) {
+            return failure.orElse(
                     new Verdict(
                             ACCEPTED,
                             Detail.UNCONFIRMED,
@@ -158,8 +158,8 @@ final class VerdictWithoutCells {
                 last instanceof Step.MoveConnection c
                         ? c.subject(plan)
                         : "the pin of " + moved.plugin();
-        Optional<Verdict> trouble =
-                trouble(
+        Optional<Verdict> failure =
+                unsuccessful(
                         last,
                         last instanceof Step.MoveConnection
                                 ? subject + " keeps its version"
@@ -210,8 +210,8 @@ final class VerdictWithoutCells {
                     results.downSentence() + ".",
                     joined(List.of(now, open, rest)));
         }
-        if (trouble.isPresent()) {
-            Verdict t = trouble.get();
+        if (failure.isPresent()) {
+            Verdict t = failure.get();
             // The words of a database driver are too long for a headline.
             String sentence =
                     last instanceof Step.MoveConnection
@@ -271,7 +271,7 @@ final class VerdictWithoutCells {
         if (!now.isEmpty() && !now.equals(before)) {
             return takenOver(now);
         }
-        return trouble(
+        return unsuccessful(
                         plan.steps().getFirst(),
                         before + " is still active",
                         now.isEmpty()
@@ -289,8 +289,8 @@ final class VerdictWithoutCells {
 
     private Verdict takenOver(String now) {
         String active = EventText.activeNow(now);
-        OtherMounts outside = run.outside();
-        if (!outside.down().isEmpty()) {
+        OtherMounts otherMounts = run.otherMounts();
+        if (!otherMounts.down().isEmpty()) {
             String sentence =
                     active + ", but " + Damage.of(run).sentence(plan.origin().namespace()) + ".";
             return new Verdict(
@@ -303,7 +303,7 @@ final class VerdictWithoutCells {
         String open =
                 joined(
                         List.of(
-                                outside.now() != null && outside.now().untold().isEmpty()
+                                otherMounts.now() != null && otherMounts.now().untold().isEmpty()
                                         ? ""
                                         : "Not all plugins could be checked.",
                                 plan.says(Check.Code.SUCCESSOR_OPENS_CONNECTIONS)
@@ -318,15 +318,15 @@ final class VerdictWithoutCells {
         List<Step.SetVersion> set = new ArrayList<>();
         for (Step step : sent()) {
             if (step instanceof Step.SetVersion s) {
-                Optional<Verdict> trouble =
-                        trouble(
+                Optional<Verdict> failure =
+                        unsuccessful(
                                 s,
                                 "Nothing was reloaded, because %s couldn’t be %s"
                                         .formatted(s.subject(plan), s.change()),
                                 "Nothing was reloaded, but %s may have been %s"
                                         .formatted(s.subject(plan), s.change()));
-                if (trouble.isPresent()) {
-                    Verdict t = trouble.get();
+                if (failure.isPresent()) {
+                    Verdict t = failure.get();
                     return Optional.of(
                             new Verdict(
                                     t.word() == UNKNOWN

@@ -89,7 +89,7 @@ public final class Verdicts {
                 || run.reportedErrors() > 0
                 || (anyAnswer(a -> a instanceof Answer.Failed) && !run.activeChanged())
                 || touched.stream().anyMatch(run::behind)
-                || !run.outside().down().isEmpty()) {
+                || !run.otherMounts().down().isEmpty()) {
             return verdict(PARTIAL, sentences.trouble() + sentences.failover());
         }
         if (!run.finished()) {
@@ -107,12 +107,12 @@ public final class Verdicts {
         if (UnconfirmedNodes.any(run)) {
             return verdict(ACCEPTED, Detail.UNCONFIRMED, sentences.unconfirmed());
         }
-        long proved = count(s -> s instanceof CellState.Verified);
-        return proved == touched.size()
+        long verified = count(s -> s instanceof CellState.Verified);
+        return verified == touched.size()
                 ? verdict(VERIFIED, sentences.verified())
                 : verdict(
                         ACCEPTED,
-                        proved > 0 ? Detail.PARTLY_VERIFIED : Detail.NONE,
+                        verified > 0 ? Detail.PARTLY_VERIFIED : Detail.NONE,
                         sentences.responding());
     }
 

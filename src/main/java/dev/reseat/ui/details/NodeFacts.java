@@ -135,7 +135,7 @@ record NodeFacts(
     private Card trouble(Panel panel) {
         String own = own();
         String mounts = mounts();
-        Optional<VaultFailure> why = node.troubled();
+        Optional<VaultFailure> why = node.failure();
         Card card =
                 Card.headline("details-why", Tone.NEUTRAL, own.isEmpty() ? mounts : own)
                         .with(
@@ -181,7 +181,7 @@ record NodeFacts(
         if (node.withheld() && !(node.trouble() instanceof VaultFailure.AddressShared)) {
             return Messages.text("details.node.withheld");
         }
-        if (node.troubled().isPresent()) {
+        if (node.failure().isPresent()) {
             return Messages.text("details.node.why", mark.word());
         }
         return bad.isEmpty() && mark.bad() ? Messages.text("details.node.late", mark.why()) : "";

@@ -155,7 +155,7 @@ final class NodeReportsCard {
         String text =
                 report.said() instanceof Said.Awaited
                         ? Messages.text(asking ? "details.node.awaited" : "details.node.notAsked")
-                        : Messages.text("details.node.unknown", report.unseen().orElse(""));
+                        : Messages.text("details.node.unknown", report.whyMissing().orElse(""));
         return new State(Tone.NEUTRAL, text);
     }
 

@@ -76,10 +76,10 @@ public final class NodeBadge {
             return new BadgeText(
                     Messages.text("node.noRoute"),
                     Tone.NEUTRAL,
-                    Messages.text("node.noRoute.why", node.troubled().orElseThrow().what()));
+                    Messages.text("node.noRoute.why", node.failure().orElseThrow().what()));
         }
-        if (node.troubled().isPresent()) {
-            VaultFailure why = node.troubled().get();
+        if (node.failure().isPresent()) {
+            VaultFailure why = node.failure().get();
             String reason = why.what() + " " + why.advice();
             return node.withheld()
                     ? new BadgeText(Messages.text("node.notRead"), Tone.NEUTRAL, reason)

@@ -13,19 +13,19 @@ public record RunCount(int done, int all, String words) {
     public static RunCount of(ReloadRun run) {
         int nodes = run.plan().nodes().size();
         if (nodes == 1 || (run.plan().steps().size() > 1 && !run.plan().choice().nodeByNode())) {
-            boolean unproved = run.cells().counts().done() > 0;
+            boolean unverified = run.cells().counts().unverified() > 0;
             int all = run.plan().mounts().size();
-            String key = unproved ? "reload.count.mounts.done" : "reload.count.mounts";
+            String key = unverified ? "reload.count.mounts.done" : "reload.count.mounts";
             return new RunCount(run.cells().mountsDone(), all, Messages.text(key, all));
         }
-        int proved = 0;
+        int verified = 0;
         int done = 0;
         for (int n = 0; n < nodes; n++) {
             Cells.Counts c = run.cells().countsOf(n);
-            proved += c.proved() == c.all() ? 1 : 0;
-            done += c.proved() + c.done() == c.all() ? 1 : 0;
+            verified += c.verified() == c.all() ? 1 : 0;
+            done += c.verified() + c.unverified() == c.all() ? 1 : 0;
         }
-        String key = proved < done ? "reload.count.nodes.done" : "reload.count.nodes";
+        String key = verified < done ? "reload.count.nodes.done" : "reload.count.nodes";
         return new RunCount(done, nodes, Messages.text(key));
     }
 

@@ -24,11 +24,11 @@ public final class StatusCounts {
         return new StatusCounts()
                 .add(CellStatus.of(run, new CellState.Waiting()), c.waiting())
                 .add(CellStatus.of(run, new CellState.Reloading()), c.reloading())
-                .add(VERIFIED, c.proved())
-                .add(UNVERIFIED, c.done())
+                .add(VERIFIED, c.verified())
+                .add(UNVERIFIED, c.unverified())
                 .add(FAILED, c.failed())
                 .add(DOWN, c.down())
-                .add(UNKNOWN, c.unseen());
+                .add(UNKNOWN, c.unknown());
     }
 
     /// Counts the cells of a mount. Before its request is sent, all are waiting.

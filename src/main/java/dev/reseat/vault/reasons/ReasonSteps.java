@@ -172,12 +172,13 @@ final class ReasonSteps {
             reasons.add(new Reason(behind ? Kind.EXPLAINS : Kind.PASSES, About.NODES, said));
         }
         if (e.traits().othersRunPlugins()) {
-            hidden(e.words().all().stream().filter(w -> w.unseen().isPresent()).toList());
+            hidden(e.words().all().stream().filter(w -> w.whyMissing().isPresent()).toList());
         }
     }
 
     private void hidden(List<NodeReport> reports) {
-        List<String> why = reports.stream().flatMap(r -> r.unseen().stream()).distinct().toList();
+        List<String> why =
+                reports.stream().flatMap(r -> r.whyMissing().stream()).distinct().toList();
         if (!why.isEmpty()) {
             unseen(
                     About.NODES,

@@ -109,7 +109,7 @@ public record Node(
     }
 
     /// Why it could not be reached directly. Empty if it answered.
-    public Optional<VaultFailure> troubled() {
+    public Optional<VaultFailure> failure() {
         return Optional.ofNullable(trouble);
     }
 

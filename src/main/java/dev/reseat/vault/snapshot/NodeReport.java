@@ -60,7 +60,7 @@ public record NodeReport(Node node, Said said) {
 
     /// Why the node has reported nothing of its own, as a clause for the user. Empty if it has, and while the answer is
     /// pending.
-    public Optional<String> unseen() {
+    public Optional<String> whyMissing() {
         return switch (said) {
             case Said.Awaited _ -> Optional.empty();
             case Said.NoWord n -> Optional.of(n.why());

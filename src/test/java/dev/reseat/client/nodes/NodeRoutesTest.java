@@ -150,7 +150,7 @@ class NodeRoutesTest {
 
         assertEquals(
                 other.address() + " leads to bao-2, not to bao-1",
-                wrong.troubled().orElseThrow().brief());
+                wrong.failure().orElseThrow().brief());
         assertNotEquals(other.address(), wrong.asked());
     }
 

@@ -199,7 +199,7 @@ class GoBackTest {
     }
 
     @Test
-    void aMountThatWasDownAndAnswersAgainIsProvedThoughItsBuildIsTheSame() throws Exception {
+    void aMountThatWasDownAndAnswersAgainIsVerifiedThoughItsBuildIsTheSame() throws Exception {
         ReloadPlan plan = back(upgraded(BAO_2_7, OLD, BOTH));
         ScriptedCluster cluster = cluster(plan);
         cluster.reads((_, mount, _) ->

@@ -272,7 +272,7 @@ class LogProofTest {
                                         : e)
                         .toList();
 
-        assertEquals(3, ReloadRun.of(plan, old).cells().counts().proved());
+        assertEquals(3, ReloadRun.of(plan, old).cells().counts().verified());
     }
 
     @Test
@@ -368,7 +368,7 @@ class LogProofTest {
                         plan(ReloadScope.LOCAL, 1),
                         c -> restartEverywhere(c.answers(new Answer.Lost("the line broke"))));
 
-        assertEquals(0, run.cells().counts().proved());
+        assertEquals(0, run.cells().counts().verified());
     }
 
     @Test
@@ -422,7 +422,7 @@ class LogProofTest {
         cluster.allowLogs(false);
         cluster.whenReloadArrives(() -> restartEverywhere(cluster));
 
-        assertEquals(0, stage.run(cluster, plan).cells().counts().proved());
+        assertEquals(0, stage.run(cluster, plan).cells().counts().verified());
     }
 
     @Test
@@ -454,7 +454,7 @@ class LogProofTest {
                         .limit(2)
                         .filter(ReloadEvent.Probed.class::isInstance)
                         .count());
-        assertEquals(0, ReloadRun.of(plan, events).cells().counts().proved());
+        assertEquals(0, ReloadRun.of(plan, events).cells().counts().verified());
     }
 
     @Test

@@ -64,7 +64,7 @@ class NodeByNodeRunTest {
     }
 
     @Test
-    void everyNodeIsProvedBeforeTheNext() throws Exception {
+    void everyNodeIsVerifiedBeforeTheNext() throws Exception {
         ScriptedCluster cluster = stage.cluster(plan);
         ReloadRun run = stage.run(cluster, plan);
 

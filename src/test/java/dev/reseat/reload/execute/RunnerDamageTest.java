@@ -107,7 +107,7 @@ class RunnerDamageTest {
 
         assertEquals(
                 List.of(new DownMount(location("other/"), "bao-2", "backend is nil")),
-                run.outside().down());
+                run.otherMounts().down());
         assertTrue(
                 run.verdict().orElseThrow().beside().contains("Down: docs-0/, other/."),
                 run.verdict().get().beside());
@@ -124,14 +124,14 @@ class RunnerDamageTest {
 
         assertEquals(
                 List.of(new DownMount(location("docs-1/"), "bao-2", "backend is nil")),
-                run.outside().down());
+                run.otherMounts().down());
         assertTrue(
                 run.verdict().orElseThrow().beside().contains("Down: docs-0/, docs-1/."),
                 run.verdict().get().beside());
     }
 
     @Test
-    void neighboursThatCannotStartAgainSpoilAProvedReload() throws Exception {
+    void neighboursThatCannotStartAgainSpoilAVerifiedReload() throws Exception {
         ReloadPlan plan =
                 withNeighbour(Plans.changing(BAO_2_6, ReloadScope.LOCAL, Pace.CAREFUL, 2));
         ScriptedCluster cluster = stage.cluster(plan);
@@ -213,11 +213,11 @@ class RunnerDamageTest {
 
         ReloadRun run = stage.run(cluster, plan);
 
-        assertEquals(List.of(), run.outside().down());
+        assertEquals(List.of(), run.otherMounts().down());
         assertEquals(
                 List.of(location("near/")),
-                run.outside().halfStarted().stream().map(d -> d.mount()).toList());
-        String told = requireNonNull(run.outside().now()).untold().getFirst();
+                run.otherMounts().halfStarted().stream().map(d -> d.mount()).toList());
+        String told = requireNonNull(run.otherMounts().now()).untold().getFirst();
         assertTrue(told.startsWith("near/ on bao-0 answers, but its start failed: "), told);
     }
 

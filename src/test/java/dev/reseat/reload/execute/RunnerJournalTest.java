@@ -40,7 +40,7 @@ class RunnerJournalTest {
 
         assertEquals(run.verdict(), again.verdict());
         assertEquals(run.cells().counts(), again.cells().counts());
-        assertEquals(27, again.cells().counts().proved());
+        assertEquals(27, again.cells().counts().verified());
         assertFalse(stage.journal.leased());
     }
 

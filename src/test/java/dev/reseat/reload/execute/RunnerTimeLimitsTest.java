@@ -90,7 +90,7 @@ class RunnerTimeLimitsTest {
     }
 
     @Test
-    void slowNodeIsProvedAndOneThatStaysOldIsLateAndOneThatIsAwayIsNotSeen() throws Exception {
+    void slowNodeIsVerifiedAndOneThatStaysOldIsLateAndOneThatIsAwayIsUnknown() throws Exception {
         ReloadPlan plan = Plans.changing(BAO_2_7, ReloadScope.GLOBAL, Pace.TOGETHER, 3);
         ScriptedCluster cluster =
                 stage.cluster(plan)

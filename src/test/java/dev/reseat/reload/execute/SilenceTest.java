@@ -147,7 +147,7 @@ class SilenceTest {
     void aNodeThatCannotBeSeenIsNamedBeforeAndCostsNeitherTimeNorGreen() throws Exception {
         bao.with(Program.MISSING, "bao-2").hide("bao-2");
         ReloadPlan plan = bao.move();
-        assertEquals(List.of("bao-2"), plan.unseen().getFirst().nodes());
+        assertEquals(List.of("bao-2"), plan.unseenNodeChecks().getFirst().nodes());
 
         ReloadRun run = run(bao, plan);
 
@@ -211,7 +211,7 @@ class SilenceTest {
             Check file = run.plan().lasting().getFirst();
             assertEquals(Check.Code.NEEDS_FILE, file.code());
             assertEquals(List.of("bao-2"), file.nodes());
-            assertEquals(List.of(), run.plan().unseen());
+            assertEquals(List.of(), run.plan().unseenNodeChecks());
             assertEquals(Word.VERIFIED, verdict(run).word());
             assertTrue(verdict(run).beside().contains(file.text()));
         }
@@ -247,7 +247,7 @@ class SilenceTest {
                                 plan,
                                 SecretValues.NONE,
                                 progress -> {
-                                    if (progress.run().cells().counts().proved() == 24
+                                    if (progress.run().cells().counts().verified() == 24
                                             && progress.run().takenOver().isEmpty()) {
                                         bao.with(Program.MISSING, "bao-1").lead("bao-1");
                                     }
@@ -284,7 +284,7 @@ class SilenceTest {
     }
 
     @Test
-    void aForeignTuneOfAProvedMountIsNoticedAndGoingBackWarnsOfIt() throws Exception {
+    void aForeignTuneOfAVerifiedMountIsNoticedAndGoingBackWarnsOfIt() throws Exception {
         ReloadRun run = move(bao.after(8, () -> bao.tune("docs-0/", "v3.0.0")));
         assertEquals(Word.PARTIAL, verdict(run).word());
         assertEquals(List.of("docs-0/"), left(run, PendingVersions.By.SOMEBODY_ELSE));
@@ -362,7 +362,7 @@ class SilenceTest {
         LivingCluster spreads = new LivingCluster(Example.BAO_2_7_1, 8, clock);
         ReloadRun run = move(spreads.after(2, () -> spreads.seal("bao-2")));
         assertEquals(CANARY, spreads.requests());
-        assertEquals(List.of("bao-2"), run.outside().silent());
+        assertEquals(List.of("bao-2"), run.otherMounts().silent());
     }
 
     @Test

@@ -79,6 +79,6 @@ class SlowStartTest {
         ReloadRun run = stage.run(cluster, plan);
 
         assertEquals(green, run.verdict().orElseThrow().confirmed(), run.verdict()::toString);
-        assertEquals(green, run.outside().down().isEmpty());
+        assertEquals(green, run.otherMounts().down().isEmpty());
     }
 }

@@ -150,7 +150,7 @@ class StepDownTest {
         assertEquals("bao-1 is active now.", run.verdict().orElseThrow().sentence());
         assertEquals(
                 "2 other mounts checked: none is down. bao-1: too many requests",
-                EventText.of(requireNonNull(run.outside().now()), run));
+                EventText.of(requireNonNull(run.otherMounts().now()), run));
     }
 
     /// Seen on OpenBao 2.6.2 right after an election.

@@ -321,18 +321,18 @@ class TakeoverTest {
 
     @Test
     void whatTheFormerNodeShowedAfterItsAnswerIsForgotten() {
-        ReloadRun proved =
+        ReloadRun verified =
                 new RecordedCalls(plan)
                         .step(0, RecordedCalls.DONE)
                         .read(NEW)
                         .probed(RecordedCalls.SERVES)
                         .run();
-        assertEquals(NEW, proved.cells().at(0, 0).seen());
+        assertEquals(NEW, verified.cells().at(0, 0).seen());
 
         ReloadRun moved =
-                proved.after(
+                verified.after(
                         new ReloadEvent.TakenOver(
-                                proved.newest().orElseThrow().number() + 1,
+                                verified.newest().orElseThrow().number() + 1,
                                 stage.clock.now(),
                                 "bao-1",
                                 Example.address("bao-1")));

@@ -139,7 +139,7 @@ class ForwardPlanTest {
                 plan(behind(enterprise, "bao-1"), LOCAL)
                         .nodes()
                         .getFirst()
-                        .cannotBeSeen()
+                        .whyUnreadable()
                         .isPresent());
     }
 

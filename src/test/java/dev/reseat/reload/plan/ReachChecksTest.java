@@ -125,12 +125,12 @@ class ReachChecksTest {
         ClusterSnapshot one = whole.withNodes(known(nodes.subList(0, 2)));
 
         assertEquals(List.of("bao-2"), global(one).lasting().getFirst().nodes());
-        assertEquals(List.of(), global(one).unseen());
+        assertEquals(List.of(), global(one).unseenNodeChecks());
         assertEquals(List.of(), global(whole).lasting());
 
         ReloadPlan justElected = global(whole.withNodes(known(nodes.subList(0, 1))));
         assertEquals(List.of(), justElected.lasting());
-        assertEquals(1, justElected.unseen().size());
+        assertEquals(1, justElected.unseenNodeChecks().size());
     }
 
     @Test
@@ -165,7 +165,8 @@ class ReachChecksTest {
         ReloadPlan plan = local(snapshot);
 
         assertEquals(
-                List.of("bao-0", "bao-1", "bao-2"), global(snapshot).unseen().getFirst().nodes());
+                List.of("bao-0", "bao-1", "bao-2"),
+                global(snapshot).unseenNodeChecks().getFirst().nodes());
         assertSays(plan, NOTE, Code.UNSEEN_OUTSIDE_PLAN, "bao-1");
         assertSays(plan, WARNING, Code.MIXED_SERVER_VERSIONS, "2.7.2, 2.6.1");
         assertSays(plan, WARNING, Code.UNSEEN_NODES);

@@ -10,7 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.FakeClock;
 import dev.reseat.fakes.MemoryJournal;
-import dev.reseat.fakes.MemoryThrowAwayMounts;
+import dev.reseat.fakes.MemoryTemporaryMounts;
 import dev.reseat.fakes.Plans;
 import dev.reseat.fakes.ScriptedCluster;
 import dev.reseat.reload.Pace;
@@ -60,7 +60,7 @@ class RehearsalTest {
 
     private final FakeClock clock = new FakeClock();
     private final ReloadPlan plan = Plans.changing(BAO_2_7, ReloadScope.GLOBAL, Pace.CAREFUL, 2);
-    private final MemoryThrowAwayMounts kept = new MemoryThrowAwayMounts();
+    private final MemoryTemporaryMounts kept = new MemoryTemporaryMounts();
     private final MemoryJournal journal = new MemoryJournal();
     private final ScriptedCluster cluster = new ScriptedCluster(plan, clock);
 

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 
 /// Tables of cells with more than one block of rows.
 class CellsTest {
-    private static final Cell SEEN = Cell.unseen("cut off");
+    private static final Cell SEEN = Cell.unknown("cut off");
 
     private static final ReloadPlan PLAN = plan();
     private static final int MOUNTS = PLAN.mounts().size();
@@ -57,8 +57,9 @@ class CellsTest {
                 }
             }
             assertEquals(
-                    1, after.countsOfMount(mount).unseen() - before.countsOfMount(mount).unseen());
-            assertEquals(1, after.counts().unseen() - before.counts().unseen());
+                    1,
+                    after.countsOfMount(mount).unknown() - before.countsOfMount(mount).unknown());
+            assertEquals(1, after.counts().unknown() - before.counts().unknown());
             assertEquals(Cell.WAITING, before.at(mount, 1));
         }
     }
@@ -71,7 +72,7 @@ class CellsTest {
         for (int m = 0; m < MOUNTS; m++) {
             assertEquals(m % 2 == 0 ? SEEN : Cell.WAITING, after.at(m, 0), "mount " + m);
         }
-        assertEquals(even.size(), after.countsOf(0).unseen() - before.countsOf(0).unseen());
+        assertEquals(even.size(), after.countsOf(0).unknown() - before.countsOf(0).unknown());
         assertEquals(Cell.WAITING, before.at(0, 0));
     }
 

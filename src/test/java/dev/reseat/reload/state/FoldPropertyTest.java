@@ -85,7 +85,7 @@ class FoldPropertyTest {
             assertEquals(prefixBefore, said(prefix), "folding on changed what was there");
             assertEquals(recount(whole), whole.cells().counts());
             assertEquals(LENGTH, whole.last());
-            assertNothingIsProvedWithoutItsReasons(whole, events);
+            assertNothingIsVerifiedWithoutItsReasons(whole, events);
         }
     }
 
@@ -147,7 +147,7 @@ class FoldPropertyTest {
                 counts = counts.plus(run.cells().at(m, n).state(), 1);
             }
             assertEquals(row, run.cells().countsOfMount(m));
-            mountsDone += row.proved() + row.done() == nodes ? 1 : 0;
+            mountsDone += row.verified() + row.unverified() == nodes ? 1 : 0;
         }
         assertEquals(mountsDone, run.cells().mountsDone());
         for (int n = 0; n < nodes; n++) {
@@ -176,11 +176,11 @@ class FoldPropertyTest {
     ///   no backend before the step and answers now.
     /// - The answer was successful, or a probe has answered since then.
     /// - No probe since then found the mount dead.
-    private static void assertNothingIsProvedWithoutItsReasons(
+    private static void assertNothingIsVerifiedWithoutItsReasons(
             ReloadRun run, List<ReloadEvent> events) {
         for (int m = 0; m < run.plan().mounts().size(); m++) {
             for (int n = 0; n < run.plan().nodes().size(); n++) {
-                if (!(run.cells().at(m, n).state() instanceof CellState.Verified proved)) {
+                if (!(run.cells().at(m, n).state() instanceof CellState.Verified verified)) {
                     continue;
                 }
                 Known known = new Known(new CellRef(m, n), run.stepOf(new CellRef(m, n)));
@@ -190,7 +190,7 @@ class FoldPropertyTest {
                                         instanceof ExpectedBuild.Changes(var to)
                                 ? to
                                 : OLD;
-                assertEquals(expected, proved.now());
+                assertEquals(expected, verified.now());
                 assertEquals(expected, known.after);
                 boolean revived =
                         run.plan().traits().afterFailure() == ServerTraits.AfterFailure.STAYS_DEAD

@@ -65,7 +65,7 @@ public final class ChangedSample {
                 seal,
                 n.version(),
                 n.lastEcho(),
-                n.troubled().orElse(null),
+                n.failure().orElse(null),
                 "");
     }
 }

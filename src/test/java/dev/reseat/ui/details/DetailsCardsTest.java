@@ -85,9 +85,9 @@ class DetailsCardsTest extends DetailsSetup {
     }
 
     private static NodeReport.Said said(Node node, PluginBuild build) {
-        return node.troubled().isPresent()
+        return node.failure().isPresent()
                 ? new NodeReport.Said.Read(
-                        new MountReading.NotReadable(node.troubled().get()), SampleCluster.READ)
+                        new MountReading.NotReadable(node.failure().get()), SampleCluster.READ)
                 : new NodeReport.Said.Read(
                         new MountReading.Own(build, build.version(), ""), SampleCluster.READ);
     }

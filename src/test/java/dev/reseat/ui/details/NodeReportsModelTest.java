@@ -140,7 +140,7 @@ class NodeReportsModelTest extends DetailsSetup {
         assertEquals(1, cluster.asked().size());
         assertEquals(
                 Optional.of("standbys of this server don’t run plugins"),
-                heard().words().all().getLast().unseen());
+                heard().words().all().getLast().whyMissing());
     }
 
     @Test

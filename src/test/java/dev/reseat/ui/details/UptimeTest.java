@@ -158,7 +158,7 @@ class UptimeTest extends DetailsSetup {
     void whatDoesNotAnswerForItselfIsNotAsked() {
         open(4);
         run();
-        assertTrue(shown().node().troubled().isPresent());
+        assertTrue(shown().node().failure().isPresent());
         picture(SampleCluster.withNode(2, sealed(2)));
         open(2);
         run();

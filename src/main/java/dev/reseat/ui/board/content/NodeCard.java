@@ -59,7 +59,7 @@ public record NodeCard(
                     runsPlugins,
                     problem);
         }
-        if (node.troubled().isPresent() && echo != null) {
+        if (node.failure().isPresent() && echo != null) {
             return new NodeCard(
                     node.apiAddress(),
                     node.name(),

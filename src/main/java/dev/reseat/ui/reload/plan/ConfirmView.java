@@ -139,7 +139,7 @@ public final class ConfirmView extends Overlay {
         more.setText(all.size() > ROWS ? Messages.text("reload.more", all.size() - ROWS) : "");
         risks.show(PlanCards.confirmation(plan));
         unseen.setText(PlanSummary.unseen(plan));
-        Visibility.show(unseen, !plan.unseen().isEmpty());
+        Visibility.show(unseen, !plan.unseenNodeChecks().isEmpty());
         guard.askFor(connection.filter(_ -> model.needsName(plan)));
         harmless = !plan.alarming();
         action = harmless ? PlanSummary.brief(plan) : Messages.text("reload.action.anyway");

@@ -32,7 +32,7 @@ public final class LogCards {
         boolean unverified =
                 now.open()
                         && run.verdict().filter(Verdict::good).isPresent()
-                        && run.cells().counts().done() > 0;
+                        && run.cells().counts().unverified() > 0;
         if (!unverified
                 || now.view().events().after(0).stream()
                         .anyMatch(e -> e instanceof ReloadEvent.Logged)

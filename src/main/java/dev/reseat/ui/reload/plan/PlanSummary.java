@@ -119,7 +119,8 @@ public final class PlanSummary {
 
     /// Labels the box with which the user accepts the nodes that can't be seen.
     static String unseen(ReloadPlan plan) {
-        List<String> nodes = plan.unseen().stream().flatMap(c -> c.nodes().stream()).toList();
+        List<String> nodes =
+                plan.unseenNodeChecks().stream().flatMap(c -> c.nodes().stream()).toList();
         return nodes.isEmpty()
                 ? Messages.text("reload.confirm.unseen.others")
                 : Messages.text("reload.confirm.unseen", RunSummary.named(nodes));
@@ -218,7 +219,7 @@ public final class PlanSummary {
             return Messages.text("reload.how.together");
         }
         if (first.role() == Step.Role.CANARY) {
-            return plan.unseen().isEmpty()
+            return plan.unseenNodeChecks().isEmpty()
                     ? Messages.text(
                             "reload.how.canary", StepText.mounts(plan, first), nodes, mounts - 1)
                     : Messages.text(

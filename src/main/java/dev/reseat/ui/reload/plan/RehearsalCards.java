@@ -92,7 +92,7 @@ record RehearsalCards(
     List<Check> results() {
         return known.rehearsed().filter(r -> !r.running()).isEmpty()
                 ? List.of()
-                : TrialText.findings(plan, known.trials()).checks().stream()
+                : TrialText.evidence(plan, known.trials()).checks().stream()
                         .filter(c -> !c.fails() && c.level() != Check.Level.NOTE)
                         .toList();
     }

@@ -106,7 +106,7 @@ class RunOnBoardTest {
     }
 
     @Test
-    void aMountIsProvedOnlyWhenEveryNodeIs() {
+    void aMountIsVerifiedOnlyWhenEveryNodeIs() {
         begin(Pace.TOGETHER, 1);
         runs.sent(0).done(0).seen(0, 0, Plans.NEW).seen(0, 1, Plans.NEW);
         assertEquals("reloading · 2 of 3", mount(0).word());
@@ -139,7 +139,7 @@ class RunOnBoardTest {
     }
 
     @Test
-    void theSameBinaryIsDoneWithoutProof() {
+    void theSameBinaryIsUnverified() {
         begin(Plans.sameBinary(Example.BAO_2_7, ReloadScope.GLOBAL, Pace.TOGETHER, 1));
         runs.sent(0).done(0);
         for (int n = 0; n < 3; n++) {
@@ -152,7 +152,7 @@ class RunOnBoardTest {
     }
 
     @Test
-    void whatWasNotSeenBeforeTheEndIsNotSeenAndWhatWasNeverSentIsNotTouched() {
+    void whatWasNotSeenBeforeTheEndIsUnknownAndWhatWasNeverSentIsNotTouched() {
         begin(Pace.ONE_BY_ONE, 2);
         runs.sent(0).done(0).seen(0, 0, Plans.NEW);
         runs.stopped(ReloadEvent.Cause.PERSON, "Stopped by you.").closed();
@@ -173,7 +173,7 @@ class RunOnBoardTest {
     }
 
     @Test
-    void afterALostAnswerNothingIsProvedByIt() {
+    void afterALostAnswerNothingIsVerifiedByIt() {
         begin(Pace.TOGETHER, 1);
         runs.sent(0).answered(0, RecordedCalls.LOST).givenUp(0, 1, "15 s late");
         assertEquals(Verdict.Word.UNKNOWN, runs.closed().word());
@@ -193,7 +193,7 @@ class RunOnBoardTest {
 
     /// Enterprise standbys show a replicated table, so only the active node's own report can prove anything.
     @Test
-    void whereCellsCannotBeSeenNothingIsShownAsProved() {
+    void whereCellsCannotBeSeenNothingIsShownAsVerified() {
         ServerTraits traits = Example.ENTERPRISE;
         begin(Plans.changing(traits, ReloadScope.GLOBAL, Pace.TOGETHER, 1));
         int nodes = runs.run().plan().nodes().size();

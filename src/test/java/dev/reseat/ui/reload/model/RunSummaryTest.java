@@ -103,7 +103,7 @@ class RunSummaryTest {
     }
 
     @Test
-    void whatWasStillAwaitedWhenARunEndedIsNotSeen() {
+    void whatWasStillAwaitedWhenARunEndedIsUnknown() {
         begin(Plans.ofAuths(Pace.TOGETHER, "corp"));
         runs.sent(0);
         assertEquals("reloading", CellBadge.of(runs.run(), 0, 0).word());

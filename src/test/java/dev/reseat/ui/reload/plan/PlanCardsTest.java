@@ -187,7 +187,7 @@ class PlanCardsTest {
         return new Planner(
                         InstantSource.fixed(SampleCluster.READ),
                         _ -> Optional.empty(),
-                        p -> TrialText.findings(p, result.trials()))
+                        p -> TrialText.evidence(p, result.trials()))
                 .plan(
                         Assessment.of(SampleCluster.reachable()),
                         choice(null, "auth/corp"),

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /// Remembers throw-away mounts in memory.
-public final class MemoryThrowAwayMounts implements TemporaryMounts {
+public final class MemoryTemporaryMounts implements TemporaryMounts {
     private final List<TemporaryMount> all = new CopyOnWriteArrayList<>();
 
     @Override
