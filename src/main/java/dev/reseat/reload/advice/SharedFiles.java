@@ -65,7 +65,7 @@ public record SharedFiles(Catalog catalog) {
                 .filter(row -> !read(row) && !row.build().withoutSum())
                 .distinct()
                 .map(row ->
-                        "Check that the file of %s on each node still has the sha256 %s…. Reseat couldn’t read whether a later version has overwritten it."
+                        "Check that the file of %s still has the sha256 %s… on each node. Reseat couldn’t read whether a later version has overwritten it."
                                 .formatted(row.fullName(), row.build().shortSha()))
                 .toList();
     }

@@ -11,13 +11,18 @@ import dev.reseat.reload.ReloadEvent.Cause;
 import dev.reseat.reload.Step;
 import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.answer.Probe;
+import dev.reseat.vault.plugins.Catalog;
 import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.Plugin;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.traits.ServerTraits;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /// Clusters with names as they really are, and the usual ways in which a reload ends there.
@@ -54,7 +59,16 @@ final class RunEnds {
                         "v0.9.2",
                         SampleCluster.CORP_OLD,
                         ""));
-        return sample.withAuths(Example.known(auths)).withNodes(Example.known(named));
+        Catalog catalog = sample.catalog().known().orElseThrow();
+        Map<Plugin, String> files =
+                catalog.plugins().stream()
+                        .filter(p -> !p.builtin())
+                        .collect(
+                                Collectors.toMap(
+                                        p -> p, p -> p.name() + "-" + p.build().version()));
+        return sample.withAuths(Example.known(auths))
+                .withNodes(Example.known(named))
+                .withCatalog(Example.known(catalog.with(files, Set.of())));
     }
 
     /// Starts a reload, also where some nodes can't be checked.

@@ -95,19 +95,16 @@ final class NextStepCards {
         return cards;
     }
 
-    /// Leaves out the acts that stand above the blue button already.
+    /// Leaves out the manual steps that stand above the blue button already. After a good end it leaves out those of the way back,
+    /// because a numbered list would read as advice to go back. Its plan warns by itself.
     private Card other(String id, String title, Offer offer) {
         List<ManualStep> said = next.recommended().map(Offer::before).orElse(next.beforeCheck());
-        List<ManualStep> acts = said.containsAll(offer.before()) ? List.of() : offer.before();
+        boolean done = next.best() instanceof Recommendation.Nothing;
+        boolean plain = said.containsAll(offer.before()) || (done && offer.kind() == Kind.GO_BACK);
+        boolean instead = !plain && !done && title.isEmpty();
         return Card.section(id, title)
-                .with(
-                        TextLine.muted(
-                                acts.isEmpty()
-                                                || !title.isEmpty()
-                                                || next.best() instanceof Recommendation.Nothing
-                                        ? ""
-                                        : Messages.text("run.instead")))
-                .with(lines(acts, button(offer)));
+                .with(TextLine.muted(instead ? Messages.text("run.instead") : ""))
+                .with(lines(plain ? List.of() : offer.before(), button(offer)));
     }
 
     /// Numbers the acts and the button, because their order matters.

@@ -194,7 +194,7 @@ public class RunCardsTest {
                 2. Reload 4 mounts on bao-3…
 
                 Or:
-                1. Check that the file of corp-sso v0.9.1 on each node still has the sha256 9b1d44e0…. \
+                1. Check that the file of corp-sso v0.9.1 still has the sha256 9b1d44e0… on each node. \
                 Reseat couldn’t read whether a later version has overwritten it.
                 2. Go back to v0.9.1…
 
@@ -396,9 +396,7 @@ public class RunCardsTest {
 
                 auth/corp-ci/ responds, but runs the same binary as before, so its restart can’t be checked.
 
-                1. Check that the file of corp-sso v0.9.1 on each node still has the sha256 9b1d44e0…. \
-                Reseat couldn’t read whether a later version has overwritten it.
-                2. Go back to v0.9.1…\
+                Go back to v0.9.1…\
                 """,
                 text(cards()));
         assertEquals(
