@@ -43,20 +43,20 @@ final class AppWindow implements AutoCloseable {
     /// Shows the other windows how this one's cluster is doing.
     private void tellOthers() {
         LiveState live = model.live().stateProperty().get();
+        Optional<OpenConnection> open =
+                model.connectionProperty().get().map(c -> describe(c, live));
+        services.windows().tell(this, open);
+    }
+
+    private OpenConnection describe(Connection connection, LiveState live) {
         Optional<VaultFailure> trouble =
                 live instanceof LiveState.Failing f ? Optional.of(f.why()) : Optional.empty();
-        services.windows()
-                .tell(
-                        this,
-                        model.connectionProperty()
-                                .get()
-                                .map(c ->
-                                        new OpenConnection(
-                                                c,
-                                                model.snapshots().mounts().shownProperty().get(),
-                                                live instanceof LiveState.Paused,
-                                                trouble,
-                                                this::comeUp)));
+        return new OpenConnection(
+                connection,
+                model.snapshots().mounts().shownProperty().get(),
+                live instanceof LiveState.Paused,
+                trouble,
+                this::comeUp);
     }
 
     /// Creates the stage. It can be shown before it has content.

@@ -106,7 +106,7 @@ final class Launcher {
                 (app, ended) -> {
                     Window window = app.window(1280, 800);
                     window.show(_ -> {});
-                    walk(app, window, folder, ended::complete);
+                    startTour(app, window, folder, ended::complete);
                 });
     }
 
@@ -150,9 +150,9 @@ final class Launcher {
             }
             case SingleInstance.Claim.NoAnswer _ ->
                     cannotStart(
-                            "Reseat is already running with the folder %s but does not respond."
-                                            .formatted(folders.state())
-                                    + " Close it, or use another folder with --data.");
+                            "Reseat is already running with the folder "
+                                    + folders.state()
+                                    + " but does not respond. Close it, or use another folder with --data.");
             case SingleInstance.Claim.First(SingleInstance instance) -> {
                 try (instance) {
                     yield window(folders, instance::listen);
@@ -173,43 +173,32 @@ final class Launcher {
                     listening.accept(said -> onWindow(() -> app.handedOver(said)));
                     Path tour = options.tour;
                     if (tour != null) {
-                        // packaging/train.sh records a usual start and a tour in one process
-                        opened.whenPainted(
-                                "painted",
-                                () ->
-                                        opened.whenPainted(
-                                                "ready",
-                                                () -> walk(app, opened, tour, ended::complete)));
+                        Runnable walk = () -> startTour(app, opened, tour, ended::complete);
+                        // packaging/train.sh records a usual start and a tour in one process.
+                        opened.whenPainted("painted", () -> opened.whenPainted("ready", walk));
                     }
                 });
     }
 
-    private void walk(App app, Window window, Path folder, IntConsumer ended) {
-        Thread.ofVirtual()
-                .name("tour")
-                .start(() -> {
-                    int code = ExitCode.STUCK;
-                    try {
-                        TourStage stage =
-                                new TourStage(
-                                        window.stage(), Platform::runLater, app.model(), folder);
-                        code =
-                                new Tour(
-                                                options.tourInto(folder),
-                                                app.toured(),
-                                                stage,
-                                                Terminal::out)
-                                        .walk();
-                    } finally {
-                        app.close();
-                        int result = code;
-                        // JavaFX fails if it ends while it still paints a window.
-                        Platform.runLater(() -> {
-                            window.hide();
-                            ended.accept(result);
-                        });
-                    }
-                });
+    private void startTour(App app, Window window, Path folder, IntConsumer ended) {
+        Thread.ofVirtual().name("tour").start(() -> runTour(app, window, folder, ended));
+    }
+
+    private void runTour(App app, Window window, Path folder, IntConsumer ended) {
+        int code = ExitCode.STUCK;
+        try {
+            TourStage stage =
+                    new TourStage(window.stage(), Platform::runLater, app.model(), folder);
+            code = new Tour(options.tourInto(folder), app.toured(), stage, Terminal::out).walk();
+        } finally {
+            app.close();
+            int result = code;
+            // JavaFX fails if it ends while it still paints a window.
+            Platform.runLater(() -> {
+                window.hide();
+                ended.accept(result);
+            });
+        }
     }
 
     private Directories folders() {

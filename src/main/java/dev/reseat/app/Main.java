@@ -75,24 +75,21 @@ public final class Main {
 
     /// Explains arguments that hold a command, or something like one.
     private static Optional<String> misplacedCommand(String[] args) {
-        return Stream.of(args)
-                .filter(Commands.NAMES::contains)
-                .findFirst()
-                .map(name -> "Put the command first: reseat " + name + " …")
-                .or(() ->
-                        Help.insteadOf(args[0])
-                                .map(hint ->
-                                        "Begin with a command, such as reseat status. " + hint))
-                .or(() ->
-                        Optional.of(args[0])
-                                .filter(word -> word.matches("[a-zA-Z]+"))
-                                .flatMap(word -> SimilarNames.to(word, Commands.NAMES))
-                                .map(name ->
-                                        "There is no command "
-                                                + args[0]
-                                                + ". Did you mean "
-                                                + name
-                                                + "?"));
+        for (String argument : args) {
+            if (Commands.NAMES.contains(argument)) {
+                return Optional.of("Put the command first: reseat " + argument + " …");
+            }
+        }
+        String first = args[0];
+        Optional<String> hint = Help.insteadOf(first);
+        if (hint.isPresent()) {
+            return Optional.of("Begin with a command, such as reseat status. " + hint.get());
+        }
+        if (!first.matches("[a-zA-Z]+")) {
+            return Optional.empty();
+        }
+        return SimilarNames.to(first, Commands.NAMES)
+                .map(name -> "There is no command " + first + ". Did you mean " + name + "?");
     }
 
     /// Parses the options. Returns null if the answer has already been printed.

@@ -4,6 +4,7 @@ import dev.reseat.cli.Output.Tone;
 import dev.reseat.history.PlanExport;
 import dev.reseat.reload.Check;
 import dev.reseat.reload.Pace;
+import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
@@ -27,6 +28,7 @@ import dev.reseat.session.RehearsedVersions;
 import dev.reseat.session.Session;
 import dev.reseat.session.StartResult;
 import dev.reseat.vault.Cluster;
+import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.FailedReload;
@@ -37,6 +39,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 
 /// Takes one change from its plan to its verdict: show, ask, rehearse, apply and report. The session decides each step.
 final class ChangeWorkflow {
@@ -137,12 +140,7 @@ final class ChangeWorkflow {
                                     origin.namespace().label());
             throw new CommandFailure(
                     new Refusal(Refusal.Code.OTHER_CLUSTER, why),
-                    call.practice().isPresent()
-                            ? "A practice cluster ends with its command."
-                            : origin.namespace().equals(cluster().namespace())
-                                    ? ""
-                                    : "Use: --namespace "
-                                            + call.quoted(ShellCommand.word(origin.namespace())));
+                    adviceToReach(origin.namespace()));
         }
         if (run.verdict().isEmpty()) {
             throw new CommandFailure(
@@ -153,6 +151,16 @@ final class ChangeWorkflow {
                 .filter(step -> step.kind() == kind)
                 .map(step -> ChoiceBuilder.of(step, pace))
                 .toList();
+    }
+
+    private String adviceToReach(Namespace namespace) {
+        if (call.practice().isPresent()) {
+            return "A practice cluster ends with its command.";
+        }
+        if (namespace.equals(cluster().namespace())) {
+            return "";
+        }
+        return "Use: --namespace " + call.quoted(ShellCommand.word(namespace));
     }
 
     /// Ends a command that has nothing to do.
@@ -201,12 +209,10 @@ final class ChangeWorkflow {
                             secrets,
                             progress::add,
                             call.signals()::beginChange)) {
-                        case Refusal refusal ->
-                                throw refused(
-                                        refusal,
-                                        refusal.code() == Refusal.Code.RISK_NOT_ACCEPTED
-                                                ? session.plan(choice)
-                                                : plan);
+                        case Refusal refusal -> {
+                            boolean newRisk = refusal.code() == Refusal.Code.RISK_NOT_ACCEPTED;
+                            throw refused(refusal, newRisk ? session.plan(choice) : plan);
+                        }
                         case StartResult.Begun started -> started;
                     };
             call.signals().follow(begun);
@@ -221,10 +227,7 @@ final class ChangeWorkflow {
     private void offerWayBack(ReloadPlan repair) throws CommandFailure {
         Optional<String> id =
                 repair.mounts().stream()
-                        .flatMap(m ->
-                                now.failuresOf(repair.locate(m)).stream()
-                                        .filter(f ->
-                                                f.tried(ReloadPlan.starts(repair.choice(), m))))
+                        .flatMap(m -> earlierAttempts(repair, m))
                         .map(FailedReload::run)
                         .findFirst();
         if (id.isPresent()) {
@@ -239,6 +242,11 @@ final class ChangeWorkflow {
                         .printWayBack();
             }
         }
+    }
+
+    private Stream<FailedReload> earlierAttempts(ReloadPlan repair, PlannedMount mount) {
+        return now.failuresOf(repair.locate(mount)).stream()
+                .filter(f -> f.tried(ReloadPlan.starts(repair.choice(), mount)));
     }
 
     private boolean covers(ReloadPlan plan) {
@@ -279,18 +287,7 @@ final class ChangeWorkflow {
         describe(plan);
         Map<String, String> risks = unaccepted(plan);
         return switch (refusal.code()) {
-            case RISK_NOT_ACCEPTED ->
-                    new CommandFailure(
-                            new Refusal(
-                                    refusal.code(),
-                                    "Nothing was reloaded. "
-                                            + (risks.isEmpty()
-                                                    ? refusal.why()
-                                                    : String.join(" ", risks.values()))),
-                            risks.isEmpty()
-                                    ? ""
-                                    : "To go on anyway, add: --accept "
-                                            + String.join(" --accept ", risks.keySet()));
+            case RISK_NOT_ACCEPTED -> risksNotAccepted(refusal, risks);
             case NAME_MISSING ->
                     new CommandFailure(
                             refusal,
@@ -299,6 +296,17 @@ final class ChangeWorkflow {
                                     : "");
             default -> new CommandFailure(refusal, "");
         };
+    }
+
+    private static CommandFailure risksNotAccepted(Refusal refusal, Map<String, String> risks) {
+        String why = refusal.why();
+        String advice = "";
+        if (!risks.isEmpty()) {
+            why = String.join(" ", risks.values());
+            advice = "To go on anyway, add: --accept " + String.join(" --accept ", risks.keySet());
+        }
+        return new CommandFailure(
+                new Refusal(refusal.code(), "Nothing was reloaded. " + why), advice);
     }
 
     /// Returns false if the plan starts no new version.
@@ -336,15 +344,7 @@ final class ChangeWorkflow {
         if (!options.yes) {
             boolean named = session.needsName(plan);
             CommandEnvironment.Keyboard keys =
-                    call.host()
-                            .keyboard()
-                            .orElseThrow(() ->
-                                    new CommandFailure(
-                                            CommandFailure.Code.NOT_CONFIRMED,
-                                            "Nothing was sent, because there is no terminal to ask on. Add: --yes"
-                                                    + (named
-                                                            ? " --confirm " + call.quoted(own)
-                                                            : "")));
+                    call.host().keyboard().orElseThrow(() -> noTerminal(named, own));
             boolean byName = named && name.isEmpty();
             String question =
                     byName
@@ -364,6 +364,13 @@ final class ChangeWorkflow {
             throw refused(refusal.get(), plan);
         }
         return name;
+    }
+
+    private CommandFailure noTerminal(boolean needsName, String name) {
+        String options = "--yes" + (needsName ? " --confirm " + call.quoted(name) : "");
+        return new CommandFailure(
+                CommandFailure.Code.NOT_CONFIRMED,
+                "Nothing was sent, because there is no terminal to ask on. Add: " + options);
     }
 
     /// Returns the plan with the result, if that allows it.

@@ -57,14 +57,9 @@ public final class Commands {
         } catch (RuntimeException e) {
             System.getLogger(Commands.class.getName())
                     .log(System.Logger.Level.ERROR, "a command failed", e);
-            return output.fail(
-                    new CommandFailure(
-                            CommandFailure.Code.DEFECT,
-                            "Reseat failed: "
-                                    + e
-                                    + ". See its log, and for what was sent: "
-                                    + new ShellCommand(host.windows(), command.data, "history")
-                                            .text()));
+            String history = new ShellCommand(host.windows(), command.data, "history").text();
+            String why = "Reseat failed: " + e + ". See its log, and for what was sent: " + history;
+            return output.fail(new CommandFailure(CommandFailure.Code.DEFECT, why));
         }
     }
 

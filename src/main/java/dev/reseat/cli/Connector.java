@@ -341,17 +341,14 @@ final class Connector {
     private EnteredSecrets ask(MissingField missing, SavedConnection used, EnteredSecrets known)
             throws CommandFailure {
         return switch (missing.kind()) {
-            case SECRET ->
-                    new EnteredSecrets(
-                            typed(
-                                    secretOf(used),
-                                    options.connection == null && !options.kubernetes()
-                                            ? "Set VAULT_TOKEN or BAO_TOKEN."
-                                            : "Set "
-                                                    + SECRET
-                                                    + ". VAULT_TOKEN goes only to VAULT_ADDR."),
-                            known.passphrase(),
-                            known.headers());
+            case SECRET -> {
+                String advice =
+                        options.connection == null && !options.kubernetes()
+                                ? "Set VAULT_TOKEN or BAO_TOKEN."
+                                : "Set " + SECRET + ". VAULT_TOKEN goes only to VAULT_ADDR.";
+                yield new EnteredSecrets(
+                        typed(secretOf(used), advice), known.passphrase(), known.headers());
+            }
             case PASSPHRASE ->
                     new EnteredSecrets(
                             known.secret(),
@@ -364,16 +361,16 @@ final class Connector {
                 headers.put(missing.header(), header(missing.header(), ""));
                 yield new EnteredSecrets(known.secret(), known.passphrase(), headers);
             }
-            case NAME, CLIENT_CERTIFICATE ->
-                    throw new CommandFailure(
-                            CommandFailure.Code.NO_SECRET,
-                            "The connection %s lacks its %s. Add that in the window."
-                                    .formatted(
-                                            used.name(),
-                                            missing.kind() == MissingField.Kind.NAME
-                                                    ? "user name or role ID"
-                                                    : "client certificate"));
+            case NAME -> throw incomplete(used, "user name or role ID");
+            case CLIENT_CERTIFICATE -> throw incomplete(used, "client certificate");
         };
+    }
+
+    private static CommandFailure incomplete(SavedConnection used, String field) {
+        return new CommandFailure(
+                CommandFailure.Code.NO_SECRET,
+                "The connection %s lacks its %s. Add that in the window."
+                        .formatted(used.name(), field));
     }
 
     private String typed(String what, String advice) throws CommandFailure {

@@ -38,21 +38,14 @@ record FailureReport(Invocation call, ClusterOptions where, Connection on, Asses
                                 new Group(mount.namespace(), NextStep.clearingNodes(now, failures));
                         ShellCommand command = clearing(group, List.of(mount));
                         failures.forEach(f -> describe(listed.addObject(), f, recent, command));
-                        if (recent
-                                && !(mount.namespace().equals(here)
-                                        && now.mount(mount.path())
-                                                .filter(Assessment.Assessed::tainted)
-                                                .isPresent())) {
+                        boolean isHere = mount.namespace().equals(here);
+                        if (recent && !(isHere && isTainted(mount))) {
                             groups.computeIfAbsent(group, _ -> new ArrayList<>()).add(mount);
                         }
-                        if (!recent || !mount.namespace().equals(here)) {
-                            notes.add(
-                                    mount.seenFrom(here)
-                                            + ": "
-                                            + FailedReloads.sentence(failures)
-                                            + (recent
-                                                    ? ""
-                                                    : " Somebody may have repaired it since."));
+                        if (!recent || !isHere) {
+                            String caveat = recent ? "" : " Somebody may have repaired it since.";
+                            String sentence = FailedReloads.sentence(failures) + caveat;
+                            notes.add(mount.seenFrom(here) + ": " + sentence);
                         }
                     });
         }
@@ -63,6 +56,10 @@ record FailureReport(Invocation call, ClusterOptions where, Connection on, Asses
                     out.say("  " + clearing(group, mounts.stream().limit(LISTED).toList()).text()));
             out.say("");
         }
+    }
+
+    private boolean isTainted(MountLocation mount) {
+        return now.mount(mount.path()).filter(Assessment.Assessed::tainted).isPresent();
     }
 
     private static Map<MountLocation, List<FailedReload>> byMount(List<FailedReload> failures) {

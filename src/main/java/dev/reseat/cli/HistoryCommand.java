@@ -113,17 +113,7 @@ final class HistoryCommand extends Subcommand {
             String verdict =
                     word.map(w -> w.shown(row.detail()))
                             .orElse(row.verdict().isEmpty() ? "no verdict yet" : row.verdict());
-            table.add(
-                    Map.entry(
-                            Tone.PLAIN,
-                            List.of(
-                                    RunText.id(row.run()),
-                                    time(row.begunAt()),
-                                    row.where().listed(UnaryOperator.identity())
-                                            + RunText.namespace(row.where().namespace()),
-                                    verdict,
-                                    row.what()
-                                            + (row.scope().isEmpty() ? "" : " · " + row.scope()))));
+            table.add(Map.entry(Tone.PLAIN, columns(row, verdict)));
         }
         if (rows.isEmpty()) {
             out.say("No runs yet.");
@@ -131,6 +121,16 @@ final class HistoryCommand extends Subcommand {
             out.table(table);
         }
         return out.end("reseat-history/1", ExitCode.DONE);
+    }
+
+    private List<String> columns(Journal.Summary row, String verdict) {
+        return List.of(
+                RunText.id(row.run()),
+                time(row.begunAt()),
+                row.where().listed(UnaryOperator.identity())
+                        + RunText.namespace(row.where().namespace()),
+                verdict,
+                row.what() + (row.scope().isEmpty() ? "" : " · " + row.scope()));
     }
 
     /// Has the fields that a plan has for it.

@@ -253,13 +253,13 @@ final class Invocation implements AutoCloseable {
         ArrayNode untrusted = output.document().putArray("untrustedNodes");
         if (withheld && !unaccepted.isEmpty()) {
             unaccepted.forEach(untrusted::add);
+            String options =
+                    unaccepted.stream()
+                            .map(a -> "--trust-node " + quoted(a))
+                            .collect(Collectors.joining(" "));
             output.note(
                     "Reseat doesn’t check %s, because only the cluster names these addresses. To send your token there, add: %s"
-                            .formatted(
-                                    Plurals.of(unaccepted.size(), "node"),
-                                    unaccepted.stream()
-                                            .map(a -> "--trust-node " + quoted(a))
-                                            .collect(Collectors.joining(" "))));
+                            .formatted(Plurals.of(unaccepted.size(), "node"), options));
         }
         output.document()
                 .putObject("connection")
@@ -329,10 +329,8 @@ final class Invocation implements AutoCloseable {
         finished.join();
         if (cluster.ownsToken()) {
             cluster.revokeToken()
-                    .ifPresent(why ->
-                            host.err(
-                                    Output.harmless(
-                                            "The token wasn’t revoked: " + why.brief() + ".")));
+                    .map(why -> "The token wasn’t revoked: " + why.brief() + ".")
+                    .ifPresent(text -> host.err(Output.harmless(text)));
         }
         cluster.close();
         cluster.awaitClosed();

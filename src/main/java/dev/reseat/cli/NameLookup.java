@@ -74,14 +74,10 @@ record NameLookup(Assessment now) {
                             .filter(p -> p.name().equals(name) && type.orElse(p.type()) == p.type())
                             .toList();
             if (found.size() > 1) {
+                List<String> types = found.stream().map(p -> p.type().word()).toList();
                 throw CommandFailure.usage(
                         "Several plugins are named %s. Choose one with --type: %s."
-                                .formatted(
-                                        name,
-                                        Plurals.some(
-                                                found.stream()
-                                                        .map(p -> p.type().word())
-                                                        .toList())));
+                                .formatted(name, Plurals.some(types)));
             } else if (found.size() == 1) {
                 return found.getFirst();
             }
@@ -171,24 +167,18 @@ record NameLookup(Assessment now) {
                                         && p.name().equals(plugin.name())
                                         && !p.build().version().isEmpty())
                         .toList();
-        return rows.stream()
-                .filter(p ->
-                        List.of(typed, "v" + typed).contains(p.build().version())
-                                || p.build().label().equals(typed))
-                .findFirst()
-                .orElseThrow(() ->
-                        new CommandFailure(
-                                CommandFailure.Code.UNKNOWN_NAME,
-                                "The catalog has no version %s of %s. It has: %s."
-                                        .formatted(
-                                                typed,
-                                                plugin.name(),
-                                                rows.isEmpty()
-                                                        ? "none"
-                                                        : Plurals.some(
-                                                                rows.reversed().stream()
-                                                                        .map(p -> p.build().label())
-                                                                        .toList()))));
+        for (Plugin row : rows) {
+            if (List.of(typed, "v" + typed).contains(row.build().version())
+                    || row.build().label().equals(typed)) {
+                return row;
+            }
+        }
+        List<String> labels = rows.reversed().stream().map(p -> p.build().label()).toList();
+        String available = labels.isEmpty() ? "none" : Plurals.some(labels);
+        throw new CommandFailure(
+                CommandFailure.Code.UNKNOWN_NAME,
+                "The catalog has no version %s of %s. It has: %s."
+                        .formatted(typed, plugin.name(), available));
     }
 
     /// Finds nodes by their names or addresses.
@@ -196,12 +186,7 @@ record NameLookup(Assessment now) {
         List<Node> all = now.snapshot().nodes().known().orElse(List.of());
         Set<NodeAddress> found = new LinkedHashSet<>();
         for (String name : typed) {
-            List<Node> named =
-                    all.stream()
-                            .filter(n ->
-                                    n.name().equals(name)
-                                            || n.asked().equals(new NodeAddress(name)))
-                            .toList();
+            List<Node> named = all.stream().filter(n -> hasNameOrAddress(n, name)).toList();
             if (named.isEmpty()) {
                 need("the node " + name, now.snapshot().nodes());
                 throw CommandFailure.unknown("node", name, all.stream().map(Node::name).toList());
@@ -213,6 +198,10 @@ record NameLookup(Assessment now) {
             found.add(named.getFirst().asked());
         }
         return List.copyOf(found);
+    }
+
+    private static boolean hasNameOrAddress(Node node, String typed) {
+        return node.name().equals(typed) || node.asked().equals(new NodeAddress(typed));
     }
 
     private Stream<Plugin> catalog() {

@@ -170,9 +170,10 @@ final class RegisterCommand extends Subcommand {
                 () -> {
                     save(found, rules, form, out);
                     call.practice()
-                            .ifPresent(nodes ->
-                                    nodes.copyProgram(
-                                            form.entry().command(), form.entry().build().sha256()));
+                            .ifPresent(nodes -> {
+                                var entry = form.entry();
+                                nodes.copyProgram(entry.command(), entry.build().sha256());
+                            });
                 });
     }
 

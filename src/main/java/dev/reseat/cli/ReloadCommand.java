@@ -265,12 +265,10 @@ final class ReloadCommand extends Subcommand {
         Health health = new Health(now);
         health.gaps().forEach(call.output()::note);
         if (now.down() > 0) {
+            String down = Plurals.of(now.down(), "mount");
+            String check = call.statusCheck().text();
             call.output()
-                    .note(
-                            "--due leaves out what is down (%s). See: %s"
-                                    .formatted(
-                                            Plurals.of(now.down(), "mount"),
-                                            call.statusCheck().text()));
+                    .note("--due leaves out what is down (%s). See: %s".formatted(down, check));
         }
         List<Health.Concern> remaining = DueReloads.remaining(health);
         change.leaves(remaining);
@@ -327,23 +325,17 @@ final class ReloadCommand extends Subcommand {
         NameLookup names = new NameLookup(change.now());
         ClusterSnapshot snapshot = change.now().snapshot();
         List<NodeAddress> at = names.nodes(nodes);
-        Scope chosen =
-                wanted.orElse(
-                        at.isEmpty()
-                                ? Scope.usual(snapshot.traits())
-                                : at.size() == 1 ? Scope.THIS_NODE : Scope.NODE_BY_NODE);
+        Scope chosen = wanted.orElse(defaultScope(at, snapshot));
         Optional<String> objection = chosen.objection(snapshot.traits());
         if (objection.isPresent()) {
+            // An explicit this-node could mean a standby.
+            String advice =
+                    Scope.NODE_BY_NODE.offeredBy(snapshot.traits())
+                            ? "Use --scope node-by-node."
+                            : "Leave --scope out.";
             throw new CommandFailure(
                     CommandFailure.Code.SCOPE_NOT_OFFERED,
-                    "%s isn’t possible: %s %s"
-                            .formatted(
-                                    chosen.label(),
-                                    objection.get(),
-                                    // An explicit this-node could mean a standby.
-                                    Scope.NODE_BY_NODE.offeredBy(snapshot.traits())
-                                            ? "Use --scope node-by-node."
-                                            : "Leave --scope out."));
+                    "%s isn’t possible: %s %s".formatted(chosen.label(), objection.get(), advice));
         }
         if (chosen == Scope.NODE_BY_NODE && at.isEmpty()) {
             at = Scope.inService(snapshot).stream().map(Node::asked).toList();
@@ -364,5 +356,13 @@ final class ReloadCommand extends Subcommand {
                         to,
                         to != null,
                         ReloadChoice.Pinning.KEEP));
+    }
+
+    private static Scope defaultScope(List<NodeAddress> nodes, ClusterSnapshot snapshot) {
+        return switch (nodes.size()) {
+            case 0 -> Scope.usual(snapshot.traits());
+            case 1 -> Scope.THIS_NODE;
+            default -> Scope.NODE_BY_NODE;
+        };
     }
 }

@@ -44,10 +44,8 @@ final class ReportSaver {
     static boolean deliver(Invocation call, Journal.Stored run, @Nullable Path file) {
         Output out = call.output();
         if (out.json()) {
-            ObjectNode report =
-                    (ObjectNode)
-                            JsonMapper.shared()
-                                    .readTree(call.runs().report(run, ReportFormat.JSON));
+            String json = call.runs().report(run, ReportFormat.JSON);
+            ObjectNode report = (ObjectNode) JsonMapper.shared().readTree(json);
             out.document().setAll(report.without("format"));
         }
         if (file == null) {
@@ -55,13 +53,8 @@ final class ReportSaver {
         }
         String trouble;
         try {
-            trouble =
-                    call.host()
-                            .save(
-                                    file,
-                                    call.runs()
-                                            .report(run, check(file))
-                                            .getBytes(StandardCharsets.UTF_8));
+            String report = call.runs().report(run, check(file));
+            trouble = call.host().save(file, report.getBytes(StandardCharsets.UTF_8));
         } catch (CommandFailure e) {
             trouble = e.why();
         }

@@ -100,16 +100,12 @@ final class RunProgress {
     private static Optional<StyledText> line(ReloadEvent event, ReloadRun run) {
         ReloadPlan plan = run.plan();
         return switch (event) {
-            case ReloadEvent.Sent e ->
-                    Optional.of(
-                            new StyledText(
-                                    Tone.PLAIN,
-                                    "Step %d of %d: %s"
-                                            .formatted(
-                                                    e.step() + 1,
-                                                    plan.steps().size(),
-                                                    StepText.of(
-                                                            plan, plan.steps().get(e.step())))));
+            case ReloadEvent.Sent e -> {
+                String step = StepText.of(plan, plan.steps().get(e.step()));
+                String text =
+                        "Step %d of %d: %s".formatted(e.step() + 1, plan.steps().size(), step);
+                yield Optional.of(new StyledText(Tone.PLAIN, text));
+            }
             case ReloadEvent.Answered e when e.answer() instanceof Answer.Done ->
                     Optional.of(new StyledText(Tone.PLAIN, "  " + EventText.of(e, run)));
             case ReloadEvent.Answered _,
@@ -130,17 +126,9 @@ final class RunProgress {
             String name = run.nodes().get(n).name();
             int full = BAR * (counts.all() - counts.waiting() - counts.reloading()) / counts.all();
             String bar = bars ? "[" + "#".repeat(full) + ".".repeat(BAR - full) + "]  " : "";
-            Tone tone =
-                    counts.down() + counts.failed() > 0
-                            ? Tone.BAD
-                            : counts.unknown() > 0
-                                    ? Tone.WARNING
-                                    : counts.verified() + counts.unverified() == counts.all()
-                                            ? Tone.GOOD
-                                            : Tone.PLAIN;
             lines.add(
                     new StyledText(
-                            tone,
+                            tone(counts),
                             "  "
                                     + name
                                     + " ".repeat(width - name.length() + 2)
@@ -148,6 +136,16 @@ final class RunProgress {
                                     + words(counts, run.verdict().isPresent())));
         }
         return lines;
+    }
+
+    private static Tone tone(Cells.Counts counts) {
+        if (counts.down() + counts.failed() > 0) {
+            return Tone.BAD;
+        }
+        if (counts.unknown() > 0) {
+            return Tone.WARNING;
+        }
+        return counts.verified() + counts.unverified() == counts.all() ? Tone.GOOD : Tone.PLAIN;
     }
 
     private static String words(Cells.Counts counts, boolean over) {

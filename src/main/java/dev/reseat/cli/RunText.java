@@ -124,14 +124,10 @@ final class RunText {
                             with.apply(p.cell().state().detail())
                                     .add(p.mount().path() + " on " + p.node().name()));
         }
-        Damage.atEnd(run)
-                .places()
-                .forEach(p ->
-                        with.apply(p.words())
-                                .add(
-                                        p.mount().seenFrom(run.plan().origin().namespace())
-                                                + " on "
-                                                + p.node()));
+        Namespace here = run.plan().origin().namespace();
+        for (var place : Damage.atEnd(run).places()) {
+            with.apply(place.words()).add(place.mount().seenFrom(here) + " on " + place.node());
+        }
         ConnectionResults.of(run)
                 .down()
                 .forEach(d ->

@@ -8,6 +8,7 @@ import dev.reseat.text.Plurals;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.snapshot.Assessment;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -62,36 +63,30 @@ final class StatusCommand extends Subcommand {
     }
 
     private static String summary(Assessment now, List<Health.Concern> concerns) {
-        return concerns.isEmpty()
-                ? "Nothing is down, and nothing needs a reload."
-                : concerns.stream()
-                        .map(concern ->
-                                switch (concern) {
-                                    case DOWN ->
-                                            "Down: "
-                                                    + Plurals.of(now.downEverywhere(), "mount")
-                                                    + ".";
-                                    case DUE ->
-                                            "Needs reload: " + Plurals.of(now.due(), "mount") + ".";
-                                    case LAST_RELOAD_FAILED ->
-                                            "Last reload failed: "
-                                                    + Plurals.of(now.failed(), "mount")
-                                                    + ".";
-                                    case CANNOT_SAVE ->
-                                            "Can’t save: "
-                                                    + Plurals.of(now.unsaved(), "mount")
-                                                    + ".";
-                                    case NOT_IN_CATALOG ->
-                                            "The catalog lacks a version that mounts are set to.";
-                                    case NODE_DOWN -> "A node is sealed or stopped.";
-                                    case UNREAD ->
-                                            now.unknown() == 0
-                                                    ? "Not everything could be checked."
-                                                    : "Not everything could be checked. Unknown: "
-                                                            + Plurals.of(now.unknown(), "mount")
-                                                            + ".";
-                                })
-                        .collect(Collectors.joining(" "));
+        if (concerns.isEmpty()) {
+            return "Nothing is down, and nothing needs a reload.";
+        }
+        return concerns.stream().map(c -> sentence(now, c)).collect(Collectors.joining(" "));
+    }
+
+    private static String sentence(Assessment now, Health.Concern concern) {
+        return switch (concern) {
+            case DOWN -> mountCount("Down", now.downEverywhere());
+            case DUE -> mountCount("Needs reload", now.due());
+            case LAST_RELOAD_FAILED -> mountCount("Last reload failed", now.failed());
+            case CANNOT_SAVE -> mountCount("Can’t save", now.unsaved());
+            case NOT_IN_CATALOG -> "The catalog lacks a version that mounts are set to.";
+            case NODE_DOWN -> "A node is sealed or stopped.";
+            case UNREAD ->
+                    "Not everything could be checked."
+                            + (now.unknown() == 0
+                                    ? ""
+                                    : " " + mountCount("Unknown", now.unknown()));
+        };
+    }
+
+    private static String mountCount(String label, int count) {
+        return label + ": " + Plurals.of(count, "mount") + ".";
     }
 
     private static void print(JsonNode status, Output out) {
@@ -100,14 +95,13 @@ final class StatusCommand extends Subcommand {
                 out,
                 "External plugins",
                 status.path("plugins").valueStream().map(StatusCommand::plugin).toList());
+        Comparator<JsonNode> downFirst =
+                Comparator.comparing(m -> !text(m, "state").equals("DOWN"));
         List<JsonNode> troubled =
                 status.path("mounts")
                         .valueStream()
                         .filter(m -> !text(m, "state").equals("OK"))
-                        .sorted(
-                                Comparator.comparing(
-                                                (JsonNode m) -> !text(m, "state").equals("DOWN"))
-                                        .thenComparing(m -> text(m, "state").equals("UNKNOWN")))
+                        .sorted(downFirst.thenComparing(m -> text(m, "state").equals("UNKNOWN")))
                         .toList();
         section(
                 out,
@@ -151,27 +145,31 @@ final class StatusCommand extends Subcommand {
     }
 
     private static Map.Entry<Tone, List<String>> plugin(JsonNode plugin) {
-        String noun =
-                text(plugin, "type").equals(PluginType.DATABASE.word()) ? "connection" : "mount";
-        int users = plugin.path("usedBy").asInt();
-        int set = plugin.path("neededBy").asInt() - users;
-        boolean whole = text(plugin, "unknown").isEmpty();
-        String count =
-                users == 0
-                        ? (whole ? "-" : "use unknown")
-                        : (whole ? "" : "at least ") + Plurals.of(users, noun);
         return Map.entry(
                 Tone.PLAIN,
                 List.of(
                         text(plugin, "name"),
                         text(plugin, "type"),
                         new PluginBuild(text(plugin, "version"), "").label(),
-                        (set == 0
-                                        ? count
-                                        : (count.equals("-") ? "" : count + ", ")
-                                                + Plurals.of(set, noun)
-                                                + " set to it")
-                                + (plugin.path("pinned").asBoolean() ? ", pinned" : "")));
+                        usage(plugin) + (plugin.path("pinned").asBoolean() ? ", pinned" : "")));
+    }
+
+    private static String usage(JsonNode plugin) {
+        String noun =
+                text(plugin, "type").equals(PluginType.DATABASE.word()) ? "connection" : "mount";
+        int users = plugin.path("usedBy").asInt();
+        int set = plugin.path("neededBy").asInt() - users;
+        boolean whole = text(plugin, "unknown").isEmpty();
+        List<String> parts = new ArrayList<>();
+        if (users != 0) {
+            parts.add((whole ? "" : "at least ") + Plurals.of(users, noun));
+        } else if (!whole) {
+            parts.add("use unknown");
+        }
+        if (set != 0) {
+            parts.add(Plurals.of(set, noun) + " set to it");
+        }
+        return parts.isEmpty() ? "-" : String.join(", ", parts);
     }
 
     private static Map.Entry<Tone, List<String>> mount(JsonNode mount) {

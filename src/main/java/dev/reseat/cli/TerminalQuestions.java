@@ -4,6 +4,7 @@ import dev.reseat.text.HiddenCharacters;
 import dev.reseat.tunnel.Prompts;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.signin.SignInQuestion;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
@@ -30,48 +31,47 @@ final class TerminalQuestions implements SignInQuestion.Asker, Prompts {
     @Override
     public CompletableFuture<String> apply(SignInQuestion question) {
         return switch (question) {
-            case SignInQuestion.SendUnencrypted(NodeAddress server) -> {
-                if (!allowHttp) {
-                    unanswered =
-                            new CommandFailure(
-                                    CommandFailure.Code.UNENCRYPTED,
-                                    "The connection to %s isn’t encrypted, so others on the network could read your secrets. Use https, or add --allow-http."
-                                            .formatted(server));
-                }
-                yield answer(Optional.of("yes").filter(_ -> allowHttp));
-            }
+            case SignInQuestion.SendUnencrypted(NodeAddress server) ->
+                    answer(allowUnencrypted(server));
             case SignInQuestion.OpenPage page -> elsewhere("Sign in at " + page.link());
-            case SignInQuestion.AwaitPage page ->
-                    elsewhere(
-                            "Sign in at "
-                                    + page.link()
-                                    + (page.code().isEmpty()
-                                            ? ""
-                                            : " with the code " + page.code()));
-            case SignInQuestion.Confirm confirm ->
-                    elsewhere(
-                            ("Confirm the sign-in with "
-                                            + confirm.method()
-                                            + ". "
-                                            + confirm.number())
-                                    .strip());
+            case SignInQuestion.AwaitPage page -> {
+                String code = page.code().isEmpty() ? "" : " with the code " + page.code();
+                yield elsewhere("Sign in at " + page.link() + code);
+            }
+            case SignInQuestion.Confirm confirm -> {
+                String text =
+                        "Confirm the sign-in with " + confirm.method() + ". " + confirm.number();
+                yield elsewhere(text.strip());
+            }
             case SignInQuestion.Passcode code ->
                     answer(ask("Enter the code of " + code.method() + ":", true));
-            case SignInQuestion.SelectFactor(var allowed) -> {
-                String names =
-                        allowed.stream()
-                                .map(SignInQuestion.Factor::name)
-                                .collect(Collectors.joining(", "));
-                yield answer(
-                        ask("Choose a second factor (" + names + "):", false)
-                                .flatMap(typed ->
-                                        allowed.stream()
-                                                .filter(f ->
-                                                        f.name().equalsIgnoreCase(typed.strip()))
-                                                .findFirst())
-                                .map(SignInQuestion.Factor::id));
-            }
+            case SignInQuestion.SelectFactor(var allowed) -> answer(chooseFactor(allowed));
         };
+    }
+
+    private Optional<String> allowUnencrypted(NodeAddress server) {
+        if (allowHttp) {
+            return Optional.of("yes");
+        }
+        unanswered =
+                new CommandFailure(
+                        CommandFailure.Code.UNENCRYPTED,
+                        "The connection to %s isn’t encrypted, so others on the network could read your secrets. Use https, or add --allow-http."
+                                .formatted(server));
+        return Optional.empty();
+    }
+
+    private Optional<String> chooseFactor(List<SignInQuestion.Factor> allowed) {
+        String names =
+                allowed.stream().map(SignInQuestion.Factor::name).collect(Collectors.joining(", "));
+        Optional<String> typed = ask("Choose a second factor (" + names + "):", false);
+        if (typed.isEmpty()) {
+            return Optional.empty();
+        }
+        return allowed.stream()
+                .filter(factor -> factor.name().equalsIgnoreCase(typed.get().strip()))
+                .findFirst()
+                .map(SignInQuestion.Factor::id);
     }
 
     /// Tells what to do in a browser or on a phone. The sign-in ends the question.

@@ -345,13 +345,14 @@ public final class HttpCluster implements Cluster {
                 new VersionsReader(connection.client(), node, namespace(), type, plugin);
         Part<Catalog> read = part(() -> reader.read(version));
         // The next snapshot must not contradict this reading.
-        read.known()
-                .ifPresent(c ->
-                        c.plugins()
-                                .forEach(row ->
-                                        c.source(row)
-                                                .ifPresent(s -> caches.sources().put(row, s))));
+        read.known().ifPresent(this::cacheSources);
         return read;
+    }
+
+    private void cacheSources(Catalog catalog) {
+        for (var row : catalog.plugins()) {
+            catalog.source(row).ifPresent(source -> caches.sources().put(row, source));
+        }
     }
 
     @Override

@@ -85,14 +85,15 @@ public final class PracticeCluster implements AutoCloseable {
     public void copyPrograms(String node) {
         state.nodes().stream()
                 .filter(n -> n.name().equals(node))
-                .forEach(n ->
-                        state.catalog().rows().stream()
-                                .filter(row -> !row.builtin())
-                                .forEach(row ->
-                                        n.files()
-                                                .putIfAbsent(
-                                                        row.command(),
-                                                        PluginFile.working(row.sha256()))));
+                .forEach(this::copyMissingPrograms);
+    }
+
+    private void copyMissingPrograms(Node node) {
+        for (var row : state.catalog().rows()) {
+            if (!row.builtin()) {
+                node.files().putIfAbsent(row.command(), PluginFile.working(row.sha256()));
+            }
+        }
     }
 
     static PracticeCluster start(SimulatedServer flavour, BadDay badDay, Inventory inventory) {

@@ -15,7 +15,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /// Exports and imports connections in the format of `connections.json`: a list, because colleagues with older versions import it.
@@ -34,20 +33,7 @@ public final class JsonConnections implements ConnectionFiles {
     private static final List<String> PATHS = List.of("ca", "clientCertificate", "clientKey");
 
     /// The names of all fields by their [#bare(String)] form, and other names that tools use.
-    private static final Map<String, String> NAMES =
-            SavedConnection.FIELDS.stream()
-                    .collect(
-                            Collectors.toMap(
-                                    JsonConnections::bare,
-                                    Function.identity(),
-                                    (a, _) -> a,
-                                    () ->
-                                            new HashMap<>(
-                                                    Map.of(
-                                                            "url",
-                                                            "address",
-                                                            bare(TUNNELED),
-                                                            "address"))));
+    private static final Map<String, String> NAMES = fieldsByBareName();
 
     static Map<String, Object> fields(SavedConnection connection, JsonFields unknown) {
         Map<String, String> texts = connection.texts();
@@ -65,6 +51,13 @@ public final class JsonConnections implements ConnectionFiles {
 
     private static String bare(String name) {
         return name.toLowerCase(Locale.ROOT).replaceAll("[^a-z]", "");
+    }
+
+    private static Map<String, String> fieldsByBareName() {
+        Map<String, String> fields =
+                new HashMap<>(Map.of("url", "address", bare(TUNNELED), "address"));
+        SavedConnection.FIELDS.forEach(field -> fields.putIfAbsent(bare(field), field));
+        return fields;
     }
 
     private static boolean saysReadOnly(String name) {

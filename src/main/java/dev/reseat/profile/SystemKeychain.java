@@ -76,12 +76,15 @@ public final class SystemKeychain implements Keychain {
                                         "it’s too long (%,d letters and digits fit, or fewer other characters)",
                                         longest()));
                     }
-                    boolean done =
-                            secret.isEmpty()
-                                    ? keychain.get(name) == null || keychain.delete(name)
-                                    : keychain.add(
-                                            name,
-                                            new StoredCredential("Reseat", encoded.toCharArray()));
+                    boolean done;
+                    if (secret.isEmpty()) {
+                        done = keychain.get(name) == null || keychain.delete(name);
+                    } else {
+                        done =
+                                keychain.add(
+                                        name,
+                                        new StoredCredential("Reseat", encoded.toCharArray()));
+                    }
                     if (!done) {
                         throw new IOException("it refused");
                     }

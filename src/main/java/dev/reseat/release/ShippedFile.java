@@ -120,15 +120,11 @@ record ShippedFile(Path path, FileFormat kind) {
                         "%s is compressed with %s, which Reseat can’t unpack. Extract the program first."
                                 .formatted(name(), methodName(method.group(1))));
             }
+            String orElse = kind == FileFormat.ZIP ? ", damaged or encrypted" : " or damaged";
             throw new ReleaseException(
                     Code.DAMAGED,
                     "%s is %s, but it’s incomplete%s. Download it again."
-                            .formatted(
-                                    name(),
-                                    kind.noun(),
-                                    kind == FileFormat.ZIP
-                                            ? ", damaged or encrypted"
-                                            : " or damaged"));
+                            .formatted(name(), kind.noun(), orElse));
         }
     }
 

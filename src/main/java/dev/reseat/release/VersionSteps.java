@@ -72,12 +72,7 @@ public record VersionSteps(NewVersion rules, VersionForm form, boolean inPods) {
     private List<Step> withFile(Step register) {
         Optional<Plugin> replaced = rules.replaced(form);
         List<Step> all = new ArrayList<>();
-        rules.rival(form)
-                .ifPresent(other ->
-                        all.add(
-                                new Step(
-                                        "Choose another file name, unless %s may stop working: it uses %s too."
-                                                .formatted(other.fullName(), file()))));
+        rules.rival(form).map(this::chooseAnotherFile).ifPresent(all::add);
         boolean overwrites = replaced.flatMap(rules::file).equals(Optional.of(file()));
         all.add(new Step(overwrites ? overwrite() : place()));
         if (inPods && overwrites) {
@@ -91,15 +86,16 @@ public record VersionSteps(NewVersion rules, VersionForm form, boolean inPods) {
         }
         all.add(register);
         if (replaced.isPresent()) {
-            all.add(
-                    new Step(
-                            "Reload its %s."
-                                    .formatted(
-                                            form.type() == PluginType.DATABASE
-                                                    ? "connections"
-                                                    : "mounts")));
+            String users = form.type() == PluginType.DATABASE ? "connections" : "mounts";
+            all.add(new Step("Reload its %s.".formatted(users)));
         }
         return all;
+    }
+
+    private Step chooseAnotherFile(Plugin rival) {
+        return new Step(
+                "Choose another file name, unless %s may stop working: it uses %s too."
+                        .formatted(rival.fullName(), file()));
     }
 
     private String file() {
@@ -136,12 +132,7 @@ public record VersionSteps(NewVersion rules, VersionForm form, boolean inPods) {
         Step add =
                 new Step(
                         "%s, and keep the block of %s. A node without the new block removes the version when it becomes active."
-                                .formatted(
-                                        inPods
-                                                ? (file ? "In the same change, add" : "Add")
-                                                        + " this block to the pods’ configuration"
-                                                : "Add this block to the configuration of every node",
-                                        declaration.sibling().build().version()),
+                                .formatted(addBlock(file), declaration.sibling().build().version()),
                         block.text());
         return Stream.of(
                         Stream.of(first),
@@ -149,6 +140,14 @@ public record VersionSteps(NewVersion rules, VersionForm form, boolean inPods) {
                         Stream.of(add, new Step(load(block))))
                 .flatMap(steps -> steps)
                 .toList();
+    }
+
+    private String addBlock(boolean withFile) {
+        if (!inPods) {
+            return "Add this block to the configuration of every node";
+        }
+        return (withFile ? "In the same change, add" : "Add")
+                + " this block to the pods’ configuration";
     }
 
     private static Optional<Step> digest(PluginBlock block) {

@@ -361,17 +361,10 @@ public final class Tour {
     ///
     /// @return false if a rule of safety refuses it
     private boolean send(ReloadPlan plan, Set<Check.Code> accepted) throws Stuck {
-        models.run(() ->
-                program.reload()
-                        .begin(
-                                Approval.of(plan)
-                                        .unreviewed()
-                                        .accepting(accepted)
-                                        .named(
-                                                model.connectionProperty()
-                                                        .get()
-                                                        .map(Connection::name)
-                                                        .orElse(""))));
+        models.run(() -> {
+            String name = model.connectionProperty().get().map(Connection::name).orElse("");
+            program.reload().begin(Approval.of(plan).unreviewed().accepting(accepted).named(name));
+        });
         if (awaitState("the reload has begun", s -> !(s instanceof ReloadState.Starting))
                 .run()
                 .isPresent()) {

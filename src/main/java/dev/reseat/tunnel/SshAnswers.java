@@ -48,22 +48,23 @@ final class SshAnswers {
             asking.run();
             Optional<String> answer = prompts.ask(question, secret);
             if (answer.isEmpty()) {
-                canceled =
-                        Optional.of(
-                                secret
-                                        ? new TunnelFailure(
-                                                Kind.CANCELED,
-                                                "ssh asked a question that got no answer.",
-                                                question)
-                                        : new TunnelFailure(
-                                                Kind.HOST_KEY,
-                                                "The bastion’s host key is unknown and wasn’t accepted.",
-                                                question));
+                canceled = Optional.of(unanswered(question, secret));
                 cancel.run();
             } else if (secret) {
                 note(question, answer.get());
             }
             return answer;
+        }
+
+        private static TunnelFailure unanswered(String question, boolean secret) {
+            if (secret) {
+                return new TunnelFailure(
+                        Kind.CANCELED, "ssh asked a question that got no answer.", question);
+            }
+            return new TunnelFailure(
+                    Kind.HOST_KEY,
+                    "The bastion’s host key is unknown and wasn’t accepted.",
+                    question);
         }
 
         /// Forgets the answer until this login succeeds, so that a wrong one is tried only once.

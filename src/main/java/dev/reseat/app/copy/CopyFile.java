@@ -122,11 +122,7 @@ public record CopyFile(
                         .map(m ->
                                 new CopiedMount(
                                         path(m.namespace(), namespaces),
-                                        m.everywhere()
-                                                ? m.path()
-                                                : (m.path().startsWith("auth/") ? "auth/" : "")
-                                                        + mounts.of(m.path())
-                                                        + "/",
+                                        mountPath(m, mounts),
                                         plugins.of(m.plugin()),
                                         version(m.version(), builds),
                                         version(m.running(), builds),
@@ -139,6 +135,14 @@ public record CopyFile(
                 server,
                 path(namespace, namespaces),
                 new ClusterCopy(names, rows, all, cluster.pins().stream().map(plugin).toList()));
+    }
+
+    private static String mountPath(CopiedMount mount, Names mounts) {
+        if (mount.everywhere()) {
+            return mount.path();
+        }
+        String prefix = mount.path().startsWith("auth/") ? "auth/" : "";
+        return prefix + mounts.of(mount.path()) + "/";
     }
 
     /// Replaces what follows the numbers of a version, because it can name a company.

@@ -115,24 +115,9 @@ final class CopyReader {
                 name -> {
                     switch (name) {
                         case "nodes" -> nodes = nodes();
-                        case "plugins" ->
-                                plugins =
-                                        rows(
-                                                "plugins",
-                                                _ -> plugin(),
-                                                p -> List.of(p.type(), p.name(), p.version()));
-                        case "mounts" ->
-                                mounts =
-                                        rows(
-                                                "mounts",
-                                                _ -> mount(),
-                                                m -> List.of(m.namespace(), m.path()));
-                        case "pins" ->
-                                pins =
-                                        rows(
-                                                "pins",
-                                                _ -> plugin(),
-                                                p -> List.of(p.type(), p.name()));
+                        case "plugins" -> plugins = plugins();
+                        case "mounts" -> mounts = mounts();
+                        case "pins" -> pins = pins();
                         default -> {}
                     }
                 },
@@ -140,6 +125,18 @@ final class CopyReader {
                 "plugins",
                 "mounts",
                 "pins");
+    }
+
+    private List<ClusterCopy.Plugin> plugins() throws IOException {
+        return rows("plugins", _ -> plugin(), p -> List.of(p.type(), p.name(), p.version()));
+    }
+
+    private List<CopiedMount> mounts() throws IOException {
+        return rows("mounts", _ -> mount(), m -> List.of(m.namespace(), m.path()));
+    }
+
+    private List<ClusterCopy.Plugin> pins() throws IOException {
+        return rows("pins", _ -> plugin(), p -> List.of(p.type(), p.name()));
     }
 
     private List<String> nodes() throws IOException {
@@ -162,12 +159,10 @@ final class CopyReader {
                     int line = json.line();
                     T read = row.read(json);
                     if (!byPlace.computeIfAbsent(place.apply(read), _ -> read).equals(read)) {
+                        String name = String.join(" ", place.apply(read)).strip();
                         throw new IOException(
                                 "“%s” has %s twice, the second time in line %d"
-                                        .formatted(
-                                                plural,
-                                                String.join(" ", place.apply(read)).strip(),
-                                                line));
+                                        .formatted(plural, name, line));
                     }
                     return read;
                 });

@@ -134,24 +134,28 @@ record SeenCluster(
     ClusterSnapshot snapshot(ClusterSnapshot now) {
         ClusterSnapshot then =
                 ClusterSnapshot.awaited(now.traits(), now.clusterName(), now.namespace(), at);
-        Catalog catalog =
-                plugins == null || pins == null
-                        ? null
-                        : pinsUnread == null
-                                ? new Catalog(plugins, pins)
-                                : Catalog.withoutPins(plugins, pinsUnread);
-        // the present nodes only give names to those in `troubled`
+        // The present nodes only give names to those in `troubled`.
         return then.withNodes(now.nodes())
                 .withAuths(part(auths))
                 .withSecrets(part(secrets))
-                .withCatalog(part(catalog))
-                .withExternal(
-                        part(
-                                troubled == null
-                                        ? null
-                                        : new ExternalMounts(
-                                                troubled.stream().map(Troubled::row).toList(),
-                                                List.of())));
+                .withCatalog(part(catalog()))
+                .withExternal(part(externalMounts()));
+    }
+
+    private @Nullable Catalog catalog() {
+        if (plugins == null || pins == null) {
+            return null;
+        }
+        return pinsUnread == null
+                ? new Catalog(plugins, pins)
+                : Catalog.withoutPins(plugins, pinsUnread);
+    }
+
+    private @Nullable ExternalMounts externalMounts() {
+        if (troubled == null) {
+            return null;
+        }
+        return new ExternalMounts(troubled.stream().map(Troubled::row).toList(), List.of());
     }
 
     private <T> Part<T> part(@Nullable T value) {

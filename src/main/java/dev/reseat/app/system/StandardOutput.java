@@ -11,6 +11,7 @@ import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.SymbolLookup;
+import java.lang.invoke.MethodHandle;
 
 /// Tells a full disk from a reader that has stopped, such as `head`. Java hides the error of a write, and its text is translated.
 public final class StandardOutput {
@@ -39,18 +40,16 @@ public final class StandardOutput {
         try (Arena arena = Arena.ofConfined()) {
             SymbolLookup kernel = SymbolLookup.libraryLookup("kernel32", arena);
             Linker linker = Linker.nativeLinker();
-            MemorySegment handle =
-                    (MemorySegment)
-                            linker.downcallHandle(
-                                            kernel.findOrThrow("GetStdHandle"),
-                                            FunctionDescriptor.of(ADDRESS, JAVA_INT))
-                                    .invoke(STD_OUTPUT_HANDLE);
-            int type =
-                    (int)
-                            linker.downcallHandle(
-                                            kernel.findOrThrow("GetFileType"),
-                                            FunctionDescriptor.of(JAVA_INT, ADDRESS))
-                                    .invoke(handle);
+            MethodHandle getStdHandle =
+                    linker.downcallHandle(
+                            kernel.findOrThrow("GetStdHandle"),
+                            FunctionDescriptor.of(ADDRESS, JAVA_INT));
+            MemorySegment handle = (MemorySegment) getStdHandle.invoke(STD_OUTPUT_HANDLE);
+            MethodHandle getFileType =
+                    linker.downcallHandle(
+                            kernel.findOrThrow("GetFileType"),
+                            FunctionDescriptor.of(JAVA_INT, ADDRESS));
+            int type = (int) getFileType.invoke(handle);
             return type == FILE_TYPE_PIPE;
         } catch (Throwable _) {
             // A method handle declares every throwable. In doubt, the output counts as lost.

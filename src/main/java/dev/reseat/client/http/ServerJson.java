@@ -32,16 +32,17 @@ public record ServerJson(TokenRedactor redactor) {
     /// Limits what many tiny entries can become in memory: those of a list, and the names and values of one entry.
     public static final int MOST_ENTRIES = 250_000;
 
+    private static final StreamReadConstraints LIMITS =
+            StreamReadConstraints.builder()
+                    .maxStringLength((int) LARGEST_SINGLE * 8)
+                    .maxNameLength((int) LARGEST_SINGLE)
+                    .build();
     private static final JsonMapper JSON =
             new JsonMapper(
                     JsonFactory.builder()
                             // Otherwise the names of a past answer stay in memory.
                             .disable(TokenStreamFactory.Feature.CANONICALIZE_PROPERTY_NAMES)
-                            .streamReadConstraints(
-                                    StreamReadConstraints.builder()
-                                            .maxStringLength((int) LARGEST_SINGLE * 8)
-                                            .maxNameLength((int) LARGEST_SINGLE)
-                                            .build())
+                            .streamReadConstraints(LIMITS)
                             .build());
 
     /// Opens a long answer, which is parsed while it arrives.

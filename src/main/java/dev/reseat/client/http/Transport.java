@@ -137,17 +137,17 @@ public final class Transport implements AutoCloseable {
             return client;
         }
         OkHttpClient carried = sockets(host -> opened().shared().to(host)).carry(client);
-        // OkHttp shares no connection between hosts as long as the verifier isn't its own, although
-        // all have one IP address here.
+        var certified = pods().map(PodAddresses::certified);
+        if (certified.isEmpty()) {
+            return carried;
+        }
+        // All hosts have one IP address here. With a custom verifier, OkHttp still shares no
+        // connection between them.
         HostnameVerifier names = client.hostnameVerifier();
-        return pods().map(PodAddresses::certified)
-                .map(certified ->
-                        carried.newBuilder()
-                                .hostnameVerifier((_, session) ->
-                                        certified.stream()
-                                                .anyMatch(name -> names.verify(name, session)))
-                                .build())
-                .orElse(carried);
+        HostnameVerifier anyCertified =
+                (_, session) ->
+                        certified.get().stream().anyMatch(name -> names.verify(name, session));
+        return carried.newBuilder().hostnameVerifier(anyCertified).build();
     }
 
     /// Starts the helper process for one change. Blocks.

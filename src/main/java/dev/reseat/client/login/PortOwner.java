@@ -16,19 +16,16 @@ final class PortOwner {
 
     /// Returns its name and process ID, such as `bao (process 4711)`, or that it is unknown. Blocks.
     static String of(int port) {
+        var command = new ProcessBuilder("lsof", "-nP", "-iTCP:" + port, "-sTCP:LISTEN", "-Fpc");
         try {
             Process lsof =
-                    ChildProcesses.start(
-                            new ProcessBuilder(
-                                            "lsof", "-nP", "-iTCP:" + port, "-sTCP:LISTEN", "-Fpc")
-                                    .redirectError(ProcessBuilder.Redirect.DISCARD));
+                    ChildProcesses.start(command.redirectError(ProcessBuilder.Redirect.DISCARD));
             try {
-                return lsof.waitFor(SECONDS, TimeUnit.SECONDS)
-                        ? name(
-                                new String(
-                                        lsof.getInputStream().readAllBytes(),
-                                        StandardCharsets.UTF_8))
-                        : UNKNOWN;
+                if (!lsof.waitFor(SECONDS, TimeUnit.SECONDS)) {
+                    return UNKNOWN;
+                }
+                return name(
+                        new String(lsof.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
             } finally {
                 lsof.destroy();
             }

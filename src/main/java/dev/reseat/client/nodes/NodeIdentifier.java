@@ -119,17 +119,15 @@ final class NodeIdentifier {
             boolean active =
                     leader.path("is_self").asBoolean(false)
                             || !leader.path("ha_enabled").asBoolean(true);
+            String cluster =
+                    HaStatusParser.hostAndPort(leader.path("leader_cluster_address").asString(""));
+            if (active) {
+                return Optional.of(new Identity(true, cluster, ""));
+            }
             String header = reply.headers().get("X-Vault-Hostname");
-            return Optional.of(
-                    new Identity(
-                            active,
-                            HaStatusParser.hostAndPort(
-                                    leader.path("leader_cluster_address").asString("")),
-                            active
-                                    ? ""
-                                    : header == null
-                                            ? hostname(through, address)
-                                            : HiddenCharacters.inName(header)));
+            String name =
+                    header == null ? hostname(through, address) : HiddenCharacters.inName(header);
+            return Optional.of(new Identity(false, cluster, name));
         } catch (RequestFailedException _) {
             return Optional.empty();
         }

@@ -148,16 +148,15 @@ public final class NodeList {
 
     /// Adds the address to the names of nodes that share a host name, as on one machine or in similar containers.
     private static List<Node> distinct(List<Node> named) {
-        return named.stream()
-                .map(n ->
-                        named.stream().filter(o -> o.name().equals(n.name())).count() > 1
-                                ? n.named(
-                                        n.name()
-                                                + " at "
-                                                + HaStatusParser.hostAndPort(
-                                                        n.apiAddress().value()))
-                                : n)
-                .toList();
+        return named.stream().map(node -> withDistinctName(node, named)).toList();
+    }
+
+    private static Node withDistinctName(Node node, List<Node> all) {
+        if (all.stream().filter(other -> other.name().equals(node.name())).count() <= 1) {
+            return node;
+        }
+        return node.named(
+                node.name() + " at " + HaStatusParser.hostAndPort(node.apiAddress().value()));
     }
 
     /// The connection's own node, and the active one if that is another. A standby that names the asked address as the leader's is

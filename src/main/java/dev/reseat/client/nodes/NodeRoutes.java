@@ -218,16 +218,15 @@ final class NodeRoutes {
                 return n;
             }
             Node moved = n.routed(entered, Way.OWN);
-            return there.failure()
-                    .map(moved::failed)
-                    .orElseGet(() ->
-                            moved.answered(
-                                    entered,
-                                    there.role() == NodeRole.UNKNOWN && !there.seal().closed()
-                                            ? n.role()
-                                            : there.role(),
-                                    there.seal(),
-                                    there.version().isEmpty() ? n.version() : there.version()));
+            if (there.failure().isPresent()) {
+                return moved.failed(there.failure().get());
+            }
+            boolean roleUntold = there.role() == NodeRole.UNKNOWN && !there.seal().closed();
+            return moved.answered(
+                    entered,
+                    roleUntold ? n.role() : there.role(),
+                    there.seal(),
+                    there.version().isEmpty() ? n.version() : there.version());
         });
     }
 

@@ -81,12 +81,14 @@ public final class ExternalMountsReader {
                 Parallel.few(
                         NamespaceReader.AT_ONCE,
                         places,
-                        place ->
-                                silent.contains(place.node().asked())
-                                        ? List.of()
-                                        : tables.apply(place).stream()
-                                                .flatMap(table -> rows(place, table))
-                                                .toList());
+                        place -> {
+                            if (silent.contains(place.node().asked())) {
+                                return List.of();
+                            }
+                            return tables.apply(place).stream()
+                                    .flatMap(table -> rows(place, table))
+                                    .toList();
+                        });
         return new ExternalMounts(
                 rows.stream().flatMap(List::stream).toList(),
                 List.copyOf(gaps),

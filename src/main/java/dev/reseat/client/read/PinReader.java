@@ -39,13 +39,10 @@ public record PinReader(ReadClient client, NodeAddress at, Namespace namespace) 
         ReadResponse reply = client.ask(ReadRequest.get(at, "sys/plugins/pins"));
         List<Pin> pins = new ArrayList<>();
         for (JsonNode pin : reply.data().path("pinned_versions")) {
+            String name = pin.path("name").asString("");
+            String version = pin.path("version").asString("");
             CatalogReader.type(pin.path("type").asString(""))
-                    .ifPresent(type ->
-                            pins.add(
-                                    new Pin(
-                                            type,
-                                            pin.path("name").asString(""),
-                                            pin.path("version").asString(""))));
+                    .ifPresent(type -> pins.add(new Pin(type, name, version)));
         }
         return pins;
     }

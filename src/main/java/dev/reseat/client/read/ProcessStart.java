@@ -35,11 +35,13 @@ public final class ProcessStart {
         ReadRequest question =
                 ReadRequest.get(node, PATH).query("format", "prometheus").unforwarded();
         try {
-            return client.stream(question, ProcessStart::find)
-                    .orElseThrow(() ->
-                            new RequestFailedException(
-                                    new VaultFailure.NotFound(
-                                            question.tried(), "no " + NAME + " in the answer")));
+            Optional<Instant> start = client.stream(question, ProcessStart::find);
+            if (start.isEmpty()) {
+                throw new RequestFailedException(
+                        new VaultFailure.NotFound(
+                                question.tried(), "no " + NAME + " in the answer"));
+            }
+            return start.get();
         } catch (RequestFailedException u) {
             if (u.why() instanceof VaultFailure.NotVault n && n.words().equals(OFF)) {
                 throw new RequestFailedException(

@@ -60,18 +60,19 @@ public record RawJsonReader(
             said.add(say("", at, touched, q -> data(q.in(namespace))));
         } else if (missing(said.getFirst(), VaultFailure.NotOffered.class)) {
             // Vault before 1.10 can't read a single mount.
-            String list = mount.isAuth() ? "sys/auth" : "sys/mounts";
-            String key = mount.isAuth() ? mount.value().substring("auth/".length()) : mount.value();
-            said.add(
-                    say(
-                            ROW,
-                            at,
-                            list,
-                            q ->
-                                    client.list(q.in(namespace), p -> rowOf(p, key))
-                                            .orElseThrow(() -> noRow(q))));
+            said.add(rowInTable(mount, at));
         }
         return List.copyOf(said);
+    }
+
+    private RawJson rowInTable(MountPath mount, NodeAddress at) {
+        String list = mount.isAuth() ? "sys/auth" : "sys/mounts";
+        String key = mount.isAuth() ? mount.value().substring("auth/".length()) : mount.value();
+        return say(
+                ROW,
+                at,
+                list,
+                q -> client.list(q.in(namespace), p -> rowOf(p, key)).orElseThrow(() -> noRow(q)));
     }
 
     /// Reads the plugin in the root, because all namespaces share one catalog. OpenBao 2.7.2 answers 404 in other

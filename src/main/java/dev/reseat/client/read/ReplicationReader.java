@@ -19,16 +19,7 @@ record ReplicationReader(ReadClient client, NodeAddress at) {
 
     private static List<String> others(JsonNode kind) {
         return switch (kind.path("mode").asString("")) {
-            // A secondary that was never connected is only in the list of names.
-            case "primary" ->
-                    Stream.concat(
-                                    ReadResponse.texts(kind.path("known_secondaries")).stream(),
-                                    kind.path("secondaries")
-                                            .valueStream()
-                                            .map(s -> s.path("node_id").asString("")))
-                            .filter(name -> !name.isEmpty())
-                            .distinct()
-                            .toList();
+            case "primary" -> secondaries(kind);
             case "secondary" -> {
                 String address = kind.path("primary_cluster_addr").asString("");
                 yield List.of(
@@ -37,5 +28,16 @@ record ReplicationReader(ReadClient client, NodeAddress at) {
             }
             default -> List.of();
         };
+    }
+
+    private static List<String> secondaries(JsonNode primary) {
+        // A secondary that was never connected is only in the list of names.
+        List<String> known = ReadResponse.texts(primary.path("known_secondaries"));
+        Stream<String> connected =
+                primary.path("secondaries").valueStream().map(s -> s.path("node_id").asString(""));
+        return Stream.concat(known.stream(), connected)
+                .filter(name -> !name.isEmpty())
+                .distinct()
+                .toList();
     }
 }

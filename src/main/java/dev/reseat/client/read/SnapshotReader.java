@@ -36,6 +36,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -67,8 +68,7 @@ public record SnapshotReader(
         DatabaseReader databases =
                 new DatabaseReader(
                         connection.client(), at::node, namespace(), caches.connections());
-        // Each request uses up a limited token, so what is left of it is known only after the
-        // others.
+        // Each request uses up a limited token, so its remaining uses are read last.
         boolean tokenLast = connection.renewal().limited();
         AtomicReference<Part<Catalog>> withoutPins = new AtomicReference<>();
         Parallel.all(
@@ -84,13 +84,13 @@ public record SnapshotReader(
                         },
                         () -> add(out, nodesAndTheirWays(), ClusterSnapshot::withNodes),
                         () -> add(out, part(raft::read), ClusterSnapshot::withRaft),
-                        () ->
-                                traits().globalScope() == ServerTraits.GlobalScope.DISPATCHED
-                                        ? add(
-                                                out,
-                                                part(replication::read),
-                                                ClusterSnapshot::withReplication)
-                                        : new Part.Awaited<>(),
+                        () -> {
+                            if (traits().globalScope() != ServerTraits.GlobalScope.DISPATCHED) {
+                                return new Part.Awaited<>();
+                            }
+                            return add(
+                                    out, part(replication::read), ClusterSnapshot::withReplication);
+                        },
                         () ->
                                 tokenLast
                                         ? new Part.Awaited<>()
@@ -145,11 +145,7 @@ public record SnapshotReader(
                 externalRows(snapshot).stream()
                         .filter(p -> !caches.files().containsKey(p))
                         .filter(p -> mounted.contains(entry(p)) || rights.isPresent())
-                        .filter(p ->
-                                rights.filter(r ->
-                                                r.lacks("read", entry(p))
-                                                        || r.lacks("sudo", entry(p)))
-                                        .isEmpty())
+                        .filter(p -> rights.isEmpty() || mayReadEntry(rights.get(), p))
                         .sorted(Comparator.comparing(p -> !mounted.contains(entry(p))))
                         .limit(FILES)
                         .toList();
@@ -163,6 +159,10 @@ public record SnapshotReader(
         return asked.isEmpty()
                 ? snapshot
                 : snapshot.withCatalog(snapshot.catalog().map(caches::complete));
+    }
+
+    private static boolean mayReadEntry(Capabilities rights, Plugin row) {
+        return !rights.lacks("read", entry(row)) && !rights.lacks("sudo", entry(row));
     }
 
     /// Keeps an empty file name if the next refresh needn't ask again.
@@ -218,16 +218,12 @@ public record SnapshotReader(
         ExternalMounts listed =
                 earlier.orElseGet(() -> kept.keep(rest, () -> reader.read(rest, at.node())));
         boolean again = traits().afterFailure() == AfterFailure.STAYS_DEAD;
-        return new Part.Known<>(
-                caches.probes()
-                        .check(
-                                listed,
-                                again,
-                                row ->
-                                        new MountProbes.Found(
-                                                earlier.isPresent() ? running(row) : null,
-                                                revived.probe(row.node(), row.mount()))),
-                clock.instant());
+        Function<ExternalMounts.Row, MountProbes.Found> probe =
+                row ->
+                        new MountProbes.Found(
+                                earlier.isPresent() ? running(row) : null,
+                                revived.probe(row.node(), row.mount()));
+        return new Part.Known<>(caches.probes().check(listed, again, probe), clock.instant());
     }
 
     /// Reads what a mount runs now, because the list of its node is older.

@@ -64,15 +64,14 @@ final class MountRoutes {
             return Optional.empty();
         }
         boolean pinned = pinBeside(call, mount).filter(running::equals).isPresent();
+        var reason =
+                pinned
+                        ? "because that version is pinned"
+                        : "either due to a pinned version or because the plugin was"
+                                + " upgraded and not yet reloaded";
         return Optional.of(
                 "Plugin version is configured as \"%s\", but running \"%s\" %s"
-                        .formatted(
-                                mount.version(),
-                                running,
-                                pinned
-                                        ? "because that version is pinned"
-                                        : "either due to a pinned version or because the plugin was"
-                                                + " upgraded and not yet reloaded"));
+                        .formatted(mount.version(), running, reason));
     }
 
     /// The pinned version, if it differs from the mount's own.

@@ -105,14 +105,12 @@ final class ReloadRoutes {
     /// Makes each standby reload too, once it learns of the reload through the storage. Until then its old processes serve.
     private static void follow(ApiCall call, String id) {
         var cluster = call.cluster();
-        cluster.nodes().stream()
-                .filter(node -> !node.isActive() && !node.has(Fault.SEALED))
-                .forEach(standby ->
-                        cluster.following()
-                                .add(
-                                        CompletableFuture.runAsync(
-                                                () -> follow(standby, call, id),
-                                                cluster.background())));
+        for (Node node : cluster.nodes()) {
+            if (!node.isActive() && !node.has(Fault.SEALED)) {
+                Runnable reload = () -> follow(node, call, id);
+                cluster.following().add(CompletableFuture.runAsync(reload, cluster.background()));
+            }
+        }
     }
 
     private static void follow(Node standby, ApiCall call, String id) {

@@ -196,13 +196,12 @@ public final class JsonReader {
     private IOException unreadable(JacksonException e) {
         if (e instanceof StreamConstraintsException) {
             int deepest = FACTORY.streamReadConstraints().getMaxNestingDepth();
+            String excess =
+                    parser.streamReadContext().getNestingDepth() >= deepest
+                            ? "more than " + deepest + " brackets inside each other"
+                            : "a name, number or text that is too long";
             return new IOException(
-                    "line %d has %s"
-                            .formatted(
-                                    parser.currentLocation().getLineNr(),
-                                    parser.streamReadContext().getNestingDepth() >= deepest
-                                            ? "more than " + deepest + " brackets inside each other"
-                                            : "a name, number or text that is too long"));
+                    "line %d has %s".formatted(parser.currentLocation().getLineNr(), excess));
         }
         if (PAGE.matcher(source).lookingAt()) {
             return new IOException("it is a web page or XML, not JSON");
