@@ -81,10 +81,6 @@ public final class HttpSignIn implements SignIn {
     private final Prompts prompts;
     private @Nullable OkHttpClient base;
 
-    public HttpSignIn(InstantSource clock) {
-        this(clock, Optional::empty);
-    }
-
     /// @param environment reads the token that the user's environment has now
     public HttpSignIn(InstantSource clock, Supplier<Optional<Token>> environment) {
         this(clock, environment, () -> SystemAuthorities.here().read(), EnvironmentProxies.here());

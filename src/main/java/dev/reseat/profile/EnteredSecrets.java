@@ -8,8 +8,6 @@ import java.util.Map;
 /// @param passphrase opens the client certificate
 /// @param headers values by name; blank for those that the environment or the keychain has
 public record EnteredSecrets(String secret, String passphrase, Map<String, String> headers) {
-    public static final EnteredSecrets NONE = new EnteredSecrets("", "", Map.of());
-
     /// Leaves out the secrets, so that they can't get into a log.
     @Override
     public String toString() {

@@ -250,11 +250,6 @@ public record Check(
         return fails || (code == Code.FAILED_BEFORE && level == Level.WARNING);
     }
 
-    /// Returns true if it names the versions that the user can go back to.
-    public boolean leadsBack() {
-        return code == Code.WAY_BACK;
-    }
-
     /// Returns true if the server will refuse a request of the plan, because the token lacks a right.
     public boolean denied() {
         return code == Code.LACKS_RIGHT;

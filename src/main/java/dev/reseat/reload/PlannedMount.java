@@ -28,18 +28,6 @@ public record PlannedMount(
         String pinned,
         boolean overridesPin,
         @Nullable TestRead testRead) {
-    /// Creates a mount whose plugin isn't pinned.
-    public PlannedMount(
-            MountPath path,
-            String plugin,
-            @Nullable PluginBuild before,
-            String configuredVersion,
-            ExpectedBuild expectation,
-            String accessor,
-            @Nullable TestRead testRead) {
-        this(path, plugin, before, configuredVersion, expectation, accessor, "", false, testRead);
-    }
-
     /// Returns true if a pin that decides for one of the two mounts also decides for the other.
     public boolean sharesPin(PlannedMount other) {
         return path.type() == other.path.type() && plugin.equals(other.plugin);

@@ -101,11 +101,6 @@ public sealed interface ReloadEvent {
             List<String> silent,
             List<DownMount> halfStarted)
             implements ReloadEvent {
-        public Surveyed(
-                long number, Instant at, int looked, List<DownMount> down, List<String> untold) {
-            this(number, at, looked, down, untold, List.of(), List.of());
-        }
-
         public Surveyed {
             silent = List.copyOf(silent);
             halfStarted = List.copyOf(halfStarted);
@@ -159,11 +154,6 @@ public sealed interface ReloadEvent {
             List<String> untold,
             List<String> impaired)
             implements ReloadEvent {
-        public CheckedAgain(
-                long number, Instant at, int looked, List<DownMount> down, List<String> untold) {
-            this(number, at, looked, down, untold, List.of());
-        }
-
         /// Returns true if something was probed, and all of it works.
         public boolean allWell() {
             return looked > 0 && down.isEmpty() && untold.isEmpty() && impaired.isEmpty();
@@ -266,12 +256,7 @@ public sealed interface ReloadEvent {
     ///
     /// @param why a sentence for the user
     record Stopped(long number, Instant at, Cause cause, String why, Stop.Code code)
-            implements ReloadEvent {
-        /// Creates a stop as older journals have it.
-        public Stopped(long number, Instant at, Cause cause, String why) {
-            this(number, at, cause, why, Stop.Code.OTHER);
-        }
-    }
+            implements ReloadEvent {}
 
     /// The run ended with a verdict.
     ///

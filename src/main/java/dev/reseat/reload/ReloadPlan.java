@@ -61,31 +61,6 @@ public record ReloadPlan(
             String clusterId,
             String bastion) {
 
-        public Origin(
-                Instant madeAt,
-                String connection,
-                String address,
-                String cluster,
-                Namespace namespace,
-                ServerTraits traits,
-                String unlisted,
-                String by,
-                String note) {
-            this(
-                    madeAt,
-                    connection,
-                    address,
-                    cluster,
-                    namespace,
-                    traits,
-                    unlisted,
-                    by,
-                    note,
-                    null,
-                    "",
-                    "");
-        }
-
         /// Returns true if a connection leads to the plan's cluster and namespace. The same address is not enough: it can be a tunnel
         /// that leads elsewhere today.
         public boolean reachedBy(NodeAddress connected, Cluster now) {

@@ -8,8 +8,6 @@ import java.util.List;
 /// @param start true if all new versions are known to start on each node, so that no general warning is needed
 /// @param missing programs of other mounts that standbys lack: `corp-sso v0.9.2 on bao-3`
 public record StartEvidence(List<Check> checks, boolean start, List<String> missing) {
-    public static final StartEvidence NONE = new StartEvidence(List.of(), false, List.of());
-
     public StartEvidence {
         checks = List.copyOf(checks);
         missing = List.copyOf(missing);

@@ -125,22 +125,12 @@ public sealed interface Step {
 
     enum Role {
         /// One mount, to test if it works at all.
-        CANARY("Canary"),
+        CANARY,
         /// A few mounts, once the canary is proved.
-        FEW("Then"),
+        FEW,
         /// A list of the remaining mounts.
-        LIST("List"),
+        LIST,
         /// All mounts of a plugin by its name.
-        BY_NAME("By name");
-
-        private final String label;
-
-        Role(String label) {
-            this.label = label;
-        }
-
-        public String label() {
-            return label;
-        }
+        BY_NAME
     }
 }

@@ -39,19 +39,6 @@ public record Connection(
         ownNodes = Set.copyOf(ownNodes);
     }
 
-    public Connection(
-            Cluster cluster,
-            String name,
-            Environment environment,
-            NodeAddress address,
-            String note) {
-        this(cluster, name, environment, address, note, Set.of(), ClusterIdentity.UNKNOWN, "");
-    }
-
-    public Connection(Cluster cluster, String name, Environment environment, NodeAddress address) {
-        this(cluster, name, environment, address, "");
-    }
-
     /// Creates the connection for which a saved one was used.
     public static Connection of(SavedConnection used, Cluster cluster, NodeAddress address) {
         return new Connection(

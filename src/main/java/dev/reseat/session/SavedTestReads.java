@@ -12,10 +12,6 @@ public record SavedTestReads(TextStore store) {
         return on.memory(store).testRead(on.cluster().namespace(), mount);
     }
 
-    public void keep(Connection on, MountPath mount, TestRead read) {
-        set(on, mount, Optional.of(read));
-    }
-
     /// Sets or removes the read of a mount, and the same path below other mounts. Those with a different read keep theirs.
     public void share(
             Connection on, MountPath mount, Optional<TestRead> read, List<MountPath> others) {

@@ -339,13 +339,7 @@ public final class Session {
     ///
     /// @param secrets the values that the plan's requests need and no plan contains
     /// @param publish receives each change: one call per event, in order, possibly before this returns
-    public StartResult apply(Approval approval, SecretValues secrets, Consumer<Progress> publish) {
-        return apply(approval, secrets, publish, () -> true);
-    }
-
-    /// Carries out a plan that the user can still withdraw, because a silent node delays the check by seconds.
-    ///
-    /// @param stillWanted asked once, after the checks and right before the run begins
+    /// @param stillWanted asked once, right before the run begins, because a silent node delays the checks by seconds
     public StartResult apply(
             Approval approval,
             SecretValues secrets,

@@ -55,20 +55,12 @@ public class Tunnels {
         return new Kubectl(programs, prompts).namespaces(context);
     }
 
-    public List<String> namespaces(String context) throws TunnelFailure {
-        return namespaces(context, Prompts.NONE);
-    }
-
     /// Returns the Vault and OpenBao clusters of a namespace, by name.
     ///
     /// @throws TunnelFailure of kind `FORBIDDEN` without the right to list pods
     public List<Installation> installations(String context, String namespace, Prompts prompts)
             throws TunnelFailure {
         return new Kubectl(programs, prompts).pods(context, namespace).installations();
-    }
-
-    public List<Installation> installations(String context, String namespace) throws TunnelFailure {
-        return installations(context, namespace, Prompts.NONE);
     }
 
     /// Returns the address that stands for the pod's cluster, such as `https://vault.prod.svc:8200`. It is never dialed.

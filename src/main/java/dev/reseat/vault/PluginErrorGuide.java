@@ -374,11 +374,6 @@ public final class PluginErrorGuide {
         return explain(words, product, false, Optional.empty(), Request.RELOAD);
     }
 
-    /// Explains the words of a node, with a cure that fits where it runs.
-    public static Optional<Advice> explain(String words, Product product, NodeAddress node) {
-        return explain(words, product, node, Optional.empty());
-    }
-
     /// Explains the words of a node about a known program.
     ///
     /// @param file its name in the catalog, for words that name no path

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.app.system.SystemClock;
+import dev.reseat.fakes.EndedRuns;
 import dev.reseat.fakes.MemoryJournal;
 import dev.reseat.fakes.MemoryTemporaryMounts;
 import dev.reseat.fakes.Plans;
@@ -21,7 +22,6 @@ import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.Verdict;
 import dev.reseat.reload.advice.NextStep;
-import dev.reseat.reload.execute.CheckAgain;
 import dev.reseat.reload.plan.PluginChange;
 import dev.reseat.reload.rehearsal.ProgramRow;
 import dev.reseat.reload.rehearsal.RehearsalResult;
@@ -289,7 +289,7 @@ class BadDaysFlowTest {
     }
 
     private NextStep offered(Operator operator, ReloadRun run, NextStep.Kind kind) {
-        List<NextStep> steps = NextStep.after(run, Optional.of(Assessment.of(operator.read())));
+        List<NextStep> steps = EndedRuns.nextSteps(run, operator.read());
         return steps.stream()
                 .filter(s -> s.kind() == kind)
                 .findFirst()
@@ -310,7 +310,8 @@ class BadDaysFlowTest {
     private CheckedAgain again(Operator operator, ReloadRun run) {
         return assertInstanceOf(
                 CheckedAgain.class,
-                CheckAgain.of(run, operator.cluster(), new SystemClock(), threads).getLast());
+                EndedRuns.checkAgain(run, operator.cluster(), new SystemClock(), threads)
+                        .getLast());
     }
 
     private static boolean leads(Operator operator) {

@@ -4,13 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.fakes.EndedRuns;
 import dev.reseat.practice.state.Fault;
 import dev.reseat.real.Operator;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.Verdict;
-import dev.reseat.reload.advice.NextStep;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.servers.LabPlugins;
 import dev.reseat.servers.PluginFile;
@@ -109,7 +109,7 @@ class CopyRealTest {
                                         p.cell().state().getClass().getSimpleName()))
                 .forEach(said::add);
         operator.cluster().forgetKept();
-        NextStep.after(run, Optional.of(Assessment.of(operator.read())))
+        EndedRuns.nextSteps(run, operator.read())
                 .forEach(s -> said.add(s.kind() + " " + s.mounts() + " " + s.version()));
         return said;
     }

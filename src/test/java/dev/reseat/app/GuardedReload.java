@@ -1,5 +1,6 @@
 package dev.reseat.app;
 
+import dev.reseat.fakes.Example;
 import dev.reseat.fakes.MemoryJournal;
 import dev.reseat.real.Operator;
 import dev.reseat.reload.Pace;
@@ -9,7 +10,6 @@ import dev.reseat.servers.KubeStandIn;
 import dev.reseat.servers.UserPrograms;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.address.NodeAddress;
-import dev.reseat.vault.address.Route;
 import dev.reseat.vault.address.ServerAddress;
 import dev.reseat.vault.address.TlsSettings;
 import dev.reseat.vault.address.Tunnel;
@@ -33,7 +33,7 @@ public final class GuardedReload {
                         Namespace.ROOT,
                         new TlsSettings(Path.of(args[2]), null),
                         false,
-                        Route.USUAL.through(tunnel));
+                        Example.route(tunnel));
         Operator operator = Operator.through(new UserPrograms(Path.of(args[0])), server, args[3]);
         var target = new ReloadTarget.OfMounts(List.of(new MountPath(args[4])));
         var _ =

@@ -42,7 +42,7 @@ public final class RefreshBenchmark {
     /// @param args the number of mounts; 14000 without
     public static void main(String[] args) throws Exception {
         int count = args.length > 0 ? Integer.parseInt(args[0]) : 14_000;
-        HttpSignIn signIn = new HttpSignIn(Clock.systemUTC());
+        HttpSignIn signIn = new HttpSignIn(Clock.systemUTC(), Optional::empty);
         try (DevServer server = DevServer.start("bench-refresh")) {
             ManyMounts.make(server.api(), count);
             Toolkit.start();

@@ -48,7 +48,7 @@ class DetourTest {
                                         List.of(first, Example.node("bao-1", NodeRole.ACTIVE))));
         FakeCluster cluster = new FakeCluster(now);
         cluster.enter(OTHER);
-        Connection on = new Connection(cluster, "bao-0", Environment.PRODUCTION, first.asked());
+        Connection on = Example.connection(cluster, "bao-0", Environment.PRODUCTION, first.asked());
         AtomicReference<Optional<Detour>> found = new AtomicReference<>(Optional.empty());
         new CommandUser(folder)
                 .at(first.asked(), "token")

@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.app.system.SystemClock;
 import dev.reseat.cli.CommandUser.Result;
+import dev.reseat.fakes.EndedRuns;
 import dev.reseat.history.SqliteJournal;
 import dev.reseat.real.Operator;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.RunId;
-import dev.reseat.reload.execute.CheckAgain;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.servers.BaoBinary;
 import dev.reseat.servers.DevServer;
@@ -84,7 +84,7 @@ class FailedReloadRealTest {
                 Operator operator = Operator.at(server)) {
             ReloadRun run = journal.read(new RunId(id)).orElseThrow().run();
             return (ReloadEvent.CheckedAgain)
-                    CheckAgain.of(run, operator.cluster(), new SystemClock(), Runnable::run)
+                    EndedRuns.checkAgain(run, operator.cluster(), new SystemClock(), Runnable::run)
                             .getLast();
         }
     }

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.fakes.Example;
 import dev.reseat.vault.Cluster;
-import dev.reseat.vault.address.TlsSettings;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.signin.AuthMethod;
@@ -25,7 +25,7 @@ class AgentTest {
     void requestsHaveNoTokenAndGoNowhereElse() throws IOException {
         try (VaultDouble agent = new VaultDouble(null);
                 VaultDouble node = new VaultDouble(null)) {
-            Outcome outcome = VaultDouble.signIn(agent.address(), TlsSettings.SYSTEM, LOGIN);
+            Outcome outcome = VaultDouble.signIn(agent.address(), Example.SYSTEM_TLS, LOGIN);
             try (Cluster cluster = VaultDouble.cluster(outcome)) {
                 cluster.accept(Set.of(node.address()));
                 cluster.readMount(node.address(), new MountPath("docs/"));

@@ -10,6 +10,7 @@ import dev.reseat.vault.signin.SignInQuestion;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -83,7 +84,8 @@ public final class AuthServer implements AutoCloseable {
     }
 
     public SignIn.Outcome login(Login login, SignInQuestion.Asker asker) {
-        return new HttpSignIn(InstantSource.system()).signIn(address(), login, asker);
+        return new HttpSignIn(InstantSource.system(), Optional::empty)
+                .signIn(address(), login, asker);
     }
 
     public SignIn.Outcome login(SignInQuestion.Asker asker) {

@@ -5,12 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.fakes.Example;
+import dev.reseat.fakes.TokenSignIn;
 import dev.reseat.vault.Cluster;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.address.Route;
 import dev.reseat.vault.address.ServerAddress;
-import dev.reseat.vault.address.TlsSettings;
 import dev.reseat.vault.address.Token;
 import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.answer.VaultFailure;
@@ -41,7 +42,7 @@ class GreetingTest {
     private static final String LEADER = "{\"ha_enabled\":false}";
 
     @AutoClose private final MockWebServer server = new MockWebServer();
-    private final HttpSignIn signIn = new HttpSignIn(InstantSource.system());
+    private final HttpSignIn signIn = new HttpSignIn(InstantSource.system(), Optional::empty);
 
     @BeforeEach
     void start() throws IOException {
@@ -119,7 +120,8 @@ class GreetingTest {
     void aServerThatIsNoVaultGetsNoToken(int status, String body) {
         answer(status, body);
 
-        VaultFailure why = VaultDouble.failure(signIn.signIn(http(), new Token("s.test")));
+        VaultFailure why =
+                VaultDouble.failure(TokenSignIn.with(signIn, http(), new Token("s.test")));
 
         assertEquals(
                 "Something at " + http().address() + " responds, but not like Vault or OpenBao.",
@@ -197,7 +199,8 @@ class GreetingTest {
         answer(LEADER);
 
         Outcome outcome =
-                signIn.signIn(
+                TokenSignIn.with(
+                        signIn,
                         new ServerAddress(http().address(), new Namespace("team"), null),
                         new Token("s.test"));
 
@@ -209,7 +212,7 @@ class GreetingTest {
     @ValueSource(strings = {"s.te\nst", " "})
     void aTokenThatNoHeaderCanCarryIsNeitherSentNorShown(String token) {
         healthyVault();
-        Outcome outcome = signIn.signIn(http(), new Token(token));
+        Outcome outcome = TokenSignIn.with(signIn, http(), new Token(token));
 
         VaultFailure why = VaultDouble.failure(outcome);
         assertInstanceOf(VaultFailure.TokenRefused.class, why);
@@ -220,13 +223,13 @@ class GreetingTest {
     void aTokenThatMayNotLookItselfUpIsAcceptedAndAnUnknownOneIsNot() {
         healthyVault();
         answer(403, PlayedCluster.DENIED);
-        VaultDouble.cluster(signIn.signIn(http(), new Token("s.test"))).close();
+        VaultDouble.cluster(TokenSignIn.with(signIn, http(), new Token("s.test"))).close();
 
         healthyVault();
         answer(403, "{\"errors\":[\"permission denied\"]}");
         assertInstanceOf(
                 VaultFailure.TokenRefused.class,
-                VaultDouble.failure(signIn.signIn(http(), new Token("s.none"))));
+                VaultDouble.failure(TokenSignIn.with(signIn, http(), new Token("s.none"))));
     }
 
     /// Texts of Vault 1.19, 1.21 and 2.0.
@@ -243,7 +246,8 @@ class GreetingTest {
         healthyVault();
         answer(status, "{\"errors\":[\"" + said + "\"]}");
 
-        VaultFailure why = VaultDouble.failure(signIn.signIn(http(), new Token("hvs.a.b")));
+        VaultFailure why =
+                VaultDouble.failure(TokenSignIn.with(signIn, http(), new Token("hvs.a.b")));
 
         assertInstanceOf(VaultFailure.TokenRefused.class, why);
         assertTrue(why.advice().contains(advice), why.advice());
@@ -258,7 +262,8 @@ class GreetingTest {
 
         VaultFailure why =
                 VaultDouble.failure(
-                        signIn.signIn(http(), new Token("eyJhbGciOiJIUzI1NiJ9.e30.c2ln")));
+                        TokenSignIn.with(
+                                signIn, http(), new Token("eyJhbGciOiJIUzI1NiJ9.e30.c2ln")));
 
         assertEquals("This is a JWT, not a token. Select JWT as the method.", why.advice());
     }
@@ -270,7 +275,8 @@ class GreetingTest {
         List<SignInQuestion> asked = new ArrayList<>();
         Login login = new Login(AuthMethod.TOKEN, "", "", "s.test");
         healthyVault();
-        assertInstanceOf(Outcome.Cancelled.class, signIn.signIn(open, new Token("s.test")));
+        assertInstanceOf(
+                Outcome.Cancelled.class, TokenSignIn.with(signIn, open, new Token("s.test")));
         for (int i = 0; i < 3; i++) {
             assertNull(server.takeRequest().getHeaders().get("X-Vault-Token"));
         }
@@ -296,8 +302,8 @@ class GreetingTest {
         answer(403, PlayedCluster.DENIED);
         ServerAddress readOnly =
                 new ServerAddress(
-                        http().address(), Namespace.ROOT, TlsSettings.SYSTEM, true, Route.USUAL);
-        Cluster in = VaultDouble.cluster(signIn.signIn(readOnly, new Token("s.test")));
+                        http().address(), Namespace.ROOT, Example.SYSTEM_TLS, true, Route.USUAL);
+        Cluster in = VaultDouble.cluster(TokenSignIn.with(signIn, readOnly, new Token("s.test")));
         int before = server.getRequestCount();
         Answer answer = in.send(http().address(), Reloads.wire("{}"));
         assertEquals(0, assertInstanceOf(Answer.Refused.class, answer).status());
@@ -312,7 +318,7 @@ class GreetingTest {
                 "{\"initialized\":%s,\"sealed\":true,\"version\":\"2.7.2\",\"commit_date\":\"x\"}";
         answer(body.formatted(initialized));
         answer(body.formatted(initialized));
-        Outcome outcome = signIn.signIn(http(), new Token("s.test"));
+        Outcome outcome = TokenSignIn.with(signIn, http(), new Token("s.test"));
         VaultFailure why = VaultDouble.failure(outcome);
         assertEquals("The server at " + http().address() + " " + state + ".", why.what());
         assertTrue(why.advice().contains(advice), why.advice());

@@ -112,7 +112,8 @@ class LimitsTest {
                 ReloadSender line = Reloads.line(server.address())) {
             Answer.Failed failed =
                     assertInstanceOf(
-                            Answer.Failed.class, line.send(server.address(), Reloads.mounts()));
+                            Answer.Failed.class,
+                            line.send(server.address(), Reloads.mounts(), () -> false));
             assertCut(failed.words());
         }
     }

@@ -114,7 +114,7 @@ final class Meaning {
                             "/v1/" + path,
                             headers,
                             body.isString() ? body.asString() : body.toString());
-            return Optional.of(Sayings.of(Reloads.line(at, clients).send(at, wire)));
+            return Optional.of(Sayings.of(Reloads.line(at, clients).send(at, wire, () -> false)));
         }
         if (path.equals("sys/capabilities-self")) {
             return Optional.of(

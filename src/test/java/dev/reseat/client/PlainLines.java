@@ -4,11 +4,12 @@ import dev.reseat.client.TestCertificate.Days;
 import dev.reseat.client.http.EnvironmentProxies;
 import dev.reseat.client.http.HttpClients;
 import dev.reseat.client.http.NetworkSetup;
+import dev.reseat.client.http.Transport;
 import dev.reseat.client.tls.Authorities;
 import dev.reseat.client.tls.ClientIdentity;
 import dev.reseat.client.tls.Handshakes;
 import dev.reseat.client.tls.Trust;
-import dev.reseat.vault.address.TlsSettings;
+import dev.reseat.fakes.Example;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ProxySelector;
@@ -21,7 +22,7 @@ public final class PlainLines {
     public static final EnvironmentProxies PROXIES =
             new EnvironmentProxies(Map.of(), ProxySelector::getDefault);
     public static final NetworkSetup REACH =
-            new NetworkSetup("nobody", PROXIES, new Handshakes(), List.of());
+            new NetworkSetup("nobody", PROXIES, new Handshakes(), List.of(), Transport.DIRECT);
 
     private PlainLines() {}
 
@@ -38,8 +39,8 @@ public final class PlainLines {
         ClientIdentity nobody = new ClientIdentity(null, List.of(), handshakes);
         try {
             return HttpClients.of(
-                    Trust.in(stranger, TlsSettings.SYSTEM, nobody, handshakes, client),
-                    new NetworkSetup("nobody", PROXIES, handshakes, List.of()));
+                    Trust.in(stranger, Example.SYSTEM_TLS, nobody, handshakes, client),
+                    new NetworkSetup("nobody", PROXIES, handshakes, List.of(), Transport.DIRECT));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -2,6 +2,7 @@ package dev.reseat.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.reseat.fakes.Example;
 import dev.reseat.vault.Cluster;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.answer.RaftPosition;
@@ -29,8 +30,8 @@ class RaftPositionTest {
 
     @Test
     void anotherStorageAndAProxyThatHidesThePathTellNoIndex() {
-        assertEquals(Optional.of(RaftPosition.NONE), read(200, "{\"ha_enabled\":true}"));
-        assertEquals(Optional.of(RaftPosition.NONE), read(403, "<html>Forbidden</html>"));
+        assertEquals(Optional.of(Example.NO_RAFT), read(200, "{\"ha_enabled\":true}"));
+        assertEquals(Optional.of(Example.NO_RAFT), read(403, "<html>Forbidden</html>"));
     }
 
     @Test

@@ -9,6 +9,7 @@ import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.OutputStreamAppender;
 import dev.reseat.exchanges.Recording;
+import dev.reseat.fakes.TokenSignIn;
 import dev.reseat.vault.Cluster;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.address.ServerAddress;
@@ -20,6 +21,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
@@ -75,7 +77,7 @@ class SecrecyTest {
 
     private static void wholeWay() throws IOException {
         Recording bao = Recording.of("openbao-2.7.2");
-        HttpSignIn signIn = new HttpSignIn(InstantSource.system());
+        HttpSignIn signIn = new HttpSignIn(InstantSource.system(), Optional::empty);
         try (Replay server = new Replay()) {
             server.play(
                     Stream.of(
@@ -93,7 +95,8 @@ class SecrecyTest {
                             .map(bao::exchange)
                             .toList());
             ServerAddress address = new ServerAddress(server.address(), Namespace.ROOT, null);
-            if (!(signIn.signIn(address, new Token(TOKEN)) instanceof Outcome.SignedIn in)) {
+            if (!(TokenSignIn.with(signIn, address, new Token(TOKEN))
+                    instanceof Outcome.SignedIn in)) {
                 throw new AssertionError("not signed in");
             }
             try (Cluster cluster = in.cluster()) {

@@ -14,6 +14,7 @@ import dev.reseat.vault.signin.SignIn.Outcome;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -49,7 +50,7 @@ class SignInNamespaceTest {
     }
 
     private Outcome signIn(@Nullable Namespace at) {
-        return new HttpSignIn(InstantSource.system())
+        return new HttpSignIn(InstantSource.system(), Optional::empty)
                 .signIn(
                         server.address().in(TEAM),
                         new Login(AuthMethod.USERPASS, "userpass", "alex", "pw", "", at),

@@ -1,17 +1,29 @@
 package dev.reseat.fakes;
 
+import dev.reseat.profile.ClusterIdentity;
+import dev.reseat.reload.plan.Planner;
+import dev.reseat.session.Connection;
+import dev.reseat.vault.Cluster;
+import dev.reseat.vault.address.ExtraHeaders;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.address.Route;
+import dev.reseat.vault.address.TlsSettings;
+import dev.reseat.vault.address.Tunnel;
 import dev.reseat.vault.answer.FailedRequest;
 import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.answer.RaftPosition;
 import dev.reseat.vault.answer.SealStatus;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.plugins.Catalog;
+import dev.reseat.vault.plugins.EntrySource;
 import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.Plugin;
 import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.plugins.PluginProgram;
+import dev.reseat.vault.signin.Environment;
 import dev.reseat.vault.snapshot.Capabilities;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.Databases;
@@ -42,6 +54,12 @@ public final class Example {
     public static final ServerTraits VAULT_1_15 = traits(Product.VAULT_COMMUNITY, "1.15.4");
     public static final ServerTraits VAULT_1_20 = traits(Product.VAULT_COMMUNITY, "1.20.0");
     public static final ServerTraits ENTERPRISE = traits(Product.VAULT_ENTERPRISE, "1.19.2+ent");
+
+    /// Trusts the authorities of this computer.
+    public static final TlsSettings SYSTEM_TLS = new TlsSettings(null, null);
+
+    /// The answer of a node with another storage than raft.
+    public static final RaftPosition NO_RAFT = new RaftPosition(0, false);
 
     private Example() {}
 
@@ -91,6 +109,31 @@ public final class Example {
 
     public static NodeAddress address(String node) {
         return new NodeAddress("https://" + node + ".example.com:8200");
+    }
+
+    /// An ordinary program that was registered by a request.
+    public static PluginProgram program(String command, List<String> args, String sha256) {
+        return new PluginProgram(command, args, sha256, "", "", EntrySource.API);
+    }
+
+    public static Route route(Tunnel tunnel) {
+        return new Route(List.of(), null, ExtraHeaders.NONE, tunnel, "", Set.of());
+    }
+
+    /// A connection without a note, to a cluster whose ID is unknown.
+    public static Connection connection(
+            Cluster cluster, String name, Environment environment, NodeAddress address) {
+        return new Connection(
+                cluster, name, environment, address, "", Set.of(), ClusterIdentity.UNKNOWN, "");
+    }
+
+    public static Planner.Destination destination(String name, NodeAddress address) {
+        return destination(name, address, false);
+    }
+
+    public static Planner.Destination destination(
+            String name, NodeAddress address, boolean readOnly) {
+        return new Planner.Destination(name, address, readOnly, address, null, "");
     }
 
     public static Node node(String name, NodeRole role) {

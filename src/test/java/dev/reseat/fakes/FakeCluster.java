@@ -46,7 +46,7 @@ public final class FakeCluster extends PartialCluster {
     private int nodeReadings;
     private final List<Namespace> entered = new ArrayList<>();
     private @Nullable AllNamespaces all;
-    private volatile PluginProgram program = new PluginProgram("plugin", List.of(), "");
+    private volatile PluginProgram program = Example.program("plugin", List.of(), "");
     private boolean closed;
     private boolean readOnly;
     private volatile Probe probe = new Probe.CannotTell("a fake has no mounts");
@@ -101,7 +101,7 @@ public final class FakeCluster extends PartialCluster {
 
     /// A connection to it at the address of the sample.
     public Connection connection(Environment environment) {
-        return new Connection(this, "prod-eu", environment, SampleCluster.ADDRESS);
+        return Example.connection(this, "prod-eu", environment, SampleCluster.ADDRESS);
     }
 
     @Override

@@ -22,7 +22,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 public final class FakePast implements RunHistory {
     private static final Journal.Where HERE =
             new Journal.Where(
-                    "prod-eu", SampleCluster.ADDRESS.value(), SampleCluster.full().namespace());
+                    "prod-eu",
+                    SampleCluster.ADDRESS.value(),
+                    SampleCluster.full().namespace(),
+                    null);
 
     private final List<Journal.Summary> runs = new CopyOnWriteArrayList<>();
     private final Map<RunId, Journal.Stored> whole = new HashMap<>();
@@ -45,7 +48,10 @@ public final class FakePast implements RunHistory {
                         what,
                         verdict,
                         sentence,
-                        Verdict.Detail.NONE));
+                        Verdict.Detail.NONE,
+                        "",
+                        "",
+                        ""));
         return this;
     }
 

@@ -5,6 +5,7 @@ import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.RunId;
 import dev.reseat.reload.SecretValues;
 import dev.reseat.reload.Step;
+import dev.reseat.reload.Stop;
 import dev.reseat.reload.Verdict;
 import dev.reseat.reload.plan.PluginChange;
 import dev.reseat.reload.rehearsal.RehearsalResult;
@@ -142,7 +143,9 @@ public final class FakeRuns implements Runs {
     @Override
     public List<ReloadEvent> checkAgain(Connection on, ReloadRun run) {
         asked.add("check");
-        return List.of(new ReloadEvent.CheckedAgain(run.last() + 1, now, 1, List.of(), List.of()));
+        return List.of(
+                new ReloadEvent.CheckedAgain(
+                        run.last() + 1, now, 1, List.of(), List.of(), List.of()));
     }
 
     @Override
@@ -276,12 +279,14 @@ public final class FakeRuns implements Runs {
 
     /// Adds mounts that no request named, but that are down too.
     public FakeRuns alsoDown(ReloadEvent.DownMount... mounts) {
-        return then(i -> new ReloadEvent.Surveyed(i, now, 9, List.of(mounts), List.of()));
+        return then(i ->
+                new ReloadEvent.Surveyed(
+                        i, now, 9, List.of(mounts), List.of(), List.of(), List.of()));
     }
 
     /// Adds a later check, which finds that everything responds.
     public FakeRuns checkedAgain() {
-        return then(i -> new ReloadEvent.CheckedAgain(i, now, 5, List.of(), List.of()));
+        return then(i -> new ReloadEvent.CheckedAgain(i, now, 5, List.of(), List.of(), List.of()));
     }
 
     /// Adds the node that is active after a step-down.
@@ -297,7 +302,7 @@ public final class FakeRuns implements Runs {
 
     /// Stops the run before its next step.
     public FakeRuns stopped(ReloadEvent.Cause cause, String why) {
-        return then(i -> new ReloadEvent.Stopped(i, now, cause, why));
+        return then(i -> new ReloadEvent.Stopped(i, now, cause, why, Stop.Code.OTHER));
     }
 
     /// Ends the run with its verdict.

@@ -104,7 +104,10 @@ public final class MemoryJournal implements Journal {
                                 p.mounts().size() + " mounts",
                                 "",
                                 "",
-                                Verdict.Detail.NONE));
+                                Verdict.Detail.NONE,
+                                "",
+                                "",
+                                ""));
     }
 
     @Override

@@ -109,7 +109,7 @@ abstract class PartialCluster implements Cluster {
     /// Tells no index by default.
     @Override
     public Part<RaftPosition> readRaftPosition(NodeAddress node) {
-        return Example.known(RaftPosition.NONE);
+        return Example.known(Example.NO_RAFT);
     }
 
     /// Works on no reload by default.

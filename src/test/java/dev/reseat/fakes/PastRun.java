@@ -9,7 +9,6 @@ import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.RunId;
 import dev.reseat.reload.Verdict;
 import dev.reseat.reload.journal.Journal;
-import dev.reseat.reload.plan.Planner;
 import dev.reseat.reload.state.Rules;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.answer.Answer;
@@ -41,6 +40,9 @@ public final class PastRun {
                         SampleCluster.TRAITS,
                         "",
                         "",
+                        "",
+                        null,
+                        "",
                         ""));
     }
 
@@ -55,6 +57,9 @@ public final class PastRun {
                         new Namespace("team-a"),
                         SampleCluster.TRAITS,
                         "",
+                        "",
+                        "",
+                        null,
                         "",
                         ""));
     }
@@ -117,7 +122,7 @@ public final class PastRun {
                         .plan(
                                 Assessment.of(SampleCluster.reachable()),
                                 new ReloadChoice(three, ReloadScope.GLOBAL, Pace.CAREFUL),
-                                new Planner.Destination("prod-eu", SampleCluster.ADDRESS));
+                                Example.destination("prod-eu", SampleCluster.ADDRESS));
         return new ReloadPlan(
                 new RunId("9d2f4b1a-0000-4000-8000-0000000000aa"),
                 origin,

@@ -7,6 +7,7 @@ import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
+import dev.reseat.reload.StartEvidence;
 import dev.reseat.reload.Step;
 import dev.reseat.reload.advice.NextStep;
 import dev.reseat.reload.plan.Planner;
@@ -33,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 /// Creates plans with the real planner.
 public final class Plans {
     public static final Planner.Destination CONNECTION =
-            new Planner.Destination("practice", new NodeAddress("https://bao.example.com:8200"));
+            Example.destination("practice", new NodeAddress("https://bao.example.com:8200"));
 
     /// Builds of changing mounts, before and after.
     public static final PluginBuild OLD = Example.build("v1.0.0");
@@ -48,7 +49,8 @@ public final class Plans {
 
     /// A planner without test reads.
     public static Planner planner(InstantSource clock) {
-        return new Planner(clock, _ -> Optional.empty());
+        return new Planner(
+                clock, _ -> Optional.empty(), _ -> new StartEvidence(List.of(), false, List.of()));
     }
 
     public static ReloadPlan of(ClusterSnapshot snapshot, ReloadChoice choice) {

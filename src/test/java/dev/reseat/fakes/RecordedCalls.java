@@ -3,6 +3,7 @@ package dev.reseat.fakes;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadEvent.CellRef;
 import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.Stop;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.Answer;
@@ -126,7 +127,9 @@ public final class RecordedCalls {
 
     /// Adds a survey of other mounts.
     public RecordedCalls surveyed(ReloadEvent.DownMount... down) {
-        return add(new ReloadEvent.Surveyed(next(), at(), 9, List.of(down), List.of()));
+        return add(
+                new ReloadEvent.Surveyed(
+                        next(), at(), 9, List.of(down), List.of(), List.of(), List.of()));
     }
 
     /// Adds the look at the end of a run, which finds nothing new.
@@ -136,7 +139,8 @@ public final class RecordedCalls {
 
     /// Adds a check after the verdict.
     public RecordedCalls checkedAgain(ReloadEvent.DownMount... down) {
-        return add(new ReloadEvent.CheckedAgain(next(), at(), 9, List.of(down), List.of()));
+        return add(
+                new ReloadEvent.CheckedAgain(next(), at(), 9, List.of(down), List.of(), List.of()));
     }
 
     public RecordedCalls reported(ReloadStatus.Report... reports) {
@@ -144,7 +148,7 @@ public final class RecordedCalls {
     }
 
     public RecordedCalls stopped(ReloadEvent.Cause cause, String why) {
-        return add(new ReloadEvent.Stopped(next(), at(), cause, why));
+        return add(new ReloadEvent.Stopped(next(), at(), cause, why, Stop.Code.OTHER));
     }
 
     public List<ReloadEvent> events() {

@@ -83,7 +83,7 @@ public final class ScriptedCluster extends PartialCluster {
     private AllNamespaces namespaces = AllNamespaces.AWAITED;
     private Probes probes = (_, _, _) -> RecordedCalls.SERVES;
     private Supplier<Part<List<Node>>> nodes = () -> Example.known(Example.threeNodes());
-    private Function<String, Part<RaftPosition>> raft = _ -> Example.known(RaftPosition.NONE);
+    private Function<String, Part<RaftPosition>> raft = _ -> Example.known(Example.NO_RAFT);
     private Duration start = Duration.ZERO;
     private ExternalMounts external = ExternalMounts.NONE;
     private Supplier<Part<Map<MountPath, String>>> pins = () -> Example.known(Map.of());

@@ -32,7 +32,8 @@ import org.junit.jupiter.api.io.TempDir;
 /// Rows of the history, including a run that only a newer version can read.
 class RecentRunsTest {
     private static final Journal.Where WHERE =
-            new Journal.Where("prod", "https://bao-0.example.com:8200", new Namespace("team/a"));
+            new Journal.Where(
+                    "prod", "https://bao-0.example.com:8200", new Namespace("team/a"), null);
 
     private static final String WHAT = "hello v0.9.2, corp v0.9.2 and 2 other plugins: 4 mounts";
 
@@ -141,7 +142,10 @@ class RecentRunsTest {
                             WHAT,
                             "",
                             "",
-                            Verdict.Detail.NONE);
+                            Verdict.Detail.NONE,
+                            "",
+                            "",
+                            "");
             assertEquals(List.of(bare, row(Samples.RUN, "", "")), runs);
             assertEquals(
                     runs,

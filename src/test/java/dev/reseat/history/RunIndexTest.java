@@ -128,6 +128,8 @@ class RunIndexTest {
                                         one.configuredVersion(),
                                         one.expectation(),
                                         one.accessor(),
+                                        "",
+                                        false,
                                         null))
                         .toList();
         ReloadPlan large =

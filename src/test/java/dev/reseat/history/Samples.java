@@ -18,6 +18,7 @@ import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.RunId;
 import dev.reseat.reload.Step;
+import dev.reseat.reload.Stop;
 import dev.reseat.reload.Verdict;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.address.NodeAddress;
@@ -76,7 +77,18 @@ final class Samples {
         return new ReloadPlan(
                 new RunId(run),
                 new ReloadPlan.Origin(
-                        AT, "prod", zero.value(), "", new Namespace("team/a"), TRAITS, "", "", ""),
+                        AT,
+                        "prod",
+                        zero.value(),
+                        "",
+                        new Namespace("team/a"),
+                        TRAITS,
+                        "",
+                        "",
+                        "",
+                        null,
+                        "",
+                        ""),
                 new ReloadChoice(
                         new ReloadTarget.OfMounts(List.of(kv)), ReloadScope.GLOBAL, Pace.CAREFUL),
                 List.of(
@@ -87,6 +99,8 @@ final class Samples {
                                 "v0.9.2",
                                 new ExpectedBuild.Changes(NEW),
                                 "",
+                                "",
+                                false,
                                 null),
                         new PlannedMount(
                                 MountPath.auth("corp"),
@@ -95,6 +109,8 @@ final class Samples {
                                 "",
                                 new ExpectedBuild.SameBinary(NEW),
                                 "",
+                                "",
+                                false,
                                 null),
                         new PlannedMount(
                                 MountPath.secret("kv"),
@@ -103,6 +119,8 @@ final class Samples {
                                 "",
                                 new ExpectedBuild.Builtin(BUILTIN),
                                 "",
+                                "",
+                                false,
                                 null),
                         new PlannedMount(
                                 MountPath.secret("odd"),
@@ -111,6 +129,8 @@ final class Samples {
                                 "",
                                 new ExpectedBuild.Unknown("no row"),
                                 "",
+                                "",
+                                false,
                                 null)),
                 List.of(
                         new PlannedNode("bao-0", zero, NodeRole.ACTIVE, null),
@@ -174,7 +194,8 @@ final class Samples {
                         13,
                         AT,
                         new ReloadStatus(List.of(new ReloadStatus.Report("id-7", "it failed")))),
-                new ReloadEvent.Stopped(14, AT, Cause.BAD_SIGN, "A mount is down."),
+                new ReloadEvent.Stopped(
+                        14, AT, Cause.BAD_SIGN, "A mount is down.", Stop.Code.OTHER),
                 closed(15),
                 new ReloadEvent.Surveyed(
                         16,
@@ -185,9 +206,11 @@ final class Samples {
                                         new MountLocation(Namespace.ROOT, MountPath.secret("far")),
                                         "bao-1",
                                         "backend is nil")),
-                        List.of("bao-2 does not answer")),
+                        List.of("bao-2 does not answer"),
+                        List.of(),
+                        List.of()),
                 new ReloadEvent.TakenOver(17, AT, "bao-1", null),
-                new ReloadEvent.CheckedAgain(18, AT, 2, List.of(), List.of("no answer")),
+                new ReloadEvent.CheckedAgain(18, AT, 2, List.of(), List.of("no answer"), List.of()),
                 new ReloadEvent.Tested(
                         19, AT, ROW0, new TestResult.Works(List.of("max_ttl"), 0), 6),
                 new ReloadEvent.Tested(20, AT, ROW0, new TestResult.Fails(500, "no CA"), 7),
@@ -360,7 +383,11 @@ final class Samples {
                 new ReloadEvent.Read(5, AT.plusSeconds(3), ROW0, NEW, 5),
                 new ReloadEvent.Probed(6, AT.plusSeconds(3), ROW0, new Probe.Serves(), 5),
                 new ReloadEvent.Stopped(
-                        7, AT.plusSeconds(4), Cause.PERSON, "Stopped after this step."));
+                        7,
+                        AT.plusSeconds(4),
+                        Cause.PERSON,
+                        "Stopped after this step.",
+                        Stop.Code.OTHER));
     }
 
     /// A reading of the first cell.

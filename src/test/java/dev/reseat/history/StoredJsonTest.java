@@ -165,6 +165,8 @@ class StoredJsonTest {
                         m.configuredVersion(),
                         m.expectation(),
                         "hello_1a2b",
+                        "",
+                        false,
                         new TestRead("hello/info"));
         ReloadPlan p = Samples.plan();
         return Plans.with(p, p.choice(), List.of(told), List.of(), p.interrupted(), p.checks());

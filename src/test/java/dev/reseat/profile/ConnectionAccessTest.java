@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
@@ -46,7 +47,8 @@ class ConnectionAccessTest {
     }
 
     private ConnectionAccess access(Map<String, String> texts) {
-        return new ConnectionAccess(SavedConnection.of(texts), EnteredSecrets.NONE, environment());
+        return new ConnectionAccess(
+                SavedConnection.of(texts), new EnteredSecrets("", "", Map.of()), environment());
     }
 
     @Test
@@ -64,9 +66,10 @@ class ConnectionAccessTest {
             SavedConnection saved =
                     ConnectionsFile.read(file, Assertions::fail).connections().getFirst();
             ConnectionAccess access =
-                    new ConnectionAccess(saved, EnteredSecrets.NONE, environment());
+                    new ConnectionAccess(
+                            saved, new EnteredSecrets("", "", Map.of()), environment());
             SignIn.Outcome outcome =
-                    new HttpSignIn(Clock.systemUTC())
+                    new HttpSignIn(Clock.systemUTC(), Optional::empty)
                             .signIn(
                                     kept.complete(access.server(), saved),
                                     kept.complete(access.login(), saved),

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -70,7 +71,7 @@ class GuardedSignInTest {
         boolean isSaved = saved.stream().anyMatch(s -> s.name().equals(used.name()));
         GuardedSignIn.Result result =
                 new GuardedSignIn(
-                                new HttpSignIn(InstantSource.system()),
+                                new HttpSignIn(InstantSource.system(), Optional::empty),
                                 new KnownClusters(saved, store),
                                 used,
                                 isSaved)

@@ -154,7 +154,7 @@ class SavedRouteTest {
         ConnectionAccess access =
                 new ConnectionAccess(
                         read,
-                        EnteredSecrets.NONE,
+                        new EnteredSecrets("", "", Map.of()),
                         new EnvironmentSecrets(EnvironmentDefaults.NOTHING));
 
         assertEquals(ConnectionMistake.Kind.TUNNEL, access.mistake().orElseThrow().kind());

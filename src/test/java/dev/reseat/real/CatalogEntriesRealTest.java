@@ -13,6 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.fakes.EndedRuns;
 import dev.reseat.fakes.Plans;
 import dev.reseat.reload.Check.Code;
 import dev.reseat.reload.ReloadPlan;
@@ -39,7 +40,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -147,8 +147,7 @@ class CatalogEntriesRealTest {
             ReloadPlan fixed = operator.plan(move("lt/", old.version()));
             assertHas(fixed, Code.REPLACES_LATEST, "lt/");
             ReloadRun run = verified(operator, fixed);
-            NextStep back =
-                    NextStep.after(run, Optional.of(Assessment.of(operator.read()))).getFirst();
+            NextStep back = EndedRuns.nextSteps(run, operator.read()).getFirst();
             assertEquals(Mount.LATEST, back.version());
             verified(operator, operator.plan(Plans.choice(back)));
 

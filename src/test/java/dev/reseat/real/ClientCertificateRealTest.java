@@ -28,6 +28,7 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -113,7 +114,7 @@ class ClientCertificateRealTest {
                         new TlsSettings(authority.certificate(), own),
                         false,
                         Route.USUAL);
-        return new HttpSignIn(InstantSource.system())
+        return new HttpSignIn(InstantSource.system(), Optional::empty)
                 .signIn(address, new Login(AuthMethod.CERT, mount, "", ""), LoginServer.NOBODY);
     }
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.fakes.EndedRuns;
 import dev.reseat.reload.Check.Code;
 import dev.reseat.reload.ConnectionResult.State;
 import dev.reseat.reload.ReloadEvent;
@@ -15,7 +16,6 @@ import dev.reseat.reload.Stop;
 import dev.reseat.reload.Verdict.Word;
 import dev.reseat.reload.advice.NextConnectionMove;
 import dev.reseat.reload.advice.NextStep;
-import dev.reseat.reload.execute.CheckAgain;
 import dev.reseat.reload.state.ConnectionResults;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.reload.verdict.AttentionNeeded;
@@ -157,7 +157,7 @@ abstract class ConnectionCases {
     ReloadRun again(ReloadRun run) {
         ReloadRun later = run;
         for (ReloadEvent e :
-                CheckAgain.of(run, operator.cluster(), new WallClock(), Runnable::run)) {
+                EndedRuns.checkAgain(run, operator.cluster(), new WallClock(), Runnable::run)) {
             later = later.after(e);
         }
         return later;

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.fakes.EndedRuns;
 import dev.reseat.fakes.MemoryJournal;
 import dev.reseat.reload.Check;
 import dev.reseat.reload.Pace;
@@ -12,7 +13,6 @@ import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.Verdict;
 import dev.reseat.reload.advice.NextStep;
-import dev.reseat.reload.execute.CheckAgain;
 import dev.reseat.reload.state.CellState;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.servers.Await;
@@ -27,7 +27,6 @@ import dev.reseat.vault.snapshot.Node;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -193,7 +192,7 @@ class FollowTheActiveNodeRealTest {
             act.run();
             ReloadRun run = Operator.ended(running);
             for (ReloadEvent e :
-                    CheckAgain.of(
+                    EndedRuns.checkAgain(
                             run,
                             operator.cluster(),
                             new WallClock(),
@@ -212,7 +211,7 @@ class FollowTheActiveNodeRealTest {
         Verdict verdict = run.verdict().orElseThrow();
         assertEquals(Verdict.Word.FAILED, verdict.word(), verdict::toString);
         assertTrue(verdict.sentence().contains(" down on "), verdict::sentence);
-        NextStep heal = NextStep.after(run, Optional.empty()).getFirst();
+        NextStep heal = EndedRuns.nextSteps(run).getFirst();
         assertEquals(NextStep.Kind.HEAL, heal.kind());
         assertEquals(next.address().toString(), heal.nodes().getFirst().asked().value());
     }

@@ -3,6 +3,7 @@ package dev.reseat.real;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.fakes.EndedRuns;
 import dev.reseat.fakes.Plans;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadChoice;
@@ -17,9 +18,7 @@ import dev.reseat.servers.RaftCluster;
 import dev.reseat.servers.ServerNode;
 import dev.reseat.servers.SharedCluster;
 import dev.reseat.servers.Steering;
-import dev.reseat.vault.snapshot.Assessment;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /// Returns to the old version after a new one failed.
@@ -36,8 +35,7 @@ class GoBackRealTest {
                     operator.run(operator.plan(Operator.mounts("returning/"), ReloadScope.GLOBAL));
             assertEquals(Verdict.Word.FAILED, failed.verdict().orElseThrow().word());
             cluster.settled();
-            NextStep back =
-                    NextStep.after(failed, Optional.of(Assessment.of(operator.read()))).getLast();
+            NextStep back = EndedRuns.nextSteps(failed, operator.read()).getLast();
             assertEquals(NextStep.Kind.GO_BACK, back.kind());
             assertEquals("v1.0.0", back.version());
 

@@ -3,6 +3,7 @@ package dev.reseat.real;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.fakes.EndedRuns;
 import dev.reseat.fakes.Plans;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.Verdict;
@@ -14,7 +15,6 @@ import dev.reseat.servers.RaftCluster;
 import dev.reseat.servers.ServerNode;
 import dev.reseat.servers.SharedCluster;
 import dev.reseat.vault.plugins.MountPath;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /// Repairs what a failed reload left behind, at the node where it is down.
@@ -33,7 +33,7 @@ class HealRealTest {
             ReloadRun failed =
                     operator.run(operator.plan(Operator.mounts("sick/"), ReloadScope.GLOBAL));
             assertEquals(Verdict.Word.PARTIAL, failed.verdict().orElseThrow().word());
-            NextStep heal = NextStep.after(failed, Optional.empty()).getFirst();
+            NextStep heal = EndedRuns.nextSteps(failed).getFirst();
             assertEquals(
                     standby.address().toString(),
                     heal.nodes().getFirst().asked().value(),
@@ -53,7 +53,7 @@ class HealRealTest {
                     sentence.matches("\\d+ mounts? now runs? v1\\.1\\.0 on 1 node\\."), sentence);
             // Tests that share the cluster may have left mounts down at other nodes.
             assertTrue(
-                    NextStep.after(healed, Optional.empty()).stream()
+                    EndedRuns.nextSteps(healed).stream()
                             .noneMatch(step -> step.mounts().contains(new MountPath("sick/"))));
             assertEquals(
                     healed.plan().steps().size(),

@@ -18,6 +18,7 @@ import java.net.URI;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /// A server with a user `alex`, to sign in to.
 final class LoginServer implements AutoCloseable {
@@ -29,7 +30,8 @@ final class LoginServer implements AutoCloseable {
                 throw new AssertionError("asked " + question);
             };
 
-    private static final HttpSignIn SIGN_IN = new HttpSignIn(InstantSource.system());
+    private static final HttpSignIn SIGN_IN =
+            new HttpSignIn(InstantSource.system(), Optional::empty);
 
     private final DevServer server;
 

@@ -3,6 +3,7 @@ package dev.reseat.real;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.fakes.EndedRuns;
 import dev.reseat.fakes.Plans;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadChoice;
@@ -23,7 +24,6 @@ import dev.reseat.vault.plugins.Catalog;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.plugins.PluginType;
-import dev.reseat.vault.snapshot.Assessment;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -77,7 +77,7 @@ record MovingMounts(RaftCluster cluster, ReloadScope scope) {
                     moved.verdict().orElseThrow().sentence());
             cluster.settled();
             NextStep back =
-                    NextStep.after(moved, Optional.of(Assessment.of(operator.read()))).stream()
+                    EndedRuns.nextSteps(moved, operator.read()).stream()
                             .filter(s -> s.kind() == NextStep.Kind.GO_BACK)
                             .findFirst()
                             .orElseThrow();
@@ -97,8 +97,7 @@ record MovingMounts(RaftCluster cluster, ReloadScope scope) {
             ReloadChoice pin = Plans.moving(choice(null), NEXT.version(), Pinning.SET);
             ReloadRun pinned = assertMoves(operator, pin, NEXT.version());
             operator.cluster().forgetKept();
-            NextStep back =
-                    NextStep.after(pinned, Optional.of(Assessment.of(operator.read()))).getFirst();
+            NextStep back = EndedRuns.nextSteps(pinned, operator.read()).getFirst();
             assertEquals(Pinning.REMOVE, back.pinning());
             assertMoves(operator, Plans.choice(back), OLD);
 
@@ -147,7 +146,7 @@ record MovingMounts(RaftCluster cluster, ReloadScope scope) {
             cluster.settled();
             operator.cluster().forgetKept();
             NextStep back =
-                    NextStep.after(run, Optional.of(Assessment.of(operator.read()))).stream()
+                    EndedRuns.nextSteps(run, operator.read()).stream()
                             .filter(s -> s.kind() == NextStep.Kind.GO_BACK)
                             .findFirst()
                             .orElseThrow();

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.fakes.EndedRuns;
 import dev.reseat.fakes.Plans;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.PlannedNode;
@@ -21,7 +22,6 @@ import dev.reseat.servers.ServerSetUp;
 import dev.reseat.servers.SharedCluster;
 import dev.reseat.vault.address.NodeAddress;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /// Reloads one node after the other, each at its own address.
@@ -59,7 +59,7 @@ class NodeByNodeRealTest {
 
                 next.installInto(first.pluginDirectory());
                 operator.cluster().forgetKept();
-                for (NextStep step : NextStep.after(found.run(), Optional.empty())) {
+                for (NextStep step : EndedRuns.nextSteps(found.run())) {
                     new Findings(operator.run(operator.plan(Plans.choice(step))))
                             .is(Verdict.Word.VERIFIED);
                 }

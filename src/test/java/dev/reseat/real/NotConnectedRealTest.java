@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.client.HttpSignIn;
+import dev.reseat.fakes.Example;
+import dev.reseat.fakes.TokenSignIn;
 import dev.reseat.servers.DevServer;
 import dev.reseat.servers.RaftCluster;
 import dev.reseat.servers.ServerNode;
@@ -17,7 +19,6 @@ import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.address.Route;
 import dev.reseat.vault.address.ServerAddress;
-import dev.reseat.vault.address.TlsSettings;
 import dev.reseat.vault.address.Token;
 import dev.reseat.vault.answer.SealStatus;
 import dev.reseat.vault.answer.VaultFailure;
@@ -27,6 +28,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -36,7 +38,8 @@ import org.junit.jupiter.api.io.TempDir;
 /// Connecting where the answer depends on the real server. `GreetingTest` and `TlsCasesTest` have the other failures.
 @SharedCluster
 class NotConnectedRealTest {
-    private static final HttpSignIn SIGN_IN = new HttpSignIn(InstantSource.system());
+    private static final HttpSignIn SIGN_IN =
+            new HttpSignIn(InstantSource.system(), Optional::empty);
 
     @TempDir private static Path folder = Path.of("");
 
@@ -72,10 +75,10 @@ class NotConnectedRealTest {
                     new ServerAddress(
                             new NodeAddress(standby.address().toString()),
                             Namespace.ROOT,
-                            TlsSettings.SYSTEM,
+                            Example.SYSTEM_TLS,
                             false,
                             new Route(List.of(other), null, ExtraHeaders.NONE));
-            Outcome outcome = SIGN_IN.signIn(both, new Token(cluster.rootToken()));
+            Outcome outcome = TokenSignIn.with(SIGN_IN, both, new Token(cluster.rootToken()));
             try (Cluster in = assertInstanceOf(Outcome.SignedIn.class, outcome).cluster()) {
                 assertEquals(other, in.entry());
             }
@@ -105,7 +108,7 @@ class NotConnectedRealTest {
         ServerAddress address = address(server.tls(0), authority.certificate());
 
         Greeting.Met met = assertInstanceOf(Greeting.Met.class, SIGN_IN.greet(address));
-        Outcome outcome = SIGN_IN.signIn(address, new Token(server.rootToken()));
+        Outcome outcome = TokenSignIn.with(SIGN_IN, address, new Token(server.rootToken()));
 
         assertEquals("TLS 1.3", met.tls());
         assertEquals("CN=good, 127.0.0.1, localhost", met.certificates().getFirst().subject());
@@ -143,7 +146,7 @@ class NotConnectedRealTest {
     }
 
     private static VaultFailure failure(URI address, @Nullable Path ca, String token) {
-        Outcome outcome = SIGN_IN.signIn(address(address, ca), new Token(token));
+        Outcome outcome = TokenSignIn.with(SIGN_IN, address(address, ca), new Token(token));
         return assertInstanceOf(Outcome.Failed.class, outcome).why();
     }
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import dev.reseat.client.HttpSignIn;
 import dev.reseat.fakes.MemoryJournal;
 import dev.reseat.fakes.MemoryTemporaryMounts;
+import dev.reseat.fakes.TokenSignIn;
 import dev.reseat.profile.ClusterIdentity;
 import dev.reseat.reload.Check;
 import dev.reseat.reload.Pace;
@@ -103,7 +104,7 @@ public final class Operator implements AutoCloseable {
 
     /// Signs in with any server settings, such as another namespace.
     public static Operator at(ServerAddress server, String token) {
-        return at(new HttpSignIn(InstantSource.system()), server, token);
+        return at(new HttpSignIn(InstantSource.system(), Optional::empty), server, token);
     }
 
     /// Signs in through the server's tunnel, with the programs of a test's user.
@@ -114,13 +115,14 @@ public final class Operator implements AutoCloseable {
     static Operator through(
             UserPrograms user, Prompts prompts, ServerAddress server, String token) {
         return at(
-                new HttpSignIn(InstantSource.system()).through(user.tunnels(), prompts),
+                new HttpSignIn(InstantSource.system(), Optional::empty)
+                        .through(user.tunnels(), prompts),
                 server,
                 token);
     }
 
     private static Operator at(HttpSignIn signIn, ServerAddress server, String token) {
-        return switch (signIn.signIn(server, new Token(token))) {
+        return switch (TokenSignIn.with(signIn, server, new Token(token))) {
             case Outcome.SignedIn in -> new Operator(server.address(), in);
             case Outcome.Failed failed -> {
                 throw new AssertionError(failed.why().what() + " " + failed.why().words());
@@ -249,9 +251,9 @@ public final class Operator implements AutoCloseable {
     public StartResult.Begun start(ReloadPlan plan, Journal journal, Consumer<Progress> publish) {
         Session session = session(basis(plan), journal, new MemoryTemporaryMounts());
         Approval approval = Approval.of(plan).accepting(EnumSet.allOf(Check.Code.class));
-        StartResult started = session.apply(approval, SecretValues.NONE, publish);
+        StartResult started = session.apply(approval, SecretValues.NONE, publish, () -> true);
         if (started instanceof Refusal r && r.code() == Refusal.Code.CHANGED) {
-            started = session.apply(approval.unreviewed(), SecretValues.NONE, publish);
+            started = session.apply(approval.unreviewed(), SecretValues.NONE, publish, () -> true);
         }
         return assertInstanceOf(StartResult.Begun.class, started, started.toString());
     }

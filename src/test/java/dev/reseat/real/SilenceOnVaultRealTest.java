@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.fakes.EndedRuns;
 import dev.reseat.fakes.MemoryJournal;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadChoice;
@@ -28,7 +29,6 @@ import dev.reseat.session.StartResult;
 import dev.reseat.vault.answer.Answer;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -136,8 +136,7 @@ class SilenceOnVaultRealTest {
                 assertTrue(found.run().cannotSave(new CellRef(mount, 0)), found::whole);
             }
             assertEquals(
-                    NextStep.Kind.STEP_DOWN,
-                    NextStep.after(found.run(), Optional.empty()).getFirst().kind());
+                    NextStep.Kind.STEP_DOWN, EndedRuns.nextSteps(found.run()).getFirst().kind());
         }
     }
 }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.fakes.EndedRuns;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.advice.NextStep;
@@ -17,7 +18,6 @@ import dev.reseat.servers.RealServer;
 import dev.reseat.servers.ServerNode;
 import dev.reseat.servers.Steering;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
@@ -42,7 +42,7 @@ class StepDownRealTest {
                         run.verdict().orElseThrow().sentence().contains("can’t save anything"),
                         run.verdict()::toString);
                 assertNotEquals(200, put(cluster) / 100 * 100);
-                NextStep next = NextStep.after(run, Optional.empty()).getFirst();
+                NextStep next = EndedRuns.nextSteps(run).getFirst();
                 assertEquals(NextStep.Kind.STEP_DOWN, next.kind());
 
                 ReloadRun cured =

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.client.HttpSignIn;
+import dev.reseat.fakes.TokenSignIn;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
@@ -25,6 +26,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -87,8 +89,10 @@ class TokensRealTest {
     void aTokenForOneRequestIsUsedUpBySigningIn() {
         String token = Tokens.with(server.api(), "reader", READER, Map.of("num_uses", 1));
         SignIn.Outcome outcome =
-                new HttpSignIn(InstantSource.system())
-                        .signIn(Operator.server(server.node().address()), new Token(token));
+                TokenSignIn.with(
+                        new HttpSignIn(InstantSource.system(), Optional::empty),
+                        Operator.server(server.node().address()),
+                        new Token(token));
         assertInstanceOf(
                 VaultFailure.TokenRefused.class,
                 assertInstanceOf(SignIn.Outcome.Failed.class, outcome).why());

@@ -18,6 +18,8 @@ class ChangeTextTest {
                                 "v2.0.0",
                                 new ExpectedBuild.Changes(NEW),
                                 "",
+                                "",
+                                false,
                                 null))
                 .text();
     }

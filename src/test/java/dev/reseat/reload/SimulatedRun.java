@@ -3,12 +3,12 @@ package dev.reseat.reload;
 import static dev.reseat.fakes.Example.BAO_2_7;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.fakes.EndedRuns;
 import dev.reseat.fakes.FakeClock;
 import dev.reseat.fakes.MemoryJournal;
 import dev.reseat.fakes.Plans;
 import dev.reseat.fakes.ScriptedCluster;
 import dev.reseat.reload.Verdict.Word;
-import dev.reseat.reload.execute.CheckAgain;
 import dev.reseat.reload.execute.RunExecution;
 import dev.reseat.reload.execute.Runner;
 import dev.reseat.reload.journal.JournalException;
@@ -68,7 +68,7 @@ public final class SimulatedRun {
     /// Checks an ended run again.
     public ReloadRun again(ReloadRun run, Cluster cluster) {
         ReloadRun later = run;
-        for (ReloadEvent e : CheckAgain.of(run, cluster, clock, clock.threads())) {
+        for (ReloadEvent e : EndedRuns.checkAgain(run, cluster, clock, clock.threads())) {
             later = later.after(e);
         }
         return later;

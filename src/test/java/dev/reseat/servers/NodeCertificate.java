@@ -1,8 +1,8 @@
 package dev.reseat.servers;
 
+import dev.reseat.fakes.Example;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.address.NodeAddress;
-import dev.reseat.vault.address.Route;
 import dev.reseat.vault.address.ServerAddress;
 import dev.reseat.vault.address.TlsSettings;
 import dev.reseat.vault.address.Tunnel;
@@ -32,7 +32,7 @@ public final class NodeCertificate {
                 Namespace.ROOT,
                 new TlsSettings(authority(), null),
                 false,
-                Route.USUAL.through(tunnel));
+                Example.route(tunnel));
     }
 
     static TestAuthority.Pair pair() {

@@ -71,7 +71,7 @@ class JournaledRunsTest {
 
     /// A connection to the cluster that a plan is for.
     private static Connection here(Cluster cluster, ReloadPlan plan) {
-        return new Connection(
+        return Example.connection(
                 cluster, "here", Environment.LOCAL, new NodeAddress(plan.origin().address()));
     }
 

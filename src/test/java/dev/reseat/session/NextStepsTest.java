@@ -93,7 +93,7 @@ class NextStepsTest {
     }
 
     private static boolean promisesWayBack(ReloadPlan plan) {
-        return plan.checks().stream().anyMatch(Check::leadsBack);
+        return plan.checks().stream().anyMatch(c -> c.code() == Check.Code.WAY_BACK);
     }
 
     @Test

@@ -79,7 +79,8 @@ class ProgramOnSessionTest {
                                 new MemoryTemporaryMounts());
                 program.accept(
                         Session.open(
-                                new Connection(signedIn.cluster(), "prod-eu", environment, address),
+                                Example.connection(
+                                        signedIn.cluster(), "prod-eu", environment, address),
                                 runs,
                                 InstantSource.system(),
                                 (_, _) -> Optional.empty()));
@@ -90,7 +91,8 @@ class ProgramOnSessionTest {
 
     private static Code refused(Session session, ReloadChoice choice) {
         StartResult started =
-                session.apply(Approval.of(session.plan(choice)), SecretValues.NONE, _ -> {});
+                session.apply(
+                        Approval.of(session.plan(choice)), SecretValues.NONE, _ -> {}, () -> true);
         return assertInstanceOf(Refusal.class, started).code();
     }
 
@@ -110,7 +112,11 @@ class ProgramOnSessionTest {
                             Code.CHANGED,
                             assertInstanceOf(
                                             Refusal.class,
-                                            session.apply(unasked, SecretValues.NONE, _ -> {}))
+                                            session.apply(
+                                                    unasked,
+                                                    SecretValues.NONE,
+                                                    _ -> {},
+                                                    () -> true))
                                     .code());
                     assertEquals(
                             Code.RISK_NOT_ACCEPTED,
@@ -119,7 +125,8 @@ class ProgramOnSessionTest {
                                             session.apply(
                                                     unasked.unreviewed(),
                                                     SecretValues.NONE,
-                                                    _ -> {}))
+                                                    _ -> {},
+                                                    () -> true))
                                     .code());
                     assertEquals(Code.RISK_NOT_ACCEPTED, refused(session, RELOAD));
                 });

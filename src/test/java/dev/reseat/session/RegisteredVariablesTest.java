@@ -58,7 +58,7 @@ class RegisteredVariablesTest {
         assertFalse(
                 RegisteredVariables.has(
                         history,
-                        new Journal.Where("", "https://other.example.com", where.namespace()),
+                        new Journal.Where("", "https://other.example.com", where.namespace(), null),
                         CHANGE));
         assertFalse(
                 RegisteredVariables.has(

@@ -65,7 +65,7 @@ class SessionTest {
     }
 
     private StartResult apply(Approval approval) {
-        return session.apply(approval, SecretValues.NONE, _ -> {});
+        return session.apply(approval, SecretValues.NONE, _ -> {}, () -> true);
     }
 
     private Code refused(Approval approval) {
@@ -89,7 +89,7 @@ class SessionTest {
     @Test
     void aPlanForAnotherClusterIsNotSent() {
         Connection other =
-                new Connection(
+                Example.connection(
                         production.cluster(),
                         production.name(),
                         Environment.LOCAL,
@@ -222,7 +222,7 @@ class SessionTest {
         NodeAddress remote = new NodeAddress("https://bao-0.example.com:8200");
         behind.name(remote);
         Connection tunnel =
-                new Connection(
+                Example.connection(
                         behind,
                         "tunnel",
                         Environment.LOCAL,
@@ -277,7 +277,7 @@ class SessionTest {
 
         assertEquals(
                 new Refusal(Code.FILE, "The file is damaged."),
-                unmarked.apply(approval, SecretValues.NONE, _ -> {}));
+                unmarked.apply(approval, SecretValues.NONE, _ -> {}, () -> true));
         assertEquals("The file is damaged.", unmarked.plan(RELOAD).checks().getFirst().text());
         assertEquals(Code.FILE, unmarked.rehearse(approval, _ -> {}).orElseThrow().code());
         assertEquals(

@@ -1,6 +1,7 @@
 package dev.reseat.truth;
 
 import dev.reseat.cli.CommandUser;
+import dev.reseat.fakes.Example;
 import dev.reseat.real.Operator;
 import dev.reseat.real.WallClock;
 import dev.reseat.servers.BaoBinary;
@@ -127,7 +128,7 @@ final class Laboratory implements AutoCloseable {
             return Operator.at(
                     new ServerAddress(new NodeAddress(asked(node)), namespace, null), token);
         }
-        Route route = Route.USUAL.through(pods.api().tunnel());
+        Route route = Example.route(pods.api().tunnel());
         return Operator.through(
                 pods.api().user(),
                 new ServerAddress(

@@ -63,8 +63,8 @@ class KubectlRealTest {
         assertEquals(List.of(CONTEXT, "lab"), tunnels.contexts());
         assertEquals(NAMESPACE, tunnels.usualNamespace(CONTEXT));
         assertEquals("default", tunnels.usualNamespace("lab"));
-        assertEquals(List.of("default", NAMESPACE), tunnels.namespaces(CONTEXT));
-        assertEquals(List.of(), tunnels.installations(CONTEXT, "default"));
+        assertEquals(List.of("default", NAMESPACE), tunnels.namespaces(CONTEXT, Prompts.NONE));
+        assertEquals(List.of(), tunnels.installations(CONTEXT, "default", Prompts.NONE));
         assertEquals(
                 List.of(
                         new Installation(
@@ -72,7 +72,7 @@ class KubectlRealTest {
                                 List.of(
                                         new Pod("vault-0", true, "http", 8200),
                                         new Pod("vault-1", true, "http", 8200)))),
-                tunnels.installations(CONTEXT, NAMESPACE));
+                tunnels.installations(CONTEXT, NAMESPACE, Prompts.NONE));
     }
 
     @Test
@@ -82,11 +82,11 @@ class KubectlRealTest {
         assertFails(
                 Kind.FORBIDDEN,
                 "Your Kubernetes account lacks the right to list namespaces in staging.",
-                () -> tunnels.namespaces(CONTEXT));
+                () -> tunnels.namespaces(CONTEXT, Prompts.NONE));
         assertFails(
                 Kind.FORBIDDEN,
                 "Your Kubernetes account lacks the right to list pods in namespace vault.",
-                () -> tunnels.installations(CONTEXT, NAMESPACE));
+                () -> tunnels.installations(CONTEXT, NAMESPACE, Prompts.NONE));
         assertEquals(
                 "http://vault.vault.svc:8200",
                 tunnels.addressOf(api.tunnel(), Prompts.NONE).value());
@@ -173,7 +173,7 @@ class KubectlRealTest {
         assertFails(
                 Kind.NO_CONTEXT,
                 "Your kubeconfig has no context named prod.",
-                () -> tunnels.namespaces("prod"));
+                () -> tunnels.namespaces("prod", Prompts.NONE));
         assertFails(
                 Kind.NO_POD,
                 "There is no pod bao-0 in namespace vault of staging.",

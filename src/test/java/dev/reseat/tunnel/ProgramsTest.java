@@ -170,8 +170,8 @@ class ProgramsTest {
         Tunnels tunnels = user.tunnels();
         List<Executable> calls =
                 List.of(
-                        () -> tunnels.namespaces("--help"),
-                        () -> tunnels.installations("staging", "-A"),
+                        () -> tunnels.namespaces("--help", Prompts.NONE),
+                        () -> tunnels.installations("staging", "-A", Prompts.NONE),
                         () ->
                                 tunnels.addressOf(
                                         new Tunnel.Kubernetes("staging", "vault", "../x"),

@@ -22,14 +22,6 @@ public record NetworkSetup(
         Collection<String> secrets,
         Transport carrier) {
 
-    public NetworkSetup(
-            String trusted,
-            ProxySelector proxies,
-            Handshakes handshakes,
-            Collection<String> secrets) {
-        this(trusted, proxies, handshakes, secrets, Transport.DIRECT);
-    }
-
     /// Creates a redactor for everything secret in this connection.
     public TokenRedactor redactor(@Nullable Token token) {
         TokenRedactor redactor = new TokenRedactor(token);

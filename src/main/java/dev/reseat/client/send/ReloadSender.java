@@ -76,11 +76,6 @@ public final class ReloadSender implements AutoCloseable {
         token = next;
     }
 
-    /// Sends a request without watching its node.
-    public Answer send(NodeAddress node, PlannedRequest wire) {
-        return send(node, wire, () -> false);
-    }
-
     /// Sends a request once, and waits for its answer.
     ///
     /// @param hangs asked each second while the answer is slow; true if the node answers no other request either

@@ -210,22 +210,14 @@ public record NextStep(
                 .toList();
     }
 
-    /// Returns the steps that make sense after a run, the most urgent first.
+    /// Returns the steps that make sense after a series of runs, with what its earlier ones have left to do. The most
+    /// urgent comes first.
     ///
-    /// @param now the cluster as read since; without it there is no way back
-    public static List<NextStep> after(ReloadRun run, Optional<Assessment> now) {
-        return after(RunSeries.of(run), now);
-    }
-
-    /// Returns the steps that make sense after a series of runs, with what its earlier ones have left to do.
+    /// @param now the cluster as read since; without its catalog there is no way back
     public static List<NextStep> after(RunSeries series, Assessment now) {
-        return after(series, Optional.of(now));
-    }
-
-    private static List<NextStep> after(RunSeries series, Optional<Assessment> now) {
         ReloadRun run = series.last();
         List<NextStep> steps = new ArrayList<>();
-        Optional<PlannedNode> active = now.flatMap(a -> active(a, run));
+        Optional<PlannedNode> active = active(now, run);
         for (int n = 0; n < run.nodes().size(); n++) {
             if (canBeAsked(run, n)) {
                 boolean follows = run.plan().followsActive();
@@ -233,9 +225,9 @@ public record NextStep(
                 heal(steps, follows ? active.orElse(node) : node, down(run, node.name()));
             }
         }
-        now.ifPresent(a -> healOthers(steps, run, a));
-        now.ifPresent(a -> healEarlier(steps, series, a));
-        now.ifPresent(a -> healFollowers(steps, series, a));
+        healOthers(steps, run, now);
+        healEarlier(steps, series, now);
+        healFollowers(steps, series, now);
         // What the reload itself broke comes first, then what went down beside it.
         Set<MountPath> planned =
                 run.plan().mounts().stream().map(PlannedMount::path).collect(Collectors.toSet());
@@ -253,8 +245,8 @@ public record NextStep(
                             null));
         }
         addNewest(steps, Kind.RETRY, series, r -> stillFailed(series, r, now), now);
-        now.ifPresent(a -> healHalfStarted(steps, series, a));
-        now.ifPresent(a -> goBack(steps, series, a));
+        healHalfStarted(steps, series, now);
+        goBack(steps, series, now);
         addNewest(steps, Kind.CONTINUE, series, series::stillPending, now);
         List<PlannedMount> moved = steps.isEmpty() ? List.of() : WayBack.moved(series);
         Set<MountPath> down = Set.copyOf(down(run, _ -> true));
@@ -286,7 +278,7 @@ public record NextStep(
             Kind kind,
             RunSeries series,
             Function<ReloadRun, List<BitSet>> work,
-            Optional<Assessment> now) {
+            Assessment now) {
         int before = steps.size();
         List<ReloadRun> runs = kind == Kind.CONTINUE ? series.runs() : series.current();
         for (ReloadRun run : runs.reversed()) {
@@ -301,12 +293,12 @@ public record NextStep(
     }
 
     /// Finds the tainted mounts. For an earlier run, also those that have been moved or replaced since.
-    private static BitSet useless(ReloadRun run, Optional<Assessment> now, boolean last) {
+    private static BitSet useless(ReloadRun run, Assessment now, boolean last) {
         BitSet useless = new BitSet();
         ReloadPlan plan = run.plan();
-        for (int m = 0; now.isPresent() && m < plan.mounts().size(); m++) {
+        for (int m = 0; m < plan.mounts().size(); m++) {
             PlannedMount then = plan.mounts().get(m);
-            Optional<Assessed> is = now.get().mount(then.path());
+            Optional<Assessed> is = now.mount(then.path());
             useless.set(
                     m,
                     is.filter(Assessed::tainted).isPresent()
@@ -328,8 +320,7 @@ public record NextStep(
     }
 
     /// Leaves out the mounts of an earlier run that were reloaded since, or that are in order again.
-    private static List<BitSet> stillFailed(
-            RunSeries series, ReloadRun run, Optional<Assessment> now) {
+    private static List<BitSet> stillFailed(RunSeries series, ReloadRun run, Assessment now) {
         Set<MountPath> reloaded = series.reloadedSince(run);
         boolean last = series.isLast(run);
         return failed(
@@ -337,7 +328,7 @@ public record NextStep(
                 place -> {
                     MountPath path = run.plan().mounts().get(place.mount()).path();
                     boolean well =
-                            now.flatMap(a -> a.mount(path))
+                            now.mount(path)
                                     .filter(a -> a.state() instanceof MountState.InOrder)
                                     .isPresent();
                     return !run.cannotSave(place) && (last || !(well || reloaded.contains(path)));

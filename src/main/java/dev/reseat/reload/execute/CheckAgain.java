@@ -14,7 +14,6 @@ import dev.reseat.reload.state.ConnectionResults;
 import dev.reseat.reload.state.Damage;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.reload.state.StepState;
-import dev.reseat.reload.verdict.ReloadResults;
 import dev.reseat.text.Plurals;
 import dev.reseat.vault.Cluster;
 import dev.reseat.vault.TestRead;
@@ -72,12 +71,6 @@ public final class CheckAgain {
         this.cluster = cluster;
         this.recorder = recorder;
         this.clock = clock;
-    }
-
-    /// Checks an ended run that no other has followed. Blocks.
-    public static List<ReloadEvent> of(
-            ReloadRun run, Cluster cluster, RunClock clock, Executor threads) {
-        return of(run, ReloadResults.of(run).failed(), cluster, clock, threads);
     }
 
     /// Checks an ended run. Blocks.

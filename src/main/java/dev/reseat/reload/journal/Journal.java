@@ -86,10 +86,6 @@ public interface Journal extends AutoCloseable {
             String address,
             Namespace namespace,
             Tunnel.@Nullable Kubernetes kubernetes) {
-        public Where(String connection, String address, Namespace namespace) {
-            this(connection, address, namespace, null);
-        }
-
         public static Where of(ReloadPlan plan) {
             ReloadPlan.Origin o = plan.origin();
             Tunnel.Kubernetes pods = o.kubernetes();
@@ -175,17 +171,5 @@ public interface Journal extends AutoCloseable {
             Verdict.Detail detail,
             String note,
             String versions,
-            String scope) {
-        /// Creates a row without a note, a change of version or a scope.
-        public Summary(
-                RunId run,
-                Instant begunAt,
-                Where where,
-                String what,
-                String verdict,
-                String sentence,
-                Verdict.Detail detail) {
-            this(run, begunAt, where, what, verdict, sentence, detail, "", "", "");
-        }
-    }
+            String scope) {}
 }

@@ -54,15 +54,7 @@ public final class Planner {
             boolean readOnly,
             NodeAddress entry,
             @Nullable Tunnel tunnel,
-            String clusterId) {
-        public Destination(String name, NodeAddress address, boolean readOnly) {
-            this(name, address, readOnly, address, null, "");
-        }
-
-        public Destination(String name, NodeAddress address) {
-            this(name, address, false);
-        }
-    }
+            String clusterId) {}
 
     /// @param testReads the reads that the user named for mounts
     /// @param evidence what is known about a plan beyond its snapshot
@@ -73,10 +65,6 @@ public final class Planner {
         this.clock = clock;
         this.testReads = testReads;
         this.evidence = evidence;
-    }
-
-    public Planner(InstantSource clock, Function<MountPath, Optional<TestRead>> testReads) {
-        this(clock, testReads, _ -> StartEvidence.NONE);
     }
 
     /// Creates the plan. Never fails: problems become checks or left-out mounts of the plan.

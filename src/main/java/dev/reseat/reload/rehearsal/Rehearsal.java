@@ -65,16 +65,10 @@ public final class Rehearsal {
                                 .formatted(traits.label()));
     }
 
-    /// Tries each new build of a plan on each node.
+    /// Tries each new build of a plan on each node. The trial has no environment variables, because the catalog doesn't reveal them.
     ///
+    /// @param hasVariables true if a build is known to have some; asked only about a build that didn't start
     /// @param publish receives the result so far after each change
-    public RehearsalResult run(ReloadPlan plan, Consumer<RehearsalResult> publish) {
-        return run(plan, _ -> false, publish);
-    }
-
-    /// Tries builds of which some are known to have environment variables. The catalog doesn't reveal them, so the trial has none.
-    ///
-    /// @param hasVariables asked only about a build that didn't start
     public RehearsalResult run(
             ReloadPlan plan,
             Predicate<PluginChange> hasVariables,

@@ -10,7 +10,6 @@ import javafx.application.ColorScheme;
 import javafx.application.ConditionalFeature;
 import javafx.application.Platform;
 import javafx.beans.property.ObjectProperty;
-import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.value.ChangeListener;
 import javafx.beans.value.WeakChangeListener;
 import javafx.scene.Scene;
@@ -27,10 +26,6 @@ public final class Appearance {
     public Appearance(ObjectProperty<Theme> theme, ObjectProperty<Integer> percent) {
         this.theme = theme;
         this.percent = percent;
-    }
-
-    public static Appearance of(Theme theme) {
-        return new Appearance(new SimpleObjectProperty<>(theme), new SimpleObjectProperty<>(100));
     }
 
     /// Styles a scene now, and again when the theme, text size or followed system theme changes. Call it before creating the

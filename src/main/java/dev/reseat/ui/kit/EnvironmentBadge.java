@@ -10,11 +10,6 @@ public final class EnvironmentBadge extends Label {
         setMinWidth(USE_PREF_SIZE);
     }
 
-    public EnvironmentBadge(Environment environment) {
-        this();
-        show(environment);
-    }
-
     public void show(Environment environment) {
         setText(environment.label().toUpperCase(Locale.ROOT));
         getStyleClass().setAll("environment", styleClass(environment));

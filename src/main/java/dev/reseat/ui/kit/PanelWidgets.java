@@ -1,14 +1,11 @@
 package dev.reseat.ui.kit;
 
-import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.Tone;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import javafx.collections.FXCollections;
 import javafx.css.PseudoClass;
-import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.ChoiceBox;
@@ -44,13 +41,6 @@ public final class PanelWidgets {
 
     public static Label section(String title) {
         return label(title, "section");
-    }
-
-    /// Creates a section title with a node at the right.
-    public static HBox section(String title, Node right) {
-        HBox line = new HBox(section(title), space(), right);
-        line.setAlignment(Pos.CENTER_LEFT);
-        return line;
     }
 
     /// Creates a label that wraps.
@@ -127,17 +117,6 @@ public final class PanelWidgets {
         Circle dot = new Circle(3.5);
         dot.getStyleClass().addAll("lamp", tone.styleClass());
         return dot;
-    }
-
-    /// Creates lines for the first items of a list, and counts the rest.
-    ///
-    /// @param more message key for the number of other items
-    public static <T> List<Node> some(List<T> all, int limit, String more, Function<T, Node> line) {
-        List<Node> lines = new ArrayList<>(all.stream().limit(limit).map(line).toList());
-        if (all.size() > limit) {
-            lines.add(words(Messages.text(more, all.size() - limit), "muted"));
-        }
-        return lines;
     }
 
     public static HBox row(String styleClass, Node... content) {

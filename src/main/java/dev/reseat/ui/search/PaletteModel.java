@@ -105,10 +105,6 @@ public final class PaletteModel {
         return found.property();
     }
 
-    public List<PaletteRow> rows() {
-        return found.get().rows();
-    }
-
     boolean upToDate() {
         return found.get().query().equals(query.get());
     }

@@ -4,7 +4,6 @@ import dev.reseat.ui.kit.Icon;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /// A line of the results.
 public sealed interface PaletteRow {
@@ -67,10 +66,6 @@ public sealed interface PaletteRow {
                 from = to;
             }
             return new Title(List.copyOf(parts));
-        }
-
-        public String text() {
-            return parts.stream().map(Part::text).collect(Collectors.joining());
         }
     }
 

@@ -108,11 +108,6 @@ public final class TableData<R extends Row> {
                 asked.get());
     }
 
-    /// Sorts by a column. A second call reverses the order, and a third removes it.
-    public void sort(String column) {
-        sorting.set(sorting.get().only(column));
-    }
-
     /// Sets the checked values of a column's filter. An empty set removes the filter.
     public void filter(String column, Set<String> words) {
         columnFilters.set(columnFilters.get().with(column, words));

@@ -30,10 +30,6 @@ public record Route(
         return new Route(others, proxy, other, tunnel, clusterId, avoided);
     }
 
-    public Route through(@Nullable Tunnel other) {
-        return new Route(others, proxy, headers, other, clusterId, avoided);
-    }
-
     public Route to(String cluster, Set<String> not) {
         return new Route(others, proxy, headers, tunnel, cluster, not);
     }

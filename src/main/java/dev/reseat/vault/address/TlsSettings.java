@@ -15,8 +15,6 @@ public record TlsSettings(
         @Nullable ClientCertificate own,
         String serverName,
         String pinned) {
-    public static final TlsSettings SYSTEM = new TlsSettings(null, null);
-
     public TlsSettings(@Nullable Path caCertificate, @Nullable ClientCertificate own) {
         this(caCertificate, own, "", "");
     }

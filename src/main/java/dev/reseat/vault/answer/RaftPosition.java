@@ -4,6 +4,4 @@ package dev.reseat.vault.answer;
 ///
 /// @param applied the index of the last entry; 0 if the node tells none, as with another storage
 /// @param active true if the node calls itself the active one
-public record RaftPosition(long applied, boolean active) {
-    public static final RaftPosition NONE = new RaftPosition(0, false);
-}
+public record RaftPosition(long applied, boolean active) {}

@@ -36,16 +36,7 @@ public sealed interface VaultFailure {
             ServerCertificate shown,
             String words,
             TlsCause cause)
-            implements VaultFailure {
-        public Untrusted(
-                FailedRequest tried,
-                String flaw,
-                String cure,
-                ServerCertificate shown,
-                String words) {
-            this(tried, flaw, cure, shown, words, TlsCause.OTHER);
-        }
-    }
+            implements VaultFailure {}
 
     /// There is no TLS connection, for a reason other than a certificate that the user could trust.
     record TlsFailed(FailedRequest tried, String clause, String cure, String words, TlsCause cause)

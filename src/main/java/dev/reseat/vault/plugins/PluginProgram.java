@@ -24,11 +24,6 @@ public record PluginProgram(
         args = List.copyOf(args);
     }
 
-    /// Creates an ordinary program that was registered by a request.
-    public PluginProgram(String command, List<String> args, String sha256) {
-        this(command, args, sha256, "", "", EntrySource.API);
-    }
-
     public LaunchSettings launch() {
         return new LaunchSettings(args.size(), image, runtime);
     }

@@ -4,15 +4,12 @@ import dev.reseat.vault.Cluster;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.address.ServerAddress;
 import dev.reseat.vault.address.ServerCertificate;
-import dev.reseat.vault.address.Token;
 import dev.reseat.vault.answer.SealStatus;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.snapshot.NodeRole;
 import dev.reseat.vault.traits.ServerTraits;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CancellationException;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /// Inspects a server before sign-in, then signs in.
@@ -34,14 +31,6 @@ public interface SignIn {
     /// Signs in at the first address that answers, and checks that the server accepts the token. Blocks, with most methods
     /// until the user has answered.
     Outcome signIn(ServerAddress server, Login login, SignInQuestion.Asker asker);
-
-    /// Signs in with a token that somebody already has.
-    default Outcome signIn(ServerAddress server, Token token) {
-        return signIn(
-                server,
-                new Login(AuthMethod.TOKEN, "", "", token.reveal()),
-                _ -> CompletableFuture.failedFuture(new CancellationException()));
-    }
 
     sealed interface Greeting {
         /// The server is a Vault or an OpenBao.

@@ -36,11 +36,6 @@ public record NodeReports(List<NodeReport> all) {
         return byBuild().size() > 1;
     }
 
-    /// Returns true if no answer is pending.
-    public boolean complete() {
-        return all.stream().noneMatch(w -> w.said() instanceof NodeReport.Said.Awaited);
-    }
-
     /// Describes what the nodes run in one sentence. Empty while none has reported a build.
     public String sentence() {
         Map<PluginBuild, List<Node>> builds = byBuild();

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.reseat.app.PracticeHost;
 import dev.reseat.client.HttpSignIn;
 import dev.reseat.fakes.SampleCluster;
+import dev.reseat.fakes.TokenSignIn;
 import dev.reseat.practice.ClusterCopy;
 import dev.reseat.practice.SimulatedServer;
 import dev.reseat.ui.state.Practice;
@@ -191,7 +192,10 @@ class CopyFileTest {
             Practice.Started.At at =
                     assertInstanceOf(Practice.Started.At.class, practice.start(file));
             SignIn.Outcome outcome =
-                    new HttpSignIn(InstantSource.system()).signIn(at.server(), at.token());
+                    TokenSignIn.with(
+                            new HttpSignIn(InstantSource.system(), Optional::empty),
+                            at.server(),
+                            at.token());
             try (Cluster cluster =
                     assertInstanceOf(SignIn.Outcome.SignedIn.class, outcome).cluster()) {
                 assertInstanceOf(

@@ -13,12 +13,12 @@ import dev.reseat.client.Reloads;
 import dev.reseat.client.tls.Authorities;
 import dev.reseat.client.tls.Handshakes;
 import dev.reseat.client.tls.SystemAuthorities;
+import dev.reseat.fakes.Example;
 import dev.reseat.vault.address.ExtraHeaders;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.address.Route;
 import dev.reseat.vault.address.ServerAddress;
-import dev.reseat.vault.address.TlsSettings;
 import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.signin.ProxyAddress;
@@ -179,7 +179,7 @@ class ProxiedLinesTest {
                     new HttpClients(
                             usual.network(), usual.single(), usual.list(), usual.probe(), watched);
             NodeAddress server = new NodeAddress("http://vault.example:8200");
-            Reloads.line(server, clients).send(server, Reloads.mounts());
+            Reloads.line(server, clients).send(server, Reloads.mounts(), () -> false);
             assertEquals(true, kept.poll(30, TimeUnit.SECONDS));
             assertEquals(1, socks.connections());
         }
@@ -228,10 +228,11 @@ class ProxiedLinesTest {
                                 .proxySelector(proxies)
                                 .proxyAuthenticator(proxies.authenticator())
                                 .build(),
-                        new NetworkSetup("nobody", proxies, new Handshakes(), List.of()));
+                        new NetworkSetup(
+                                "nobody", proxies, new Handshakes(), List.of(), Transport.DIRECT));
         NodeAddress server = new NodeAddress("http://vault.example:8200");
 
-        Answer answer = Reloads.line(server, clients).send(server, Reloads.mounts());
+        Answer answer = Reloads.line(server, clients).send(server, Reloads.mounts(), () -> false);
 
         assertInstanceOf(Answer.Lost.class, answer);
         assertEquals(1, proxy.getRequestCount());
@@ -261,7 +262,7 @@ class ProxiedLinesTest {
                         new ServerAddress(
                                 new NodeAddress(server),
                                 Namespace.ROOT,
-                                TlsSettings.SYSTEM,
+                                Example.SYSTEM_TLS,
                                 false,
                                 new Route(List.of(), ProxyAddress.of(entered), ExtraHeaders.NONE)));
     }

@@ -10,13 +10,14 @@ import dev.reseat.client.HttpSignIn;
 import dev.reseat.client.RawServer;
 import dev.reseat.client.Reloads;
 import dev.reseat.client.VaultDouble;
+import dev.reseat.fakes.Example;
+import dev.reseat.fakes.TokenSignIn;
 import dev.reseat.vault.Cluster;
 import dev.reseat.vault.address.ExtraHeaders;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.address.Route;
 import dev.reseat.vault.address.ServerAddress;
-import dev.reseat.vault.address.TlsSettings;
 import dev.reseat.vault.address.Token;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.plugins.MountPath;
@@ -27,6 +28,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,19 +39,20 @@ class ProxyHeadersTest {
     private static final String NAME = "X-Access";
     private static final String SECRET = "key-of-the-proxy";
 
-    private final HttpSignIn signIn = new HttpSignIn(InstantSource.system());
+    private final HttpSignIn signIn = new HttpSignIn(InstantSource.system(), Optional::empty);
 
     private static ServerAddress behindProxy(NodeAddress at) {
         ExtraHeaders headers = new ExtraHeaders(Map.of(NAME, SECRET));
         return new ServerAddress(
-                at, Namespace.ROOT, TlsSettings.SYSTEM, false, new Route(List.of(), null, headers));
+                at, Namespace.ROOT, Example.SYSTEM_TLS, false, new Route(List.of(), null, headers));
     }
 
     @Test
     void everyRequestToTheEnteredAddressHasItAlsoAReload() throws IOException {
         try (VaultDouble entered = new VaultDouble(null);
                 VaultDouble node = new VaultDouble(null)) {
-            Outcome outcome = signIn.signIn(behindProxy(entered.address()), new Token("s.secret"));
+            Outcome outcome =
+                    TokenSignIn.with(signIn, behindProxy(entered.address()), new Token("s.secret"));
             try (Cluster cluster = VaultDouble.cluster(outcome)) {
                 cluster.send(entered.address(), Reloads.wire("{}"));
                 cluster.accept(Set.of(node.address()));

@@ -7,19 +7,21 @@ import dev.reseat.client.HttpSignIn;
 import dev.reseat.client.RawServer;
 import dev.reseat.client.Replay;
 import dev.reseat.client.VaultDouble;
+import dev.reseat.fakes.Example;
+import dev.reseat.fakes.TokenSignIn;
 import dev.reseat.vault.Cluster;
 import dev.reseat.vault.address.ExtraHeaders;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.address.Route;
 import dev.reseat.vault.address.ServerAddress;
-import dev.reseat.vault.address.TlsSettings;
 import dev.reseat.vault.address.Token;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.signin.SignIn.Outcome;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -115,15 +117,15 @@ class AddressFallbackTest {
 
     private static Outcome signIn(NodeAddress... entered) {
         List<NodeAddress> all = List.of(entered);
-        return new HttpSignIn(InstantSource.system())
-                .signIn(
-                        new ServerAddress(
-                                all.getFirst(),
-                                Namespace.ROOT,
-                                TlsSettings.SYSTEM,
-                                false,
-                                new Route(all.subList(1, all.size()), null, ExtraHeaders.NONE)),
-                        new Token("s.test"));
+        return TokenSignIn.with(
+                new HttpSignIn(InstantSource.system(), Optional::empty),
+                new ServerAddress(
+                        all.getFirst(),
+                        Namespace.ROOT,
+                        Example.SYSTEM_TLS,
+                        false,
+                        new Route(all.subList(1, all.size()), null, ExtraHeaders.NONE)),
+                new Token("s.test"));
     }
 
     private static Cluster signedIn(NodeAddress... entered) {

@@ -13,6 +13,7 @@ import dev.reseat.vault.signin.SignIn.Outcome;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -22,7 +23,8 @@ class AuthMountsTest {
     private static List<AuthMount> read(String mounts) throws IOException {
         try (AuthServer server = new AuthServer()) {
             server.on("sys/internal/ui/mounts", "{\"data\":{\"auth\":{" + mounts + "}}}");
-            return new HttpSignIn(InstantSource.system()).authMounts(server.address());
+            return new HttpSignIn(InstantSource.system(), Optional::empty)
+                    .authMounts(server.address());
         }
     }
 
@@ -58,7 +60,8 @@ class AuthMountsTest {
                             new AuthMount(AuthMethod.OIDC, "jwt", ""),
                             new AuthMount(AuthMethod.JWT, "", ""),
                             new AuthMount(AuthMethod.JWT, "ci", "")),
-                    new HttpSignIn(InstantSource.system()).authMounts(server.address()));
+                    new HttpSignIn(InstantSource.system(), Optional::empty)
+                            .authMounts(server.address()));
         }
     }
 

@@ -6,6 +6,7 @@ import dev.reseat.client.AuthServer;
 import dev.reseat.client.HttpSignIn;
 import dev.reseat.client.Reloads;
 import dev.reseat.client.VaultDouble;
+import dev.reseat.fakes.TokenSignIn;
 import dev.reseat.vault.Cluster;
 import dev.reseat.vault.address.Token;
 import dev.reseat.vault.signin.SignIn.Outcome;
@@ -49,8 +50,10 @@ class TokenRenewalTest {
 
     private Cluster signIn(String token) {
         Outcome outcome =
-                new HttpSignIn(InstantSource.system(), () -> Optional.of(new Token(file)))
-                        .signIn(server.address(), new Token(token));
+                TokenSignIn.with(
+                        new HttpSignIn(InstantSource.system(), () -> Optional.of(new Token(file))),
+                        server.address(),
+                        new Token(token));
         asked.clear();
         return VaultDouble.cluster(outcome);
     }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.reseat.client.HttpCluster;
 import dev.reseat.client.PlayedCluster;
+import dev.reseat.fakes.Example;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.plugins.Catalog;
@@ -32,7 +33,7 @@ class ProgramReaderTest {
     @Test
     void aProgramHasACommand() {
         assertEquals(
-                new PluginProgram("docs", List.of("-v"), "ab"),
+                Example.program("docs", List.of("-v"), "ab"),
                 read("\"command\":\"docs\",\"args\":[\"-v\"],\"oci\":false"));
     }
 

@@ -35,7 +35,7 @@ class BrokenLineTest {
                 new RawServer(socket -> RawServer.say(socket, "HTTP/1.1 400 Bad\r\n\r\n"))) {
             NodeAddress tls = new NodeAddress(plain.address().value().replace("http:", "https:"));
 
-            Answer answer = Reloads.line(tls).send(tls, Reloads.mounts());
+            Answer answer = Reloads.line(tls).send(tls, Reloads.mounts(), () -> false);
 
             assertInstanceOf(Answer.Refused.class, answer);
             assertEquals(List.of(), plain.requests());
@@ -45,7 +45,9 @@ class BrokenLineTest {
     @Test
     void isLostWhereTheLineIsCutBeforeAnythingIsRead() throws IOException {
         try (RawServer rude = new RawServer(Socket::close)) {
-            Answer answer = Reloads.line(rude.address()).send(rude.address(), Reloads.mounts());
+            Answer answer =
+                    Reloads.line(rude.address())
+                            .send(rude.address(), Reloads.mounts(), () -> false);
 
             assertInstanceOf(Answer.Lost.class, answer);
             assertEquals(1, rude.connections());
@@ -67,7 +69,9 @@ class BrokenLineTest {
                     RawServer.say(socket, said);
                     socket.close();
                 })) {
-            Answer answer = Reloads.line(rude.address()).send(rude.address(), Reloads.mounts());
+            Answer answer =
+                    Reloads.line(rude.address())
+                            .send(rude.address(), Reloads.mounts(), () -> false);
 
             assertInstanceOf(Answer.Lost.class, answer);
             assertEquals(1, rude.requests().size());
@@ -83,7 +87,9 @@ class BrokenLineTest {
                     RawServer.say(socket, "X-Vault-Token: s.test" + "!".repeat(9_000) + "\r\n");
                     socket.close();
                 })) {
-            Answer answer = Reloads.line(echo.address()).send(echo.address(), Reloads.mounts());
+            Answer answer =
+                    Reloads.line(echo.address())
+                            .send(echo.address(), Reloads.mounts(), () -> false);
 
             String why = assertInstanceOf(Answer.Lost.class, answer).why();
             assertTrue(why.contains("X-Vault-Token: ***!"), why);
@@ -97,7 +103,7 @@ class BrokenLineTest {
         try (RawServer slow = RawServer.answering(out::complete)) {
             ReloadSender line = Reloads.line(slow.address(), limits(20_000, 300));
 
-            Answer answer = line.send(slow.address(), Reloads.mounts());
+            Answer answer = line.send(slow.address(), Reloads.mounts(), () -> false);
 
             assertInstanceOf(Answer.Lost.class, answer);
             Socket open = out.get();
@@ -128,7 +134,9 @@ class BrokenLineTest {
                         wholeWritten.complete(false);
                     }
                 })) {
-            Answer answer = Reloads.line(chatty.address()).send(chatty.address(), Reloads.mounts());
+            Answer answer =
+                    Reloads.line(chatty.address())
+                            .send(chatty.address(), Reloads.mounts(), () -> false);
 
             assertEquals(
                     "status 200 came with more than 8 MiB, which no server says of a reload",
@@ -156,7 +164,7 @@ class BrokenLineTest {
                 })) {
             ReloadSender line = Reloads.line(endless.address(), limits(20_000, 300));
 
-            Answer answer = line.send(endless.address(), Reloads.mounts());
+            Answer answer = line.send(endless.address(), Reloads.mounts(), () -> false);
 
             assertTrue(
                     assertInstanceOf(Answer.Lost.class, answer)
@@ -179,7 +187,9 @@ class BrokenLineTest {
             ReloadSender line = Reloads.line(server.address());
             line.close();
 
-            assertInstanceOf(Answer.Refused.class, line.send(server.address(), Reloads.mounts()));
+            assertInstanceOf(
+                    Answer.Refused.class,
+                    line.send(server.address(), Reloads.mounts(), () -> false));
             assertEquals(0, server.connections());
             assertFalse(line.held());
         }
@@ -190,7 +200,8 @@ class BrokenLineTest {
         CompletableFuture<Socket> out = new CompletableFuture<>();
         try (RawServer slow = RawServer.answering(out::complete)) {
             ReloadSender line = Reloads.line(slow.address(), limits(20_000, 300));
-            assertInstanceOf(Answer.Lost.class, line.send(slow.address(), Reloads.mounts()));
+            assertInstanceOf(
+                    Answer.Lost.class, line.send(slow.address(), Reloads.mounts(), () -> false));
             CompletableFuture<Void> released = CompletableFuture.runAsync(line::awaitReleased);
             Socket open = out.get();
             open.setSoTimeout(200);
@@ -210,7 +221,9 @@ class BrokenLineTest {
         try (RawServer mute = new RawServer(out::complete)) {
             NodeAddress tls = new NodeAddress(mute.address().value().replace("http:", "https:"));
 
-            Answer answer = Reloads.line(tls, limits(2000, 600_000)).send(tls, Reloads.mounts());
+            Answer answer =
+                    Reloads.line(tls, limits(2000, 600_000))
+                            .send(tls, Reloads.mounts(), () -> false);
 
             assertInstanceOf(Answer.Refused.class, answer);
             Socket given = out.get();
@@ -242,7 +255,10 @@ class BrokenLineTest {
                             .start(() -> {
                                 answer.complete(
                                         Reloads.line(slow.address())
-                                                .send(slow.address(), Reloads.mounts()));
+                                                .send(
+                                                        slow.address(),
+                                                        Reloads.mounts(),
+                                                        () -> false));
                                 flag.complete(Thread.currentThread().isInterrupted());
                             });
             assertTrue(arrived.await(1, TimeUnit.MINUTES));

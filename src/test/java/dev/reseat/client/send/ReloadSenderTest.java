@@ -18,8 +18,8 @@ import dev.reseat.client.http.TokenRedactor;
 import dev.reseat.client.tls.ClientIdentity;
 import dev.reseat.client.tls.Handshakes;
 import dev.reseat.client.tls.Trust;
+import dev.reseat.fakes.Example;
 import dev.reseat.vault.address.NodeAddress;
-import dev.reseat.vault.address.TlsSettings;
 import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.answer.PlannedRequest;
 import java.io.IOException;
@@ -83,7 +83,7 @@ class ReloadSenderTest {
                             .build());
             server.enqueue(done());
 
-            Answer answer = Reloads.line(address).send(address, Reloads.mounts());
+            Answer answer = Reloads.line(address).send(address, Reloads.mounts(), () -> false);
 
             assertEquals(meaning, answer.getClass().getSimpleName(), answer.toString());
             assertEquals(1, server.getRequestCount());
@@ -104,7 +104,7 @@ class ReloadSenderTest {
                                 new PlannedRequest.Header("Content-Type", "application/json")),
                         "{\"plugin\":  \"künstlich\",\n\"scope\":\"global\"}\n");
 
-        Reloads.line(address).send(address, wire);
+        Reloads.line(address).send(address, wire, () -> false);
 
         var arrived = server.takeRequest();
         assertEquals(wire.method() + " " + wire.path() + " HTTP/1.1", arrived.getRequestLine());
@@ -137,7 +137,7 @@ class ReloadSenderTest {
                                 "{\"request_id\":\"r-2\",\"data\":{\"reload_id\":\"l-2\"},\"warnings\":[\"w\"]}")
                         .build());
 
-        Answer answer = Reloads.line(address).send(address, Reloads.mounts());
+        Answer answer = Reloads.line(address).send(address, Reloads.mounts(), () -> false);
 
         assertEquals(new Answer.Done(202, "r-2", "l-2", List.of("w")), answer);
     }
@@ -148,8 +148,8 @@ class ReloadSenderTest {
         server.enqueue(done());
         ReloadSender line = Reloads.line(address);
 
-        line.send(address, Reloads.mounts());
-        line.send(address, Reloads.mounts());
+        line.send(address, Reloads.mounts(), () -> false);
+        line.send(address, Reloads.mounts(), () -> false);
 
         assertEquals(0, server.takeRequest().getConnectionIndex());
         assertEquals(1, server.takeRequest().getConnectionIndex());
@@ -165,13 +165,13 @@ class ReloadSenderTest {
                 HttpClients.of(
                         Trust.in(
                                 Trust.chosen(tls.pem(folder.resolve("ca.pem"))),
-                                TlsSettings.SYSTEM,
+                                Example.SYSTEM_TLS,
                                 new ClientIdentity(null, List.of(), new Handshakes()),
                                 new Handshakes(),
                                 new OkHttpClient()),
                         PlainLines.REACH);
 
-        Answer answer = Reloads.line(https, clients).send(https, Reloads.mounts());
+        Answer answer = Reloads.line(https, clients).send(https, Reloads.mounts(), () -> false);
 
         assertInstanceOf(Answer.Done.class, answer);
         assertTrue(server.takeRequest().getRequestLine().endsWith(" HTTP/1.1"));
@@ -204,7 +204,7 @@ class ReloadSenderTest {
         for (int i = 0; i < 200; i++) {
             ReloadSender.Limits limits =
                     new ReloadSender.Limits(Duration.ofNanos(i * 15_000L), Duration.ofMinutes(10));
-            switch (Reloads.line(address, limits).send(address, Reloads.mounts())) {
+            switch (Reloads.line(address, limits).send(address, Reloads.mounts(), () -> false)) {
                 case Answer.Done _ -> done++;
                 case Answer.Refused r ->
                         assertEquals("no connection was made, so nothing was sent", r.proof());
@@ -218,7 +218,7 @@ class ReloadSenderTest {
     void isRefusedWhereNobodyListens() throws IOException {
         NodeAddress nobody = RawServer.nobody();
 
-        Answer answer = Reloads.line(nobody).send(nobody, Reloads.mounts());
+        Answer answer = Reloads.line(nobody).send(nobody, Reloads.mounts(), () -> false);
 
         assertEquals(
                 new Answer.Refused(
@@ -237,7 +237,7 @@ class ReloadSenderTest {
                                         "X-Vault-Namespace", "a\r\nX-Vault-Wrap-TTL: 60")),
                         "{}");
 
-        Answer answer = Reloads.line(address).send(address, wire);
+        Answer answer = Reloads.line(address).send(address, wire, () -> false);
 
         assertEquals(0, assertInstanceOf(Answer.Refused.class, answer).status());
         assertEquals(0, server.getRequestCount());
@@ -247,7 +247,7 @@ class ReloadSenderTest {
     void goesNowhereThatNobodyNamed() {
         NodeAddress other = new NodeAddress("http://127.0.0.2:" + server.getPort());
 
-        Answer answer = Reloads.line(address).send(other, Reloads.mounts());
+        Answer answer = Reloads.line(address).send(other, Reloads.mounts(), () -> false);
 
         assertEquals(0, assertInstanceOf(Answer.Refused.class, answer).status());
         assertEquals(0, server.getRequestCount());

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import dev.reseat.client.TestCertificate;
 import dev.reseat.client.TestCertificate.Days;
 import dev.reseat.client.VaultDouble;
+import dev.reseat.fakes.Example;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.address.ServerCertificate;
 import dev.reseat.vault.address.TlsSettings;
@@ -38,7 +39,7 @@ class ServerCheckTest {
     @Test
     void aRefusedCertificateComesWithWhatIsNeededToTrustIt() throws Exception {
         try (VaultDouble server = new VaultDouble(OTHER.context())) {
-            VaultFailure why = failure(server, TlsSettings.SYSTEM);
+            VaultFailure why = failure(server, Example.SYSTEM_TLS);
 
             ServerCertificate shown = assertInstanceOf(VaultFailure.Untrusted.class, why).shown();
             assertEquals("CN=e, bao.example.com", shown.subject());

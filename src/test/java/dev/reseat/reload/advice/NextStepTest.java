@@ -7,6 +7,7 @@ import static dev.reseat.fakes.RecordedCalls.SERVES;
 import static java.util.stream.Collectors.joining;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.reseat.fakes.EndedRuns;
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.Plans;
 import dev.reseat.fakes.ScriptedCluster;
@@ -18,7 +19,6 @@ import dev.reseat.reload.advice.NextStep.Kind;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.vault.answer.Answer;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /// What a verdict leads to.
@@ -26,7 +26,7 @@ class NextStepTest {
     private final SimulatedRun stage = new SimulatedRun();
 
     private static List<String> words(ReloadRun run) {
-        return NextStep.after(run, Optional.empty()).stream()
+        return EndedRuns.nextSteps(run).stream()
                 .map(s ->
                         s.kind()
                                 + " "

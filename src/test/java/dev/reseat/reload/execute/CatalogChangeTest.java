@@ -77,7 +77,7 @@ class CatalogChangeTest {
     }
 
     private static Part<PluginProgram> listed(PluginBuild build) {
-        return Example.known(new PluginProgram("docs-2", List.of(), build.sha256()));
+        return Example.known(Example.program("docs-2", List.of(), build.sha256()));
     }
 
     @Test

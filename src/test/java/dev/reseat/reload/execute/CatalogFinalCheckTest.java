@@ -32,7 +32,6 @@ import dev.reseat.vault.plugins.Catalog;
 import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.plugins.Plugin;
 import dev.reseat.vault.plugins.PluginBuild;
-import dev.reseat.vault.plugins.PluginProgram;
 import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.snapshot.AllNamespaces;
 import dev.reseat.vault.snapshot.AllNamespaces.NamespaceMounts;
@@ -79,7 +78,7 @@ class CatalogFinalCheckTest {
 
     private ScriptedCluster cluster(ReloadPlan plan) {
         return stage.cluster(plan)
-                .programs((_, _) -> known(new PluginProgram("docs-2", List.of(), NEW.sha256())));
+                .programs((_, _) -> known(Example.program("docs-2", List.of(), NEW.sha256())));
     }
 
     private boolean sent(ReloadPlan plan, ScriptedCluster cluster) throws Exception {
@@ -234,7 +233,7 @@ class CatalogFinalCheckTest {
                 cluster(plan)
                         .lists(vault(catalog(DOCS)))
                         .answers(LOST)
-                        .programs((_, _) -> known(new PluginProgram("docs-2", List.of(), "")));
+                        .programs((_, _) -> known(Example.program("docs-2", List.of(), "")));
 
         assertEquals(Verdict.Word.UNKNOWN, SimulatedRun.word(stage.run(cluster, plan)));
     }

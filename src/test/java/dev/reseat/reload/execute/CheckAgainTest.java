@@ -5,6 +5,7 @@ import static dev.reseat.fakes.RecordedCalls.SERVES;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.fakes.EndedRuns;
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.Plans;
 import dev.reseat.fakes.ScriptedCluster;
@@ -12,7 +13,6 @@ import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.SimulatedRun;
-import dev.reseat.reload.advice.NextStep;
 import dev.reseat.reload.state.Damage;
 import dev.reseat.reload.state.EventText;
 import dev.reseat.reload.state.ReloadRun;
@@ -21,7 +21,6 @@ import dev.reseat.vault.answer.Probe;
 import dev.reseat.vault.snapshot.NodeRole;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
@@ -49,7 +48,7 @@ class CheckAgainTest {
         assertEquals(run.verdict(), later.verdict());
         assertEquals("everything answers", words(later));
         assertEquals(sent, cluster.sends().size());
-        assertEquals(List.of(), NextStep.after(later, Optional.empty()));
+        assertEquals(List.of(), EndedRuns.nextSteps(later));
     }
 
     @Test
@@ -70,8 +69,7 @@ class CheckAgainTest {
         ReloadRun later = stage.again(run, cluster);
 
         assertEquals("down: docs-0/ on bao-1", words(later));
-        assertEquals(
-                NextStep.after(run, Optional.empty()), NextStep.after(later, Optional.empty()));
+        assertEquals(EndedRuns.nextSteps(run), EndedRuns.nextSteps(later));
     }
 
     @Test
@@ -84,8 +82,7 @@ class CheckAgainTest {
         assertEquals(
                 "down: docs-0/ on bao-1. Couldn’t check docs-0/ on bao-1: no answer", words(later));
         assertEquals(Damage.of(run), Damage.of(later));
-        assertEquals(
-                NextStep.after(run, Optional.empty()), NextStep.after(later, Optional.empty()));
+        assertEquals(EndedRuns.nextSteps(run), EndedRuns.nextSteps(later));
 
         cluster.reads((_, _, _) -> new MountReading.NoMount());
         assertTrue(Damage.of(stage.again(later, cluster)).none(), "it was unmounted");

@@ -202,7 +202,7 @@ class ConnectionRunTest {
     @Test
     void aSilentStandbyIsNotTakenToHaveTheFile() throws Exception {
         ReloadPlan plan = CheckedPlans.global(snapshot(BAO_2_7, OLD, "db-0/"));
-        Part<PluginProgram> there = known(new PluginProgram("store", List.of(), OLD.sha256()));
+        Part<PluginProgram> there = known(Example.program("store", List.of(), OLD.sha256()));
 
         assertEquals(
                 List.of(State.STARTS),

@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.fakes.EndedRuns;
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.FakeClock;
 import dev.reseat.fakes.MemoryJournal;
@@ -49,7 +50,7 @@ class CrashRecoveryTest {
 
     private ReloadRun checkAgain(CrashRecovery recovery) {
         ReloadRun run = recovery.progress().run();
-        recovery.record(CheckAgain.of(run, cluster, clock, clock.threads()));
+        recovery.record(EndedRuns.checkAgain(run, cluster, clock, clock.threads()));
         return recovery.progress().run();
     }
 

@@ -72,6 +72,8 @@ class LogProofTest {
                                         m.configuredVersion(),
                                         m.expectation(),
                                         "docs_" + p.mounts().indexOf(m),
+                                        "",
+                                        false,
                                         null))
                         .toList();
         return new ReloadPlan(

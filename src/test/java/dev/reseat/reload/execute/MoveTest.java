@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.fakes.EndedRuns;
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.Plans;
 import dev.reseat.fakes.ScriptedCluster;
@@ -41,7 +42,6 @@ import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.Node;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -181,7 +181,7 @@ class MoveTest {
 
         assertEquals(List.of("set 0", "reload 0"), asked(cluster.sends()));
         NextStep back =
-                NextStep.after(run, Optional.of(Assessment.of(mounts(8, List.of(0))))).stream()
+                EndedRuns.nextSteps(run, mounts(8, List.of(0))).stream()
                         .filter(s -> s.kind() == NextStep.Kind.GO_BACK)
                         .findFirst()
                         .orElseThrow();
@@ -195,7 +195,7 @@ class MoveTest {
         ScriptedCluster failing = cluster(plan);
         failing.probes((_, _, _) -> sent(failing, "backend") ? DOWN : SERVES);
         NextStep rest =
-                NextStep.after(stage.run(failing, plan), Optional.empty()).stream()
+                EndedRuns.nextSteps(stage.run(failing, plan)).stream()
                         .filter(s -> s.kind() == NextStep.Kind.CONTINUE)
                         .findFirst()
                         .orElseThrow();

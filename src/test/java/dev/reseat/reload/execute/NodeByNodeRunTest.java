@@ -8,6 +8,7 @@ import static java.util.stream.Collectors.joining;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.fakes.EndedRuns;
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.Plans;
 import dev.reseat.fakes.RecordedCalls;
@@ -16,7 +17,6 @@ import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.SimulatedRun;
 import dev.reseat.reload.Verdict;
-import dev.reseat.reload.advice.NextStep;
 import dev.reseat.reload.state.PendingVersions;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.reload.verdict.Verdicts;
@@ -24,7 +24,6 @@ import dev.reseat.vault.answer.MountReading;
 import dev.reseat.vault.snapshot.NodeRole;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -53,7 +52,7 @@ class NodeByNodeRunTest {
     }
 
     private static List<String> next(ReloadRun run) {
-        return NextStep.after(run, Optional.empty()).stream()
+        return EndedRuns.nextSteps(run).stream()
                 .map(s ->
                         s.kind()
                                 + " "

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.fakes.EndedRuns;
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.FakeClock;
 import dev.reseat.fakes.LivingCluster;
@@ -37,11 +38,9 @@ import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.answer.Probe;
 import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.plugins.MountPath;
-import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -71,7 +70,7 @@ class SilenceTest {
 
     private static ReloadPlan next(LivingCluster cluster, ReloadRun run, NextStep.Kind kind) {
         NextStep step =
-                NextStep.after(run, Optional.of(Assessment.of(cluster.snapshot()))).stream()
+                EndedRuns.nextSteps(run, cluster.snapshot()).stream()
                         .filter(s -> s.kind() == kind)
                         .findFirst()
                         .orElseThrow();
@@ -80,7 +79,7 @@ class SilenceTest {
 
     private ReloadEvent.CheckedAgain checkAgain(LivingCluster cluster, ReloadRun run) {
         return (ReloadEvent.CheckedAgain)
-                CheckAgain.of(run, cluster, clock, clock.threads()).getLast();
+                EndedRuns.checkAgain(run, cluster, clock, clock.threads()).getLast();
     }
 
     private static Verdict verdict(ReloadRun run) {
@@ -330,8 +329,7 @@ class SilenceTest {
         assertTrue(run.finished());
         assertEquals(Word.PARTIAL, verdict(run).word());
         assertTrue(Damage.of(run).none());
-        assertEquals(
-                NextStep.Kind.STEP_DOWN, NextStep.after(run, Optional.empty()).getFirst().kind());
+        assertEquals(NextStep.Kind.STEP_DOWN, EndedRuns.nextSteps(run).getFirst().kind());
         assertEquals(8, checkAgain(vault, run).impaired().size());
     }
 
@@ -392,7 +390,7 @@ class SilenceTest {
     void afterGoingBackNobodyElseIsBlamedForTheOldVersion() throws Exception {
         ReloadRun run = move(bao);
         run(bao, next(bao, run, NextStep.Kind.GO_BACK));
-        for (ReloadEvent e : CheckAgain.of(run, bao, clock, clock.threads())) {
+        for (ReloadEvent e : EndedRuns.checkAgain(run, bao, clock, clock.threads())) {
             run = run.after(e);
         }
         assertTrue(PendingVersions.of(run).none());

@@ -12,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.fakes.EndedRuns;
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.Plans;
 import dev.reseat.fakes.ScriptedCluster;
@@ -32,7 +33,6 @@ import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.answer.Probe;
 import dev.reseat.vault.answer.SealStatus;
-import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Capabilities;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.Node;
@@ -119,11 +119,7 @@ class StepDownTest {
         ReloadRun run = stage.run(cluster, vault);
         assertEquals(List.of("bao-1"), Damage.of(run).nodes());
         NextStep heal =
-                NextStep.after(
-                                run,
-                                Optional.of(
-                                        Assessment.of(
-                                                snapshot().withNodes(Example.known(led("bao-1"))))))
+                EndedRuns.nextSteps(run, snapshot().withNodes(Example.known(led("bao-1"))))
                         .getFirst();
         assertEquals(NextStep.Kind.HEAL, heal.kind());
         assertEquals("bao-1", heal.nodes().getFirst().name());
@@ -294,7 +290,7 @@ class StepDownTest {
 
         ReloadRun run = stage.run(cluster, reload);
 
-        List<NextStep> steps = NextStep.after(run, Optional.empty());
+        List<NextStep> steps = EndedRuns.nextSteps(run);
         assertEquals(NextStep.Kind.STEP_DOWN, steps.getFirst().kind());
         assertTrue(run.finished(), "that the canary can’t save was predicted, and stops nothing");
         assertFalse(Damage.of(run).none());

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.fakes.EndedRuns;
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.Plans;
 import dev.reseat.fakes.RecordedCalls;
@@ -35,7 +36,6 @@ import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.answer.Probe;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.plugins.MountPath;
-import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.ExternalMounts;
 import dev.reseat.vault.snapshot.Node;
@@ -43,7 +43,6 @@ import dev.reseat.vault.snapshot.NodeRole;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
@@ -96,7 +95,7 @@ class TakeoverTest {
 
         assertEquals(Verdict.Word.FAILED, SimulatedRun.word(run));
         assertEquals("docs-0/ is down on bao-1, which has become the active node.", sentence(run));
-        NextStep heal = NextStep.after(run, Optional.empty()).getFirst();
+        NextStep heal = EndedRuns.nextSteps(run).getFirst();
         assertEquals(Example.address("bao-1"), heal.nodes().getFirst().asked());
     }
 
@@ -356,12 +355,9 @@ class TakeoverTest {
         Part<List<Node>> now = Example.known(nodes());
         assertEquals(
                 "bao-1",
-                NextStep.after(
+                EndedRuns.nextSteps(
                                 later,
-                                Optional.of(
-                                        Assessment.of(
-                                                Example.snapshot(VAULT_1_20, List.of(), List.of())
-                                                        .withNodes(now))))
+                                Example.snapshot(VAULT_1_20, List.of(), List.of()).withNodes(now))
                         .getFirst()
                         .nodes()
                         .getFirst()

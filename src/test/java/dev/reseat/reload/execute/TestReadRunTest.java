@@ -51,6 +51,8 @@ class TestReadRunTest {
                                         m.configuredVersion(),
                                         m.expectation(),
                                         m.accessor(),
+                                        "",
+                                        false,
                                         m.path().value().equals("docs-0/")
                                                 ? new TestRead("docs-0/config")
                                                 : null))

@@ -75,7 +75,7 @@ class ForwardPlanTest {
 
     private static ReloadPlan plan(ClusterSnapshot snapshot, ReloadChoice choice) {
         return Plans.planner(InstantSource.fixed(Example.START))
-                .plan(Assessment.of(snapshot), choice, new Planner.Destination("prod", FORWARD));
+                .plan(Assessment.of(snapshot), choice, Example.destination("prod", FORWARD));
     }
 
     private static List<Check.Code> codes(ReloadPlan plan) {

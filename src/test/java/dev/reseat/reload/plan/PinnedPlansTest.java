@@ -12,6 +12,7 @@ import static dev.reseat.reload.plan.CheckedPlans.assertSays;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.fakes.EndedRuns;
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.Plans;
 import dev.reseat.fakes.RecordedCalls;
@@ -40,7 +41,6 @@ import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.Plugin;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.plugins.PluginType;
-import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Capabilities;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.ExternalMounts;
@@ -49,7 +49,6 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -157,12 +156,9 @@ class PinnedPlansTest {
 
         assertEquals(Word.VERIFIED, SimulatedRun.word(run));
         ClusterSnapshot pinned = snapshot(rows, List.of(older, newer), PIN);
-        List<NextStep> after = NextStep.after(run, Optional.of(Assessment.of(pinned)));
+        List<NextStep> after = EndedRuns.nextSteps(run, pinned);
         assertEquals(1, after.size(), after::toString);
-        assertEquals(
-                List.of(),
-                NextStep.after(
-                        run, Optional.of(Assessment.of(snapshot(rows, List.of(older, newer))))));
+        assertEquals(List.of(), EndedRuns.nextSteps(run, snapshot(rows, List.of(older, newer))));
         ReloadPlan back = Plans.of(pinned, Plans.choice(after.getFirst()));
         assertEquals(
                 List.of(

@@ -31,6 +31,9 @@ class PlanOriginTest {
                         SampleCluster.TRAITS,
                         "",
                         "",
+                        "",
+                        null,
+                        "",
                         "");
         assertEquals(reached, origin.reachedBy(SampleCluster.ADDRESS, cluster));
     }

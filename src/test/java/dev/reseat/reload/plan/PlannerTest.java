@@ -211,7 +211,7 @@ class PlannerTest {
     @Test
     void aReadOnlyConnectionMakesPlansThatCannotBeSent() {
         Planner.Destination readOnly =
-                new Planner.Destination("prod", Plans.CONNECTION.address(), true);
+                Example.destination("prod", Plans.CONNECTION.address(), true);
         ReloadPlan writes = plan(snapshot(BAO_2_7, tuned("docs", 1), rows("docs")), Pace.CAREFUL);
         ReloadPlan reads =
                 Plans.planner(InstantSource.system())

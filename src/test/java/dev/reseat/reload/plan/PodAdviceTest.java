@@ -26,6 +26,7 @@ import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.traits.Product;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -90,7 +91,8 @@ class PodAdviceTest {
                 PluginErrorGuide.explain(
                                 "lstat /plugins/docs: no such file or directory",
                                 Product.OPENBAO,
-                                pod("bao-1"))
+                                pod("bao-1"),
+                                Optional.empty())
                         .orElseThrow()
                         .cure()
                         .endsWith(PluginErrorGuide.IN_PODS));
@@ -98,7 +100,8 @@ class PodAdviceTest {
                 PluginErrorGuide.explain(
                                 "lstat /plugins/docs: no such file or directory",
                                 Product.OPENBAO,
-                                SERVICE)
+                                SERVICE,
+                                Optional.empty())
                         .orElseThrow()
                         .cure()
                         .contains("Kubernetes"));

@@ -72,7 +72,7 @@ class RehearsalTest {
 
     private static Part<PluginProgram> program(String version) {
         PluginBuild build = version.equals(Plans.OLD.version()) ? Plans.OLD : Plans.NEW;
-        return Example.known(new PluginProgram("docs-" + version, List.of(), build.sha256()));
+        return Example.known(Example.program("docs-" + version, List.of(), build.sha256()));
     }
 
     /// The build of the latest request that set one. Each node starts it at once.
@@ -86,7 +86,8 @@ class RehearsalTest {
     }
 
     private RehearsalResult run() {
-        return new Rehearsal(cluster, HERE, clock, kept, journal::begin).run(plan, _ -> {});
+        return new Rehearsal(cluster, HERE, clock, kept, journal::begin)
+                .run(plan, _ -> false, _ -> {});
     }
 
     private List<Outcome> rehearse() {
@@ -212,7 +213,8 @@ class RehearsalTest {
                                 DONE, new Answer.Failed(400, "checksums did not match", List.of()));
 
         RehearsalResult result =
-                new Rehearsal(alone, HERE, clock, kept, journal::begin).run(older, _ -> {});
+                new Rehearsal(alone, HERE, clock, kept, journal::begin)
+                        .run(older, _ -> false, _ -> {});
 
         assertEquals(List.of(new WouldFail("checksums did not match")), outcomes(result));
         assertTrue(alone.sends().get(1).body().contains(Plans.NEW.version()));
@@ -318,7 +320,8 @@ class RehearsalTest {
         ScriptedCluster vault = alone(older).answers(new Answer.Failed(500, words, List.of()));
 
         RehearsalResult result =
-                new Rehearsal(vault, HERE, clock, kept, journal::begin).run(older, _ -> {});
+                new Rehearsal(vault, HERE, clock, kept, journal::begin)
+                        .run(older, _ -> false, _ -> {});
 
         assertEquals(List.of(new WouldFail(words)), outcomes(result));
         RehearsalResult rows =
@@ -355,7 +358,7 @@ class RehearsalTest {
                     public void remove(TemporaryMount mount) {}
                 };
 
-        new Rehearsal(cluster, HERE, clock, full, journal::begin).run(plan, _ -> {});
+        new Rehearsal(cluster, HERE, clock, full, journal::begin).run(plan, _ -> false, _ -> {});
 
         assertEquals(List.of(), sent());
     }

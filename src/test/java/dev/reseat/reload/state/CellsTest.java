@@ -3,6 +3,7 @@ package dev.reseat.reload.state;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
+import dev.reseat.fakes.Example;
 import dev.reseat.fakes.LargeCluster;
 import dev.reseat.fakes.Plans;
 import dev.reseat.fakes.RecordedCalls;
@@ -14,7 +15,6 @@ import dev.reseat.reload.ReloadEvent.CellRef;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
-import dev.reseat.reload.plan.Planner;
 import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
@@ -41,7 +41,7 @@ class CellsTest {
                 .plan(
                         Assessment.of(snapshot),
                         new ReloadChoice(all, ReloadScope.GLOBAL, Pace.CAREFUL),
-                        new Planner.Destination("prod-eu", SampleCluster.ADDRESS));
+                        Example.destination("prod-eu", SampleCluster.ADDRESS));
     }
 
     @Test

@@ -28,7 +28,9 @@ class EventTextTest {
                         Example.START,
                         1000,
                         Collections.nCopies(1000, down),
-                        Collections.nCopies(1000, "bao-2: no answer"));
+                        Collections.nCopies(1000, "bao-2: no answer"),
+                        List.of(),
+                        List.of());
 
         assertEquals(
                 "1,000 other mounts checked. Down: "
@@ -44,7 +46,8 @@ class EventTextTest {
         assertEquals(
                 "1 other mount checked: none is down",
                 EventText.of(
-                        new ReloadEvent.Surveyed(1, Example.START, 1, List.of(), List.of()),
+                        new ReloadEvent.Surveyed(
+                                1, Example.START, 1, List.of(), List.of(), List.of(), List.of()),
                         ReloadRun.of(SimulatedRun.local(1))));
     }
 }

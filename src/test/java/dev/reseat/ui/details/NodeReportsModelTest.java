@@ -38,6 +38,11 @@ class NodeReportsModelTest extends DetailsSetup {
         return model.reports.property().get().orElseThrow();
     }
 
+    private boolean anyAwaited() {
+        return heard().words().all().stream()
+                .anyMatch(w -> w.said() instanceof NodeReport.Said.Awaited);
+    }
+
     @Test
     void everyNodeIsAskedOnceWhenAMountIsOpened() {
         cluster.saying((node, _) -> own(node));
@@ -76,12 +81,12 @@ class NodeReportsModelTest extends DetailsSetup {
         snapshots.publish(SampleCluster.full());
         opening.open(CORP);
         assertTrue(heard().asking());
-        assertFalse(heard().words().complete());
+        assertTrue(anyAwaited());
         run();
         assertFalse(heard().asking());
         model.askNodes();
         assertTrue(heard().asking());
-        assertTrue(heard().words().complete(), "the words before are still there");
+        assertFalse(anyAwaited(), "the words before are still there");
     }
 
     @Test

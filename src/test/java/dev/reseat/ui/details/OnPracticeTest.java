@@ -3,12 +3,12 @@ package dev.reseat.ui.details;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
+import dev.reseat.fakes.Example;
 import dev.reseat.fakes.FakeServices;
 import dev.reseat.practice.BadDay;
 import dev.reseat.practice.PracticeCluster;
 import dev.reseat.practice.SimulatedServer;
 import dev.reseat.real.Operator;
-import dev.reseat.session.Connection;
 import dev.reseat.ui.state.CurrentSnapshot;
 import dev.reseat.ui.state.DetailsHistory;
 import dev.reseat.ui.state.DetailsTarget;
@@ -37,7 +37,7 @@ class OnPracticeTest {
             model.connectionProperty()
                     .set(
                             Optional.of(
-                                    new Connection(
+                                    Example.connection(
                                             operator.cluster(),
                                             "practice",
                                             Environment.PRACTICE,

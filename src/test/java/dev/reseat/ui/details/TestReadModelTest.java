@@ -3,6 +3,7 @@ package dev.reseat.ui.details;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.fakes.Example;
 import dev.reseat.fakes.FakeCluster;
 import dev.reseat.fakes.FakeServices;
 import dev.reseat.fakes.SampleCluster;
@@ -45,7 +46,7 @@ class TestReadModelTest {
         model.show(
                 CORP,
                 SampleCluster.full(),
-                Optional.of(new Connection(cluster, "eu", Environment.PRODUCTION, address)));
+                Optional.of(Example.connection(cluster, "eu", Environment.PRODUCTION, address)));
         return model;
     }
 
@@ -70,10 +71,10 @@ class TestReadModelTest {
                         preferences,
                         (_, _, _) -> "");
         Connection on =
-                new Connection(cluster, "eu", Environment.PRODUCTION, SampleCluster.ADDRESS);
+                Example.connection(cluster, "eu", Environment.PRODUCTION, SampleCluster.ADDRESS);
         SavedTestReads reads = new SavedTestReads(host.remembered());
         TestRead own = new TestRead("auth/corp-partners/roles/");
-        reads.keep(on, partners, own);
+        reads.share(on, partners, Optional.of(own), List.of());
         TestReadModel model = new TestReadModel(host, _ -> List.of(ci, partners));
         model.show(CORP, SampleCluster.full(), Optional.of(on));
 

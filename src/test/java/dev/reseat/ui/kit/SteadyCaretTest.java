@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.fakes.FixedAppearance;
 import dev.reseat.ui.window.Headless;
 import dev.reseat.ui.window.QuickRobot;
 import dev.reseat.ui.window.Toolkit;
@@ -37,7 +38,7 @@ class SteadyCaretTest {
             VBox box = new VBox(10, new Button("elsewhere"));
             box.getChildren().addAll(fields);
             Scene scene = new Scene(box, 300, 200);
-            Appearance.of(Theme.LIGHT).applyTo(scene);
+            FixedAppearance.of(Theme.LIGHT).applyTo(scene);
             stage.setScene(scene);
             stage.show();
         });

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.reseat.fakes.FakeServices;
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.fakes.SampleNodes;
+import dev.reseat.fakes.Sorted;
 import dev.reseat.ui.state.CurrentSnapshot;
 import dev.reseat.ui.state.Preferences;
 import dev.reseat.ui.state.Threads;
@@ -77,7 +78,7 @@ class NodesModelTest {
         snapshots.publish(
                 SampleCluster.full()
                         .withNodes(new Part.Known<>(SampleNodes.all().reversed(), now)));
-        model.table().data().sort("echo");
+        Sorted.by(model.table().data(), "echo");
         assertEquals(
                 List.of("bao-0", "bao-1", "bao-2", "bao-3", "bao-4"),
                 model.table().data().rows().stream().map(r -> r.node().name()).toList());

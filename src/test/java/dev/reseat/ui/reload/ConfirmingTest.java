@@ -9,7 +9,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.SampleCluster;
-import dev.reseat.session.Connection;
 import dev.reseat.ui.reload.model.ReloadState;
 import dev.reseat.vault.signin.Environment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
@@ -115,7 +114,9 @@ class ConfirmingTest {
         desk.connection.set(
                 desk.connection
                         .get()
-                        .map(c -> new Connection(c.cluster(), " ", c.environment(), c.address())));
+                        .map(c ->
+                                Example.connection(
+                                        c.cluster(), " ", c.environment(), c.address())));
         desk.choice.set(List.of(CORP));
         desk.model.review();
         assertFalse(desk.model.confirmedBy(""));

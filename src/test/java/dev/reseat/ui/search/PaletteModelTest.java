@@ -1,5 +1,6 @@
 package dev.reseat.ui.search;
 
+import static java.util.stream.Collectors.joining;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -193,7 +194,7 @@ class PaletteModelTest {
         assertEquals("command:changes", remembered.read("palette.recent").orElseThrow());
         PaletteModel next = model(here);
         next.begin();
-        assertEquals(new Heading(Section.RECENT, 1, false), next.rows().getFirst());
+        assertEquals(new Heading(Section.RECENT, 1, false), Rows.found(next).getFirst());
     }
 
     @Test
@@ -223,10 +224,10 @@ class PaletteModelTest {
         List<String> found = typed("team-99999");
         assertEquals(List.of("# MOUNTS 1", "team-99999/kv/"), found);
         typed("teamkv");
-        Heading heading = (Heading) model.rows().getFirst();
+        Heading heading = (Heading) Rows.found(model).getFirst();
         assertTrue(heading.more());
         assertTrue(heading.count() > 30_000, heading::toString);
-        assertTrue(model.rows().size() < 20);
+        assertTrue(Rows.found(model).size() < 20);
     }
 
     @Test
@@ -249,8 +250,9 @@ class PaletteModelTest {
         typed("team-03");
         PaletteRow.Title title =
                 PaletteRow.Title.of(Rows.entry(model, 0).title(), List.of("team-03"));
-        assertTrue(title.text().startsWith("auth/department"), title.text());
-        assertTrue(title.text().endsWith("team-03/single-sign-on/"), title.text());
+        String text = title.parts().stream().map(p -> p.text()).collect(joining());
+        assertTrue(text.startsWith("auth/department"), text);
+        assertTrue(text.endsWith("team-03/single-sign-on/"), text);
         assertTrue(
                 title.parts().stream().anyMatch(p -> p.found() && p.text().contains("03")),
                 title::toString);

@@ -5,11 +5,15 @@ import dev.reseat.ui.search.PaletteRow.Heading;
 import java.util.List;
 
 /// Reads the search results.
-final class Rows {
+public final class Rows {
     private Rows() {}
 
+    public static List<PaletteRow> found(PaletteModel model) {
+        return model.foundProperty().get().rows();
+    }
+
     static List<String> of(PaletteModel model) {
-        return model.rows().stream()
+        return found(model).stream()
                 .map(r ->
                         switch (r) {
                             case Heading h -> "# " + h.section() + " " + h.count();
@@ -19,7 +23,7 @@ final class Rows {
     }
 
     static Entry entry(PaletteModel model, int at) {
-        return model.rows().stream()
+        return found(model).stream()
                 .filter(Entry.class::isInstance)
                 .map(Entry.class::cast)
                 .skip(at)
@@ -28,7 +32,7 @@ final class Rows {
     }
 
     static Entry entry(PaletteModel model, String title) {
-        return model.rows().stream()
+        return found(model).stream()
                 .filter(Entry.class::isInstance)
                 .map(Entry.class::cast)
                 .filter(e -> e.title().equals(title))

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.QueuedTasks;
+import dev.reseat.fakes.Sorted;
 import dev.reseat.ui.state.Threads;
 import dev.reseat.ui.table.Stones.Stone;
 import java.util.ArrayList;
@@ -73,11 +74,11 @@ class TableDataTest {
     void sortingGoesUpThenDownThenBackToTheGivenOrder() {
         TableData<Stone> listing = filled();
         assertEquals(List.of("Pear", "Red apple", "Apple", "Fig"), names(listing));
-        listing.sort("weight");
+        Sorted.by(listing, "weight");
         assertEquals(List.of("Pear", "Fig", "Apple", "Red apple"), names(listing));
-        listing.sort("weight");
+        Sorted.by(listing, "weight");
         assertEquals(List.of("Red apple", "Apple", "Fig", "Pear"), names(listing));
-        listing.sort("weight");
+        Sorted.by(listing, "weight");
         assertEquals(List.of("Pear", "Red apple", "Apple", "Fig"), names(listing));
     }
 
@@ -101,7 +102,7 @@ class TableDataTest {
         int many = 100_000;
         listing.show(
                 IntStream.range(0, many).mapToObj(i -> fruit("f" + (many - i) % 977, i)).toList());
-        listing.sort("name");
+        Sorted.by(listing, "name");
         listing.filterProperty().set("f9");
         assertEquals(0, compared.get(), "asking must not work");
         background.runAll();
@@ -176,8 +177,8 @@ class TableDataTest {
         TableData<Stone> listing = listing(Stones.HERE);
         listing.show(
                 List.of(fruit("Pear", 2), fruit("Fig", 1), fruit("Apple", 2), fruit("Plum", 1)));
-        listing.sort("weight");
-        listing.sort("weight");
+        Sorted.by(listing, "weight");
+        Sorted.by(listing, "weight");
         listing.sortingProperty().set(listing.sortingProperty().get().also("name"));
         assertEquals(List.of("Apple", "Pear", "Fig", "Plum"), names(listing));
         listing.sortingProperty().set(listing.sortingProperty().get().also("name"));
@@ -188,9 +189,9 @@ class TableDataTest {
     void rowsThatAreEqualInTheOrderStayAsGivenBothWays() {
         TableData<Stone> listing = listing(Stones.HERE);
         listing.show(List.of(fruit("B", 1), fruit("C", 0), fruit("A", 1)));
-        listing.sort("weight");
+        Sorted.by(listing, "weight");
         assertEquals(List.of("C", "B", "A"), names(listing));
-        listing.sort("weight");
+        Sorted.by(listing, "weight");
         assertEquals(List.of("B", "A", "C"), names(listing));
     }
 
@@ -252,7 +253,7 @@ class TableDataTest {
         listing.show(FRUITS);
         listing.filterProperty().set("apple");
         listing.show(List.of(fruit("Apple tart", 400), fruit("Pear", 9)));
-        listing.sort("weight");
+        Sorted.by(listing, "weight");
         List.of(background, fx).forEach(QueuedTasks::runAll);
         assertEquals(List.of("Apple tart"), names(listing));
     }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.FakeServices;
+import dev.reseat.fakes.Sorted;
 import dev.reseat.ui.state.Preferences;
 import dev.reseat.ui.table.Stones.Stone;
 import java.util.List;
@@ -33,8 +34,8 @@ class TableModelTest {
         table.columns().move("kind", -1);
         table.columns().show("weight", true);
         table.columns().show("name", false);
-        table.data().sort("weight");
-        table.data().sort("weight");
+        Sorted.by(table.data(), "weight");
+        Sorted.by(table.data(), "weight");
         TableModel<Stone> next = Stones.table(remembered);
         assertEquals(List.of("kind 222", "name 100 hidden", "weight 60"), columns(next));
         assertEquals(List.of("Mühlstein", "Kiesel", "=1+1"), names(next));
@@ -44,14 +45,14 @@ class TableModelTest {
     void filtersAreNotRememberedSoThatNothingIsHiddenByYesterday() {
         table.data().filterProperty().set("river");
         table.data().columnFiltersProperty().set(ColumnFilters.NONE.with("kind", Set.of("river")));
-        table.data().sort("name");
+        Sorted.by(table.data(), "name");
         assertEquals(3, names(Stones.table(remembered)).size());
     }
 
     @Test
     void resetPutsColumnsAndOrderBackForTheNextSessionToo() {
         table.columns().resize("kind", 222);
-        table.data().sort("name");
+        Sorted.by(table.data(), "name");
         table.reset();
         assertEquals(List.of("name 100", "kind 80", "weight 60 hidden"), columns(table));
         assertEquals(names(Stones.table(remembered)), names(table));
@@ -111,7 +112,7 @@ class TableModelTest {
                 .columnFiltersProperty()
                 .set(ColumnFilters.NONE.with("kind", Set.of("mill", "", "a b,c;d")));
         table.data().facetProperty().set(1);
-        table.data().sort("weight");
+        Sorted.by(table.data(), "weight");
         table.columns().resize("kind", 222);
         table.save(" Heavy ones ");
         table.data().clearFilters();
@@ -134,7 +135,7 @@ class TableModelTest {
 
     @Test
     void aViewThatComesWithTheProgramFiltersAndLeavesColumnsAndOrder() {
-        table.data().sort("name");
+        Sorted.by(table.data(), "name");
         table.columns().resize("kind", 222);
         table.data().filterProperty().set("river");
         View milled = table.views().builtIn().getFirst();

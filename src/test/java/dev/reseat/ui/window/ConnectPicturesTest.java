@@ -3,6 +3,7 @@ package dev.reseat.ui.window;
 import static dev.reseat.ui.window.Gallery.picture;
 import static dev.reseat.ui.window.Gallery.small;
 
+import dev.reseat.fakes.Example;
 import dev.reseat.fakes.FakeCluster;
 import dev.reseat.fakes.FakeSignIn;
 import dev.reseat.fakes.SampleCluster;
@@ -266,7 +267,7 @@ class ConnectPicturesTest {
         List<SavedConnection> all = services.connections().all();
         for (SavedConnection used : all.subList(1, all.size())) {
             Connection connection =
-                    new Connection(
+                    Example.connection(
                             new FakeCluster(SampleCluster.full()),
                             used.name(),
                             used.environment(),

@@ -11,6 +11,7 @@ import dev.reseat.ui.connect.model.ConnectModel;
 import dev.reseat.ui.kit.desktop.OpenLink;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.address.ServerCertificate;
+import dev.reseat.vault.address.TlsCause;
 import dev.reseat.vault.answer.FailedRequest;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.signin.AuthMethod;
@@ -166,7 +167,8 @@ class ConnectRoomTest {
                         SampleCluster.READ,
                         "7D:".repeat(31) + "4A");
         FailedRequest tried = new FailedRequest("GET", new NodeAddress("https://" + LONG), "/v1/x");
-        VaultFailure why = new VaultFailure.Untrusted(tried, LONG, LONG, certificate, LONG);
+        VaultFailure why =
+                new VaultFailure.Untrusted(tried, LONG, LONG, certificate, LONG, TlsCause.OTHER);
         check(FakeSignIn.failing(why), Pictures.OFFER, w -> w.shell.connect().signIn());
     }
 

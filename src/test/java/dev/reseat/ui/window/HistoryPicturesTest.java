@@ -74,7 +74,8 @@ class HistoryPicturesTest {
                 new Journal.Where(
                         "prod-eu-west-1",
                         "https://vault.eu-west-1.platform.example.com:8200",
-                        new Namespace("team-payments/eu"));
+                        new Namespace("team-payments/eu"),
+                        null);
         String path = "teams/payments/europe/cards/issuing/single-sign-on/partners/";
         String node = "This node (ip-10-42-17-203.eu-west-1.compute.internal)";
         return new FakePast()

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.time.InstantSource;
 import java.util.Map;
+import java.util.Optional;
 import javafx.scene.Scene;
 import javafx.scene.text.Text;
 import mockwebserver3.Dispatcher;
@@ -98,7 +99,8 @@ class HugeNamesTest {
                         new Sourced<>(address, "BAO_ADDR"),
                         new Sourced<>(new Token("s.sample"), "BAO_TOKEN"),
                         null);
-        SampleWindow window = SampleWindow.before(new HttpSignIn(InstantSource.system()), offer);
+        SampleWindow window =
+                SampleWindow.before(new HttpSignIn(InstantSource.system(), Optional::empty), offer);
         window.shell.connect().signIn();
         assertEquals(
                 1, window.shell.snapshots().shownProperty().get().orElseThrow().mounts().size());

@@ -5,6 +5,7 @@ import dev.reseat.fakes.FakePractice;
 import dev.reseat.fakes.FakeRuns;
 import dev.reseat.fakes.FakeServices;
 import dev.reseat.fakes.FakeSignIn;
+import dev.reseat.fakes.FixedAppearance;
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.session.RunHistory;
 import dev.reseat.ui.kit.Appearance;
@@ -101,7 +102,7 @@ public final class Pictures {
     /// Creates a scene with stylesheets and layout applied.
     public static Scene scene(Parent root, Theme theme, int width, int height) {
         Scene scene = new Scene(root, width, height);
-        Appearance.of(theme).applyTo(scene);
+        FixedAppearance.of(theme).applyTo(scene);
         root.applyCss();
         root.layout();
         return scene;

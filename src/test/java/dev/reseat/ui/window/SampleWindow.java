@@ -133,7 +133,10 @@ final class SampleWindow {
     static FakePast past() {
         Journal.Where staging =
                 new Journal.Where(
-                        "staging", "https://bao.staging.example.com:8200", new Namespace("team-a"));
+                        "staging",
+                        "https://bao.staging.example.com:8200",
+                        new Namespace("team-a"),
+                        null);
         String many = "corp-sso v0.9.2: 3 mounts";
         String path = "team/with/a/rather/long/path/to/a/mount/kv/";
         return new FakePast()

@@ -17,6 +17,7 @@ import dev.reseat.reload.Step;
 import dev.reseat.session.Scope;
 import dev.reseat.ui.reload.model.ReloadState;
 import dev.reseat.ui.search.PaletteRow;
+import dev.reseat.ui.search.Rows;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.signin.Environment;
@@ -262,8 +263,9 @@ class ScopeJourneyTest {
         until(() -> robot.focused("#palette-query"));
         robot.write("scope node by");
         until(() ->
-                parts.shell().palette().rows().size() > 1
-                        && parts.shell().palette().rows().get(1) instanceof PaletteRow.Entry first
+                Rows.found(parts.shell().palette()).size() > 1
+                        && Rows.found(parts.shell().palette()).get(1)
+                                instanceof PaletteRow.Entry first
                         && first.title().equals("Scope: Node by node"));
         robot.push(KeyCode.ENTER);
         planned(parts, p -> p.choice().nodeByNode());

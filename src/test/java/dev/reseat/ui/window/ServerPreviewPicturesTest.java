@@ -7,6 +7,7 @@ import dev.reseat.fakes.FakeCluster;
 import dev.reseat.fakes.FakeSignIn;
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.vault.address.ServerCertificate;
+import dev.reseat.vault.address.TlsCause;
 import dev.reseat.vault.answer.FailedRequest;
 import dev.reseat.vault.answer.SealStatus;
 import dev.reseat.vault.answer.VaultFailure;
@@ -136,7 +137,8 @@ class ServerPreviewPicturesTest {
                         "Under Certificates, select the CA certificate that signed it, or install that CA"
                                 + " on this computer.",
                         certificate("CN=bao", "CN=Example Root", 90),
-                        ""),
+                        "",
+                        TlsCause.OTHER),
                 passed(Stage.NAME, "10.20.0.11"),
                 passed(Stage.CONNECTION, ""),
                 failed(Stage.TLS, "the certificate " + flaw),

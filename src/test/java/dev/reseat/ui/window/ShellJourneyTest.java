@@ -13,6 +13,7 @@ import dev.reseat.fakes.SampleCluster;
 import dev.reseat.profile.SavedConnection;
 import dev.reseat.ui.refresh.LiveState;
 import dev.reseat.ui.search.PaletteRow.Entry;
+import dev.reseat.ui.search.Rows;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.signin.Environment;
 import java.time.Duration;
@@ -41,7 +42,7 @@ class ShellJourneyTest {
     }
 
     private static String first(WindowModel model) {
-        return model.palette().rows().stream()
+        return Rows.found(model.palette()).stream()
                 .filter(Entry.class::isInstance)
                 .map(r -> ((Entry) r).title())
                 .findFirst()

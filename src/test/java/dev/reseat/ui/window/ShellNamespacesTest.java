@@ -14,6 +14,7 @@ import dev.reseat.fakes.SpreadCluster;
 import dev.reseat.ui.refresh.LiveState;
 import dev.reseat.ui.search.Command;
 import dev.reseat.ui.search.PaletteRow.Entry;
+import dev.reseat.ui.search.Rows;
 import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.ui.state.Notifications;
 import dev.reseat.ui.state.OtherNamespace;
@@ -197,7 +198,7 @@ class ShellNamespacesTest {
         model.navigation().namespaces().look();
         model.palette().queryProperty().set("cards");
         assertTrue(
-                model.palette().rows().stream()
+                Rows.found(model.palette()).stream()
                         .anyMatch(r ->
                                 r instanceof Entry e
                                         && e.title().equals("team-payments/eu/cards")));

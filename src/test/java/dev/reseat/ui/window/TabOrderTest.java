@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.FakeCluster;
 import dev.reseat.fakes.FakeSignIn;
+import dev.reseat.fakes.FixedAppearance;
 import dev.reseat.fakes.SampleCluster;
-import dev.reseat.ui.kit.Appearance;
 import dev.reseat.ui.kit.Theme;
 import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.ui.window.TabWalk.Stop;
@@ -73,7 +73,7 @@ class TabOrderTest {
         for (Theme theme : fresh.isEmpty() ? List.<Theme>of() : List.of(Theme.DARK, Theme.LIGHT)) {
             List<String> missing =
                     Toolkit.on(() -> {
-                        Appearance.of(theme).applyTo(scene);
+                        FixedAppearance.of(theme).applyTo(scene);
                         return FocusRings.missing(fresh);
                     });
             assertEquals(List.of(), missing, () -> "look the same with the keyboard, " + theme);

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.reseat.fakes.FakeSignIn;
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.vault.address.ServerCertificate;
+import dev.reseat.vault.address.TlsCause;
 import dev.reseat.vault.answer.FailedRequest;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.signin.EnvironmentDefaults;
@@ -29,7 +30,8 @@ class TrustInSightTest {
                             Instant.EPOCH,
                             Instant.EPOCH,
                             "AB:".repeat(31) + "CD"),
-                    "");
+                    "",
+                    TlsCause.OTHER);
 
     @ParameterizedTest
     @CsvSource({"1280, 700, false", "1280, 600, true", "960, 500, true"})

@@ -7,6 +7,7 @@ import dev.reseat.fakes.FakeSignIn;
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.profile.SavedConnection;
 import dev.reseat.vault.address.ServerCertificate;
+import dev.reseat.vault.address.TlsCause;
 import dev.reseat.vault.answer.VaultFailure;
 import java.time.Instant;
 import java.util.Map;
@@ -33,7 +34,8 @@ class TrustPicturesTest {
                         "is self-signed",
                         "Select it as CA certificate, or trust exactly this one.",
                         SHOWN,
-                        "checked against 142 of /etc/ssl/certs/ca-certificates.crt"));
+                        "checked against 142 of /etc/ssl/certs/ca-certificates.crt",
+                        TlsCause.OTHER));
     }
 
     private static void signIn(SampleWindow window) {

@@ -5,7 +5,6 @@ import static dev.reseat.fakes.Example.BAO_2_7;
 import static dev.reseat.fakes.Example.ENTERPRISE;
 import static dev.reseat.fakes.Example.build;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.Example;
@@ -81,12 +80,6 @@ class NodeReportsTest {
         assertEquals(
                 "bao-0, bao-1, bao-2 and 5 more run v1.0.0, bao-8 runs v2.0.0.",
                 words(all).sentence());
-    }
-
-    @Test
-    void awaitedWordsLeaveItOpen() {
-        assertFalse(words(own(0, V1), awaited(1)).complete());
-        assertTrue(words(own(0, V1)).complete());
     }
 
     @Test

@@ -50,11 +50,6 @@ public record TextLine(Mark mark, String text, String beside, List<Action> actio
         return new TextLine(Mark.STEP, text, actions);
     }
 
-    /// Returns the line with more words at its right, or below a step.
-    public TextLine beside(String words) {
-        return new TextLine(mark, text, words, actions);
-    }
-
     /// Creates a line that pairs a path with what is said of it.
     public static TextLine pair(String path, String beside) {
         return new TextLine(Mark.CODE, path, beside, List.of());

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.fakes.Example;
 import dev.reseat.fakes.FakeRuns;
 import dev.reseat.fakes.LargeCluster;
 import dev.reseat.fakes.Plans;
@@ -16,7 +17,6 @@ import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
-import dev.reseat.reload.plan.Planner;
 import dev.reseat.ui.board.Boards;
 import dev.reseat.ui.board.content.Element;
 import dev.reseat.ui.board.paint.ElementTooltip;
@@ -57,7 +57,7 @@ class RunOverlayTest {
                                 Assessment.of(snapshot),
                                 new ReloadChoice(
                                         new ReloadTarget.OfMounts(paths), ReloadScope.GLOBAL, pace),
-                                new Planner.Destination("prod-eu", SampleCluster.ADDRESS));
+                                Example.destination("prod-eu", SampleCluster.ADDRESS));
         runs.start(
                 plan,
                 p ->

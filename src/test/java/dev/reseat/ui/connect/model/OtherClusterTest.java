@@ -12,6 +12,7 @@ import dev.reseat.vault.signin.Environment;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -22,7 +23,8 @@ class OtherClusterTest {
 
     private final ForwardedPort port = new ForwardedPort();
     private final ConnectScreen screen = new ConnectScreen();
-    private final ConnectModel model = screen.model(new HttpSignIn(InstantSource.system()));
+    private final ConnectModel model =
+            screen.model(new HttpSignIn(InstantSource.system(), Optional::empty));
 
     OtherClusterTest() throws IOException {
         port.leadTo("s");

@@ -11,6 +11,7 @@ import dev.reseat.ui.window.Headless;
 import dev.reseat.ui.window.Toolkit;
 import dev.reseat.vault.address.ServerAddress;
 import dev.reseat.vault.address.ServerCertificate;
+import dev.reseat.vault.address.TlsCause;
 import dev.reseat.vault.answer.FailedRequest;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.signin.ConnectionStep;
@@ -54,7 +55,8 @@ class TrustingTest {
 
         private static VaultFailure refused(ServerAddress server) {
             FailedRequest tried = new FailedRequest("GET", server.address(), "/v1/x");
-            return new VaultFailure.Untrusted(tried, "is self-signed", "", SHOWN, "");
+            return new VaultFailure.Untrusted(
+                    tried, "is self-signed", "", SHOWN, "", TlsCause.OTHER);
         }
     }
 

@@ -2,11 +2,11 @@ package dev.reseat.ui.reload.history;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.fakes.FixedAppearance;
 import dev.reseat.fakes.PastRun;
 import dev.reseat.reload.journal.Journal;
 import dev.reseat.reload.state.Progress;
 import dev.reseat.reload.state.ReloadRun;
-import dev.reseat.ui.kit.Appearance;
 import dev.reseat.ui.kit.Theme;
 import dev.reseat.ui.state.RunView;
 import dev.reseat.ui.window.Headless;
@@ -28,7 +28,7 @@ class EventListTest {
             EventList list = new EventList(ZoneOffset.UTC, "events");
             VBox room = new VBox(list);
             Scene scene = new Scene(room, 700, 190);
-            Appearance.of(Theme.LIGHT).applyTo(scene);
+            FixedAppearance.of(Theme.LIGHT).applyTo(scene);
             list.show(
                     RunView.of(
                             new Progress(ReloadRun.of(stored.plan(), stored.events()), ""),

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.fakes.Example;
 import dev.reseat.fakes.FakeCluster;
 import dev.reseat.fakes.FakePast;
 import dev.reseat.fakes.FakeServices;
@@ -64,7 +65,8 @@ class HistoryModelTest {
     @ParameterizedTest
     @ValueSource(strings = {"Practice cluster", "Copy of prod-eu"})
     void practiceRunsAreLeftOutBesideOthersUntilTheWindowPractices(String name) {
-        Journal.Where practice = new Journal.Where(name, "http://127.0.0.1:43127", Namespace.ROOT);
+        Journal.Where practice =
+                new Journal.Where(name, "http://127.0.0.1:43127", Namespace.ROOT, null);
         FakePast past = new FakePast().run(1, practice, "practiced", "verified", "All run.");
         HistoryModel model = over(past);
         assertEquals(List.of("practiced"), listed(model));
@@ -72,7 +74,7 @@ class HistoryModelTest {
         assertEquals(List.of("corp-sso v0.9.2: auth/corp/"), listed(model));
         connection.set(
                 Optional.of(
-                        new Connection(
+                        Example.connection(
                                 new FakeCluster(SampleCluster.reachable()),
                                 name,
                                 Environment.LOCAL,
@@ -157,11 +159,17 @@ class HistoryModelTest {
         assertFalse(
                 model.here(
                         new Journal.Where(
-                                where.connection(), where.address(), new Namespace("other"))));
+                                where.connection(),
+                                where.address(),
+                                new Namespace("other"),
+                                null)));
         assertFalse(
                 model.here(
                         new Journal.Where(
-                                where.connection(), "https://other:8200", where.namespace())));
+                                where.connection(),
+                                "https://other:8200",
+                                where.namespace(),
+                                null)));
     }
 
     @Test

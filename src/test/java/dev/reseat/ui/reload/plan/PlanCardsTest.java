@@ -138,8 +138,7 @@ class PlanCardsTest {
 
     @Test
     void aReadOnlyConnectionIsAStop() {
-        Planner.Destination connection =
-                new Planner.Destination("audit", SampleCluster.ADDRESS, true);
+        Planner.Destination connection = Example.destination("audit", SampleCluster.ADDRESS, true);
         ReloadPlan plan =
                 Plans.planner(InstantSource.fixed(SampleCluster.READ))
                         .plan(

@@ -553,7 +553,8 @@ public class RunCardsTest {
     @Test
     void nobodyIsSentToTheAddressOfAnEndedPracticeCluster() {
         Journal.Where copy =
-                new Journal.Where("Copy of prod-eu", "http://127.0.0.1:43127", Namespace.ROOT);
+                new Journal.Where(
+                        "Copy of prod-eu", "http://127.0.0.1:43127", Namespace.ROOT, null);
         assertEquals("A practice cluster ends with its connection.", RunSummary.elsewhere(copy));
     }
 
@@ -562,7 +563,7 @@ public class RunCardsTest {
     void aRealClusterBehindAPortForwardingIsNoPracticeWhateverItsName(String address) {
         assertFalse(
                 RunSummary.practiced(
-                        new Journal.Where("Copy of prod-eu", address, Namespace.ROOT)));
+                        new Journal.Where("Copy of prod-eu", address, Namespace.ROOT, null)));
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.FakeServices;
+import dev.reseat.fakes.Sorted;
 import dev.reseat.ui.kit.Theme;
 import dev.reseat.ui.state.Selection;
 import dev.reseat.ui.table.Sorting;
@@ -122,8 +123,8 @@ class RowTableTest {
                 listing.filterProperty().set(typed);
                 assertRowsSayWhatTheyAre(scene);
             }
-            listing.sort("name");
-            listing.sort("name");
+            Sorted.by(listing, "name");
+            Sorted.by(listing, "name");
             assertRowsSayWhatTheyAre(scene);
             listing.show(stones(3));
             assertRowsSayWhatTheyAre(scene);
