@@ -66,12 +66,12 @@ public final class ChangesView extends Popover {
         list.prefHeightProperty()
                 .bind(
                         Bindings.createDoubleBinding(
-                                () ->
-                                        list.getFixedCellSize()
-                                                * Math.clamp(list.getItems().size(), 2, MOST_ROWS),
-                                list.fixedCellSizeProperty(),
-                                list.getItems()));
+                                this::listHeight, list.fixedCellSizeProperty(), list.getItems()));
         return PanelWidgets.column("changes", heading, list);
+    }
+
+    private double listHeight() {
+        return list.getFixedCellSize() * Math.clamp(list.getItems().size(), 2, MOST_ROWS);
     }
 
     private void list(List<ChangeLine> lines) {

@@ -13,9 +13,9 @@ import dev.reseat.ui.kit.card.Card;
 import dev.reseat.ui.kit.card.CardStack;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.Tone;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javafx.animation.PauseTransition;
 import javafx.geometry.Pos;
@@ -107,18 +107,17 @@ public final class FormView extends VBox {
                         .toList());
         List<Card> cards = same.isPresent() ? List.of() : seen.card(this::use).stream().toList();
         server.show(cards);
-        // Screen readers read it at the address, because the description itself never has the
-        // focus.
-        route.address()
-                .setAccessibleHelp(
-                        Stream.concat(
-                                        Stream.of(seen.brief().sentence())
-                                                .filter(s ->
-                                                        cards.stream()
-                                                                .noneMatch(
-                                                                        c -> c.title().equals(s))),
-                                        cards.stream().map(Card::spoken))
-                                .collect(Collectors.joining(" ")));
+        // Screen readers read it at the address, because the description never has the focus.
+        route.address().setAccessibleHelp(accessibleHelp(seen.brief().sentence(), cards));
+    }
+
+    private static String accessibleHelp(String brief, List<Card> cards) {
+        List<String> parts = new ArrayList<>();
+        if (cards.stream().noneMatch(card -> card.title().equals(brief))) {
+            parts.add(brief);
+        }
+        cards.forEach(card -> parts.add(card.spoken()));
+        return String.join(" ", parts);
     }
 
     /// Returns the card that says why a sign-in failed or will fail. Empty if there is none.

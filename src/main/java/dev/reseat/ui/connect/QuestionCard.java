@@ -80,15 +80,12 @@ final class QuestionCard extends VBox {
                     ask(
                             Messages.text("connect.unencrypted", plain.server().host()),
                             PanelWidgets.words(Messages.text("connect.unencrypted.about")),
-                            new FlowPane(
-                                    8,
-                                    8,
-                                    cancel,
-                                    button(
-                                            "connect-unencrypted",
-                                            "connect.unencrypted.go",
-                                            () -> answer.complete(""))));
+                            new FlowPane(8, 8, cancel, sendUnencrypted(answer)));
         }
+    }
+
+    private Button sendUnencrypted(CompletableFuture<String> answer) {
+        return button("connect-unencrypted", "connect.unencrypted.go", () -> answer.complete(""));
     }
 
     private void say(String title, Node... parts) {

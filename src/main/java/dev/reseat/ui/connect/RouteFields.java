@@ -100,29 +100,22 @@ final class RouteFields extends VBox {
     /// Leaves the ways in place, so that they keep the focus.
     private void show() {
         getChildren().retainAll(ways);
-        getChildren()
-                .addAll(
-                        switch (route.typed().through()) {
-                            case SavedRoute.KUBERNETES ->
-                                    List.of(kubernetes.get(), environment.get());
-                            case SavedRoute.SSH -> {
-                                VBox wide =
-                                        FieldRow.field(
-                                                Messages.text("connect.ssh.address"), address);
-                                wide.getStyleClass().add("wide-field");
-                                yield List.of(
-                                        new FieldRow(
-                                                FieldRow.field(
-                                                        Messages.text("connect.ssh.bastion"),
-                                                        bastion.get()),
-                                                wide),
-                                        environment.get());
-                            }
-                            default ->
-                                    List.of(
-                                            FieldRow.field(
-                                                    Messages.text("connect.address"), address));
-                        });
+        getChildren().addAll(fieldsOfRoute());
+    }
+
+    private List<Node> fieldsOfRoute() {
+        return switch (route.typed().through()) {
+            case SavedRoute.KUBERNETES -> List.of(kubernetes.get(), environment.get());
+            case SavedRoute.SSH -> List.of(sshFields(), environment.get());
+            default -> List.of(FieldRow.field(Messages.text("connect.address"), address));
+        };
+    }
+
+    private FieldRow sshFields() {
+        VBox wide = FieldRow.field(Messages.text("connect.ssh.address"), address);
+        wide.getStyleClass().add("wide-field");
+        return new FieldRow(
+                FieldRow.field(Messages.text("connect.ssh.bastion"), bastion.get()), wide);
     }
 
     private TextField bastion() {

@@ -143,17 +143,15 @@ record ConnectionFacts(
         if (version.isEmpty() || moved.connections().isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(
-                Action.link(
-                        id,
-                        Messages.text(
-                                pin.isEmpty()
-                                        ? "details.connections.move"
-                                        : pin.get().equals(version)
-                                                ? "details.connections.reset"
-                                                : "details.connections.pin",
-                                moved.connections().size()),
-                        () -> panel.model().host().change(moved)));
+        String text = Messages.text(moveKey(version, pin), moved.connections().size());
+        return Optional.of(Action.link(id, text, () -> panel.model().host().change(moved)));
+    }
+
+    private static String moveKey(String version, Optional<String> pin) {
+        if (pin.isEmpty()) {
+            return "details.connections.move";
+        }
+        return pin.get().equals(version) ? "details.connections.reset" : "details.connections.pin";
     }
 
     private static Fact row(Panel panel, DatabaseConnection c, boolean ofEngine) {

@@ -130,23 +130,15 @@ record MountFacts(
         List<Card> cards = new ArrayList<>(List.of(answer(panel), checked(panel)));
         cards.add(NodeReportsCard.of(this, panel));
         cards.add(connections.card(panel, true));
+        String whyShared = sharing.isEmpty() ? "" : Messages.text("details.sharing.why");
         cards.add(
                 Card.section("details-sharing", Messages.text("details.sharing"))
-                        .with(
-                                TextLine.muted(
-                                        sharing.isEmpty()
-                                                ? ""
-                                                : Messages.text("details.sharing.why")))
+                        .with(TextLine.muted(whyShared))
                         .with(panel.some("details-sharing-more", sharing, 4, panel::mount)));
         DetailsTarget plugin = new DetailsTarget.OfPlugin(path().type(), assessed.mount().plugin());
+        Action link = panel.link("details-plugin", plugin, plugin.name());
         List<Fact> linked =
-                facts.stream()
-                        .map(f ->
-                                f.id().equals("plugin")
-                                        ? f.with(
-                                                panel.link("details-plugin", plugin, plugin.name()))
-                                        : f)
-                        .toList();
+                facts.stream().map(f -> f.id().equals("plugin") ? f.with(link) : f).toList();
         cards.add(Card.section("details-facts", Messages.text("details.mount")).with(linked));
         return cards;
     }

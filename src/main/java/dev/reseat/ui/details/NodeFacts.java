@@ -136,13 +136,11 @@ record NodeFacts(
         String own = own();
         String mounts = mounts();
         Optional<VaultFailure> why = node.failure();
+        boolean explained = why.isPresent() || mark.tone() == Tone.NEUTRAL;
         Card card =
                 Card.headline("details-why", Tone.NEUTRAL, own.isEmpty() ? mounts : own)
                         .with(
-                                TextLine.plain(
-                                        why.isPresent() || mark.tone() == Tone.NEUTRAL
-                                                ? mark.why()
-                                                : ""),
+                                TextLine.plain(explained ? mark.why() : ""),
                                 new TextLine(
                                         TextLine.Mark.QUOTE,
                                         why.map(VaultFailure::words).orElse("")),

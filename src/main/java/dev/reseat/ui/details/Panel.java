@@ -70,18 +70,19 @@ record Panel(DetailsActions model, ZoneId zone, Predicate<String> open) {
 
     /// Creates a button that returns a mount that is down to a version with which it worked. Empty if none is known, or if it can't.
     Optional<Action> revive(Assessed mount, NodeReports words, Action.Kind kind) {
-        return model.wayBack(mount, words)
-                .map(step ->
-                        new Action(
-                                "details-back",
-                                Messages.text(
-                                        mount.next() instanceof NextStart.NoRow
-                                                ? "details.successor"
-                                                : "reload.next.goBack",
-                                        String.valueOf(step.version())),
-                                kind,
-                                Messages.text("details.back.why"),
-                                () -> model.host().follow(step)));
+        Optional<NextStep> wayBack = model.wayBack(mount, words);
+        if (wayBack.isEmpty()) {
+            return Optional.empty();
+        }
+        NextStep step = wayBack.get();
+        String key =
+                mount.next() instanceof NextStart.NoRow
+                        ? "details.successor"
+                        : "reload.next.goBack";
+        String text = Messages.text(key, String.valueOf(step.version()));
+        String why = Messages.text("details.back.why");
+        return Optional.of(
+                new Action("details-back", text, kind, why, () -> model.host().follow(step)));
     }
 
     Action reload(String id, Action.Kind kind, List<MountPath> mounts) {
@@ -108,14 +109,12 @@ record Panel(DetailsActions model, ZoneId zone, Predicate<String> open) {
     }
 
     Action remove(String id, Plugin row) {
-        return Action.link(
-                id,
-                Messages.text("details.remove"),
-                () ->
-                        model.host()
-                                .change(
-                                        ReloadTarget.CatalogEntry.removed(
-                                                row.type(), row.name(), row.build())));
+        Runnable remove = () -> model.host().change(removalOf(row));
+        return Action.link(id, Messages.text("details.remove"), remove);
+    }
+
+    private static ReloadTarget.CatalogEntry removalOf(Plugin row) {
+        return ReloadTarget.CatalogEntry.removed(row.type(), row.name(), row.build());
     }
 
     /// Creates a button that selects these mounts for a reload, or deselects them.

@@ -170,13 +170,9 @@ record PluginFacts(
         }
         List<Assessed> others =
                 without(versions.stream().flatMap(v -> v.running().stream())).toList();
+        String othersKey = unnamed(mounts) ? "details.plugin.mounts" : "details.plugin.others";
         cards.add(
-                Card.section(
-                                "details-others",
-                                Messages.text(
-                                        unnamed(mounts)
-                                                ? "details.plugin.mounts"
-                                                : "details.plugin.others"))
+                Card.section("details-others", Messages.text(othersKey))
                         .with(mounts(panel, "details-others-more", others)));
         cards.add(connections.card(panel, false));
         cards.add(
@@ -274,14 +270,7 @@ record PluginFacts(
                                 row.builtin() || !users.running().isEmpty()
                                         ? List.of()
                                         : users.setTo()),
-                        users.perhaps().isEmpty() && !users.unknown().isEmpty()
-                                ? TextLine.muted(
-                                        Messages.text("details.plugin.unknown", users.unknown()))
-                                : names(
-                                        "details.plugin.perhaps",
-                                        users.perhaps().stream()
-                                                .map(MountLocation::fullPath)
-                                                .toList()),
+                        possibleUsers(users),
                         TextLine.muted(
                                 ignored ? Messages.text("details.plugin.ignored", row.name()) : ""),
                         TextLine.muted(
@@ -294,6 +283,14 @@ record PluginFacts(
                                         : ""))
                 .with(facts)
                 .with(actions.toArray(Action[]::new));
+    }
+
+    private static TextLine possibleUsers(Users users) {
+        if (users.perhaps().isEmpty() && !users.unknown().isEmpty()) {
+            return TextLine.muted(Messages.text("details.plugin.unknown", users.unknown()));
+        }
+        List<String> paths = users.perhaps().stream().map(MountLocation::fullPath).toList();
+        return names("details.plugin.perhaps", paths);
     }
 
     private static List<Fact> mounts(Panel panel, String id, List<Assessed> mounts) {

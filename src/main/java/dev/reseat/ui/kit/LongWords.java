@@ -37,19 +37,18 @@ final class LongWords {
     static void draw(Labeled control) {
         double inner =
                 control.getWidth() - control.snappedLeftInset() - control.snappedRightInset();
-        broken(control, inner)
-                .ifPresent(lines -> {
-                    for (Node child : control.getChildrenUnmodifiable()) {
-                        if (child instanceof Text drawn) {
-                            drawn.setText(lines);
-                            drawn.setWrappingWidth(inner);
-                            drawn.relocate(
-                                    control.snappedLeftInset(),
-                                    (control.getHeight() - drawn.getLayoutBounds().getHeight())
-                                            / 2);
-                        }
-                    }
-                });
+        Optional<String> lines = broken(control, inner);
+        if (lines.isEmpty()) {
+            return;
+        }
+        for (Node child : control.getChildrenUnmodifiable()) {
+            if (child instanceof Text text) {
+                text.setText(lines.get());
+                text.setWrappingWidth(inner);
+                double top = (control.getHeight() - text.getLayoutBounds().getHeight()) / 2;
+                text.relocate(control.snappedLeftInset(), top);
+            }
+        }
     }
 
     /// Returns the text with line breaks in its long words. Empty if all fit.
@@ -62,13 +61,12 @@ final class LongWords {
         String lines =
                 LONG.matcher(whole)
                         .replaceAll(word ->
-                                Matcher.quoteReplacement(
-                                        String.join(
-                                                "\n",
-                                                LineBreaks.of(
-                                                        word.group(),
-                                                        rest -> fitting(rest, font, width)))));
+                                Matcher.quoteReplacement(breakWord(word.group(), font, width)));
         return lines.equals(whole) ? Optional.empty() : Optional.of(lines);
+    }
+
+    private static String breakWord(String word, Font font, double width) {
+        return String.join("\n", LineBreaks.of(word, rest -> fitting(rest, font, width)));
     }
 
     /// Returns the number of letters at the beginning of a word that fit, at least one.

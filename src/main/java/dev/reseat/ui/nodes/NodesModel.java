@@ -54,13 +54,11 @@ public final class NodesModel {
     private static <E extends Enum<E>> Map<String, List<String>> ids(
             E[] all, Function<E, String> word) {
         return Arrays.stream(all)
-                .collect(
-                        Collectors.toMap(
-                                Enum::name,
-                                e ->
-                                        List.of(
-                                                word.apply(e),
-                                                word.apply(e).replace("ized", "ised"))));
+                .collect(Collectors.toMap(Enum::name, e -> spellings(word.apply(e))));
+    }
+
+    private static List<String> spellings(String word) {
+        return List.of(word, word.replace("ized", "ised"));
     }
 
     private static List<Column<NodeRow>> columns() {

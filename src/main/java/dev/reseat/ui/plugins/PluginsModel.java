@@ -132,10 +132,7 @@ public final class PluginsModel {
                 assessment.snapshot().catalog().known().orElse(new Catalog(List.of(), List.of()));
         Map<DetailsTarget, List<Assessed>> mounts =
                 assessment.mounts().stream()
-                        .collect(
-                                Collectors.groupingBy(m ->
-                                        new DetailsTarget.OfPlugin(
-                                                m.mount().path().type(), m.mount().plugin())));
+                        .collect(Collectors.groupingBy(m -> pluginOf(m.mount())));
         PluginUsers users = new PluginUsers(assessment);
         return catalog.plugins().stream()
                 .sorted(Comparator.comparing(Plugin::builtin))
@@ -147,6 +144,10 @@ public final class PluginsModel {
                                 users.of(p),
                                 assessment.snapshot()))
                 .toList();
+    }
+
+    private static DetailsTarget pluginOf(Mount mount) {
+        return new DetailsTarget.OfPlugin(mount.path().type(), mount.plugin());
     }
 
     private static PluginRow row(
@@ -167,15 +168,23 @@ public final class PluginsModel {
         boolean used =
                 !reloadable.isEmpty()
                         || !users.perhaps().isEmpty()
-                        || (plugin.type() == PluginType.DATABASE
-                                && (snapshot.databases()
-                                                .known()
-                                                .filter(d -> !d.using(plugin.name()).isEmpty())
-                                                .isPresent()
-                                        || (!plugin.builtin() && !users.unknown().isEmpty())))
+                        || mayServeConnections(plugin, users, snapshot)
                         || (!plugin.builtin() && !users.running().isEmpty());
         return new PluginRow(
                 plugin, users, MountTrouble.of(users.mounts()), reloadable, used, pinned, declared);
+    }
+
+    private static boolean mayServeConnections(
+            Plugin plugin, Users users, ClusterSnapshot snapshot) {
+        if (plugin.type() != PluginType.DATABASE) {
+            return false;
+        }
+        boolean inUse =
+                snapshot.databases()
+                        .known()
+                        .filter(d -> !d.using(plugin.name()).isEmpty())
+                        .isPresent();
+        return inUse || (!plugin.builtin() && !users.unknown().isEmpty());
     }
 
     private static String emptyText(Part<Catalog> catalog) {

@@ -55,17 +55,13 @@ public final class SavedConnections implements AutoCloseable {
         unread.forEach(sentence -> LOG.log(System.Logger.Level.WARNING, sentence));
         String trouble = String.join("\n", unread);
         StringProperty shown = new SimpleStringProperty(trouble);
+        Consumer<List<SavedConnection>> store =
+                all -> {
+                    String unsaved = file.write(all);
+                    threads.fx().execute(() -> shown.set(unsaved.isEmpty() ? trouble : unsaved));
+                };
         SavedConnections saved =
-                new SavedConnections(
-                        file.connections(),
-                        threads.background(),
-                        all -> {
-                            String unsaved = file.write(all);
-                            threads.fx()
-                                    .execute(
-                                            () -> shown.set(unsaved.isEmpty() ? trouble : unsaved));
-                        },
-                        shown);
+                new SavedConnections(file.connections(), threads.background(), store, shown);
         saved.unmarked = file.unmarked();
         return saved;
     }

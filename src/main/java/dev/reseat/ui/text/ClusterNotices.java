@@ -49,11 +49,7 @@ public final class ClusterNotices {
         }
         FailedReload newest =
                 now.failures().standing().stream()
-                        .filter(f ->
-                                !f.mount().namespace().equals(now.snapshot().namespace())
-                                        || now.mount(f.mount().path())
-                                                .filter(Assessment.Assessed::down)
-                                                .isEmpty())
+                        .filter(failure -> !isDown(failure, now))
                         .findFirst()
                         .orElseThrow();
         String mount = newest.mount().seenFrom(now.snapshot().namespace());
@@ -62,6 +58,11 @@ public final class ClusterNotices {
                         Messages.text("notice.failed", mount, now.failed() - 1),
                         Messages.text("notice.failed.about", newest.when(), newest.words()),
                         Tone.DANGER));
+    }
+
+    private static boolean isDown(FailedReload failure, Assessment now) {
+        return failure.mount().namespace().equals(now.snapshot().namespace())
+                && now.mount(failure.mount().path()).filter(Assessment.Assessed::down).isPresent();
     }
 
     private static void add(String key, Part<?> part, List<Notice> notices) {

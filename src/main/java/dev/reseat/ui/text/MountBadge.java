@@ -36,19 +36,18 @@ public final class MountBadge {
                                     "mounts.state.differs", s.nodes().size(), s.nodes().getFirst()),
                             Tone.ATTENTION,
                             s.why());
-            case MountState.Unanswered s ->
-                    mark(
-                            s.everywhere()
-                                    ? Messages.text("mounts.state.unknown")
-                                    : Messages.text(
-                                            "mounts.state.unknown.on",
-                                            s.nodes().size(),
-                                            s.nodes().getFirst()),
-                            Tone.NEUTRAL,
-                            s.sentence());
+            case MountState.Unanswered s -> mark(unknownOn(s), Tone.NEUTRAL, s.sentence());
             case MountState.Unknown s ->
                     mark(Messages.text("mounts.state.unknown"), Tone.NEUTRAL, sentence(s.why()));
         };
+    }
+
+    private static String unknownOn(MountState.Unanswered state) {
+        if (state.everywhere()) {
+            return Messages.text("mounts.state.unknown");
+        }
+        return Messages.text(
+                "mounts.state.unknown.on", state.nodes().size(), state.nodes().getFirst());
     }
 
     /// Returns the state as a word, also if the mount is in order.

@@ -51,20 +51,19 @@ public record MountTrouble(int down, int failed, int due, int unanswered) {
     ///
     /// @param all number of mounts that it is about
     public Optional<BadgeText> mark(int all) {
-        return down > 0
-                ? Optional.of(badge("trouble.down", down, all, Tone.DANGER))
-                : failed > 0
-                        ? Optional.of(badge("trouble.failed", failed, all, Tone.DANGER))
-                        : due > 0
-                                ? Optional.of(badge("trouble.due", due, all, Tone.ATTENTION))
-                                : unanswered > 0
-                                        ? Optional.of(
-                                                badge(
-                                                        "trouble.unknown",
-                                                        unanswered,
-                                                        all,
-                                                        Tone.NEUTRAL))
-                                        : Optional.empty();
+        if (down > 0) {
+            return Optional.of(badge("trouble.down", down, all, Tone.DANGER));
+        }
+        if (failed > 0) {
+            return Optional.of(badge("trouble.failed", failed, all, Tone.DANGER));
+        }
+        if (due > 0) {
+            return Optional.of(badge("trouble.due", due, all, Tone.ATTENTION));
+        }
+        if (unanswered > 0) {
+            return Optional.of(badge("trouble.unknown", unanswered, all, Tone.NEUTRAL));
+        }
+        return Optional.empty();
     }
 
     /// Returns the same for less room, as `2 down` or `▲ 3`.

@@ -127,34 +127,26 @@ final class Banners {
                 .filter(s -> s.traits().othersRunPlugins())
                 .map(NodeBadge::withoutRoute)
                 .filter(nodes -> !nodes.isEmpty() && !routesDismissed)
-                .map(nodes ->
-                        Card.banner(
-                                        "shell-routes",
-                                        Tone.NEUTRAL,
-                                        Messages.text(
-                                                "shell.routes",
-                                                nodes.size(),
-                                                Plurals.some(
-                                                        nodes.stream().map(Node::name).toList())))
-                                .with(
-                                        TextLine.plain(
-                                                Messages.text("shell.routes.about", nodes.size())))
-                                .with(
-                                        Action.plain(
-                                                "shell-routes-open",
-                                                Messages.text("shell.routes.open"),
-                                                () ->
-                                                        model.opening()
-                                                                .open(
-                                                                        new DetailsTarget.OfNode(
-                                                                                nodes.getFirst()
-                                                                                        .apiAddress()))),
-                                        Action.close(
-                                                "shell-routes-close",
-                                                () -> {
-                                                    routesDismissed = true;
-                                                    update();
-                                                })));
+                .map(this::routesBanner);
+    }
+
+    private Card routesBanner(List<Node> nodes) {
+        String names = Plurals.some(nodes.stream().map(Node::name).toList());
+        String title = Messages.text("shell.routes", nodes.size(), names);
+        DetailsTarget first = new DetailsTarget.OfNode(nodes.getFirst().apiAddress());
+        Action show =
+                Action.plain(
+                        "shell-routes-open",
+                        Messages.text("shell.routes.open"),
+                        () -> model.opening().open(first));
+        return Card.banner("shell-routes", Tone.NEUTRAL, title)
+                .with(TextLine.plain(Messages.text("shell.routes.about", nodes.size())))
+                .with(show, Action.close("shell-routes-close", this::dismissRoutes));
+    }
+
+    private void dismissRoutes() {
+        routesDismissed = true;
+        update();
     }
 
     /// Returns true for a reload that ended badly while nobody saw it.
@@ -177,14 +169,14 @@ final class Banners {
     }
 
     private List<Notice> unread() {
-        return Stream.concat(
-                        model.snapshots().shownProperty().get().stream()
-                                .flatMap(a ->
-                                        Stream.concat(
-                                                history(a),
-                                                ClusterNotices.of(a.snapshot()).stream())),
-                        model.navigation().all().noticesProperty().getValue().stream())
-                .toList();
+        List<Notice> notices = new ArrayList<>();
+        Optional<Assessment> shown = model.snapshots().shownProperty().get();
+        if (shown.isPresent()) {
+            history(shown.get()).forEach(notices::add);
+            notices.addAll(ClusterNotices.of(shown.get().snapshot()));
+        }
+        notices.addAll(model.navigation().all().noticesProperty().getValue());
+        return notices;
     }
 
     /// Leaves out what a shown run or another banner says already.
@@ -248,6 +240,8 @@ final class Banners {
         BadgeText end = VerdictBadge.of(run);
         String begun = RunSummary.second(at.madeAt(), model.services().clock().getZone());
         boolean elsewhere = connection.filter(c -> c.reaches(plan)).isEmpty();
+        String advice =
+                elsewhere && !plan.rehearses() ? RunSummary.elsewhere(Journal.Where.of(plan)) : "";
         Card card =
                 Card.banner(
                                 LEFT,
@@ -256,10 +250,7 @@ final class Banners {
                         .with(
                                 TextLine.plain(end.why()),
                                 TextLine.plain(Messages.text("left.what", RunName.of(plan), begun)),
-                                TextLine.plain(
-                                        elsewhere && !plan.rehearses()
-                                                ? RunSummary.elsewhere(Journal.Where.of(plan))
-                                                : ""));
+                                TextLine.plain(advice));
         Runnable read = () -> background.remove(plan.id());
         Action close = Action.close("run-left-close", read);
         Action show =

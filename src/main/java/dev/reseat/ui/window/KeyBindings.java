@@ -21,13 +21,11 @@ record KeyBindings(Supplier<List<Command>> commands) {
         // a single character, unless the user is typing in a text field
         window.addEventHandler(
                 KeyEvent.KEY_TYPED,
-                e ->
-                        run(
-                                e,
-                                key ->
-                                        key.spec().equals(e.getCharacter())
-                                                && !(window.getScene().getFocusOwner()
-                                                        instanceof TextInputControl)));
+                e -> run(e, key -> key.spec().equals(e.getCharacter()) && !isTyping(window)));
+    }
+
+    private static boolean isTyping(Node window) {
+        return window.getScene().getFocusOwner() instanceof TextInputControl;
     }
 
     private void run(KeyEvent e, Predicate<Shortcut> pressed) {

@@ -43,17 +43,15 @@ final class NamespaceNavigation {
     }
 
     private void letBeFound(List<Namespace> all) {
-        shell.palette()
-                .offer(
-                        Section.NAMESPACES,
-                        all.stream()
-                                .map(n ->
-                                        new SearchItem(
-                                                "namespace:" + n.path(),
-                                                n.label(),
-                                                "",
-                                                () -> namespaces.go(n)))
-                                .toList());
+        shell.palette().offer(Section.NAMESPACES, all.stream().map(this::searchItem).toList());
+    }
+
+    private SearchItem searchItem(Namespace namespace) {
+        return new SearchItem(
+                "namespace:" + namespace.path(),
+                namespace.label(),
+                "",
+                () -> namespaces.go(namespace));
     }
 
     private void enter(OtherNamespace going) {

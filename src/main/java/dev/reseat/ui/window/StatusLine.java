@@ -27,16 +27,9 @@ final class StatusLine extends HBox {
         trouble.textProperty().subscribe(t -> PanelWidgets.explain(trouble, t));
         Label waiting = label("shell-waiting", waiting(model));
         // the counts give way to messages
-        Label snapshot =
-                label(
-                        "shell-snapshot",
-                        Bindings.concat(trouble.textProperty(), waiting.textProperty())
-                                .flatMap(said ->
-                                        texts.statusProperty()
-                                                .map(s ->
-                                                        said.isEmpty()
-                                                                ? s.snapshot()
-                                                                : s.updated())));
+        ObservableValue<String> messages =
+                Bindings.concat(trouble.textProperty(), waiting.textProperty());
+        Label snapshot = label("shell-snapshot", messages.flatMap(m -> snapshotText(texts, m)));
         snapshot.textProperty().subscribe(t -> PanelWidgets.explain(snapshot, t));
         Button due =
                 link(
@@ -63,6 +56,10 @@ final class StatusLine extends HBox {
                         due,
                         themeButton(model),
                         keysButton(openKeys));
+    }
+
+    private static ObservableValue<String> snapshotText(HeaderAndStatus texts, String messages) {
+        return texts.statusProperty().map(s -> messages.isEmpty() ? s.snapshot() : s.updated());
     }
 
     /// Creates a label that is hidden while it has no text.

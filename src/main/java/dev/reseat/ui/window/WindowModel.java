@@ -22,9 +22,11 @@ import dev.reseat.ui.state.Selection;
 import dev.reseat.ui.state.UiServices;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.MountFilter;
+import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.signin.Environment;
 import dev.reseat.vault.signin.EnvironmentDefaults;
 import dev.reseat.vault.signin.SignIn;
+import dev.reseat.vault.snapshot.Assessment;
 import java.time.Clock;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -282,22 +284,23 @@ public final class WindowModel {
                         .mounts()
                         .shownProperty()
                         .get()
-                        .filter(a ->
-                                mounts == MountFilter.DOWN
-                                        ? a.downEverywhere() > a.down()
-                                        : mounts == MountFilter.UNKNOWN
-                                                && a.unanswered().keySet().stream()
-                                                        .anyMatch(m ->
-                                                                !m.namespace()
-                                                                        .equals(
-                                                                                a.snapshot()
-                                                                                        .namespace())))
+                        .filter(shown -> matchesElsewhere(mounts, shown))
                         .isPresent();
         if (elsewhere && !navigation.all().shownProperty().get()) {
             navigation.all().toggle();
         }
         board.facetProperty().set(mounts.place());
         go(Screen.BOARD);
+    }
+
+    private static boolean matchesElsewhere(MountFilter filter, Assessment shown) {
+        if (filter == MountFilter.DOWN) {
+            return shown.downEverywhere() > shown.down();
+        }
+        Namespace current = shown.snapshot().namespace();
+        return filter == MountFilter.UNKNOWN
+                && shown.unanswered().keySet().stream()
+                        .anyMatch(mount -> !mount.namespace().equals(current));
     }
 
     /// Changes the text size by this many percentage points, within 80 and 200 percent.

@@ -66,20 +66,21 @@ public final class AccessibleText {
                             choice);
             case Element.OfConnection(Element.OfMount engine, BoardConnection c) ->
                     Messages.text(
-                            "board.say.connection",
-                            c.name(),
-                            engine.label(),
-                            Stream.of(
-                                            c.asksFor().map(PluginName::name),
-                                            c.mark().map(BadgeText::word))
-                                    .flatMap(Optional::stream)
-                                    .collect(Collectors.joining(" · ")));
+                            "board.say.connection", c.name(), engine.label(), pluginAndBadge(c));
             case Element.OfUnread u ->
                     Messages.text("board.say.unread", element.label(), u.group().mark().word());
             case Element.OfNode n ->
                     Messages.text(
                             "board.say.node", element.label(), n.card().role(), n.card().detail());
         };
+    }
+
+    private static String pluginAndBadge(BoardConnection connection) {
+        return Stream.of(
+                        connection.asksFor().map(PluginName::name),
+                        connection.mark().map(BadgeText::word))
+                .flatMap(Optional::stream)
+                .collect(Collectors.joining(" · "));
     }
 
     private static String counted(int mounts, MountTrouble trouble) {

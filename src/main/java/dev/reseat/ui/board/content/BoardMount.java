@@ -84,15 +84,13 @@ public record BoardMount(
             case MountState.Unknown _ -> build == null ? state.orElse(null) : build;
             case MountState.Down _, MountState.LastReloadFailed _ -> state.orElse(null);
             case MountState _ when running == null -> state.orElse(null);
-            case MountState _ ->
-                    state.map(badge ->
-                                    new BadgeText(
-                                            Messages.text(
-                                                    "board.pair", running.label(), badge.word()),
-                                            badge.tone(),
-                                            badge.why()))
-                            .orElse(null);
+            case MountState _ -> state.map(badge -> withBuild(running, badge)).orElse(null);
         };
+    }
+
+    private static BadgeText withBuild(PluginBuild running, BadgeText state) {
+        String word = Messages.text("board.pair", running.label(), state.word());
+        return new BadgeText(word, state.tone(), state.why());
     }
 
     public MountPath path() {

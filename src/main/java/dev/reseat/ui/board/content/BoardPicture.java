@@ -59,10 +59,7 @@ public record BoardPicture(
         List<BoardMount> mounts = mounts(assessment, catalog, connections);
         List<BoardMount> shown =
                 mounts.stream()
-                        .filter(m ->
-                                wish.facet().holds(m.assessed())
-                                        || (planned.contains(m.path())
-                                                && !m.assessed().elsewhere()))
+                        .filter(m -> wish.facet().holds(m.assessed()) || isPlanned(m, planned))
                         .flatMap(m -> m.matching(words).stream())
                         .toList();
         List<PluginCard> plugins =
@@ -85,6 +82,10 @@ public record BoardPicture(
                         .connectionsBefore()
                         .filter(_ -> shown.stream().anyMatch(m -> !m.connections().isEmpty())),
                 whole ? assessment.mounts().size() - mounts.size() : 0);
+    }
+
+    private static boolean isPlanned(BoardMount mount, Set<MountPath> planned) {
+        return planned.contains(mount.path()) && !mount.assessed().elsewhere();
     }
 
     /// Returns the mounts without those that are part of the server, which are never reloaded.

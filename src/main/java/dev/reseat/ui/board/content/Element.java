@@ -221,18 +221,16 @@ public sealed interface Element {
                     open ? g.shares().stream().limit(SHARES) : largest(g);
             case OfMount m -> Stream.of(new Share(m.mount().plugin(), 1, m.mount().trouble()));
             case OfMore(BoardGroup g, Range _) ->
-                    largest(g)
-                            .map(s ->
-                                    new Share(
-                                            s.plugin(),
-                                            all.count(s.plugin(), mounts()),
-                                            MountTrouble.NONE))
-                            .filter(s -> s.count() > 0);
+                    largest(g).map(s -> ownShare(s.plugin(), all)).filter(s -> s.count() > 0);
             case OfConnection c -> Share.ofPlugins(c.connection.asksFor().stream()).stream();
             case OfRest r ->
                     Share.ofPlugins(r.rest.stream().flatMap(c -> c.asksFor().stream())).stream();
             case Element _ -> Stream.empty();
         };
+    }
+
+    private Share ownShare(PluginName plugin, MountIndex all) {
+        return new Share(plugin, all.count(plugin, mounts()), MountTrouble.NONE);
     }
 
     private static Stream<Share> largest(BoardGroup group) {

@@ -94,14 +94,11 @@ public final class BoardState {
         BoardPlan before = scrolled.plan();
         boolean stays =
                 reloads() && Sizes.of(model.look().denseProperty().get()).equals(before.sizes());
-        replace(
-                plan(
-                        stays
-                                ? e ->
-                                        before.slot(e.key())
-                                                .map(BoardColumn.Slot::height)
-                                                .orElse(0.0)
-                                : _ -> 0));
+        replace(plan(element -> stays ? heightIn(before, element) : 0));
+    }
+
+    private static double heightIn(BoardPlan plan, Element element) {
+        return plan.slot(element.key()).map(BoardColumn.Slot::height).orElse(0.0);
     }
 
     private void replace(BoardPlan plan) {

@@ -133,14 +133,11 @@ record CardContent(boolean dense, boolean byNamespace) {
         boolean well = card.seen().tone() == Tone.SUCCESS;
         BoardColor health = color(card.seen());
         String time = run.map(RunBadge::time).orElse("");
+        Words elapsed = new Words(FontFace.SMALL, time, BoardColor.MUTED);
         CardLine name =
                 new CardLine(FontFace.NAME, card.name(), BoardColor.TEXT)
                         .indented(LAMP)
-                        .with(
-                                time.isEmpty()
-                                        ? List.of()
-                                        : List.of(
-                                                new Words(FontFace.SMALL, time, BoardColor.MUTED)));
+                        .with(time.isEmpty() ? List.of() : List.of(elapsed));
         // mounts that are down matter more than the progress of a reload
         boolean grave = card.seen().tone() == Tone.DANGER;
         Optional<BadgeText> progress =

@@ -29,23 +29,23 @@ record RunOnBoard(RunView view, RunRows rows, Instant now) {
     /// that node. While a mount is hovered, nodes show the state of that mount.
     Optional<RunBadge> sign(Element element, Optional<Element> pointed) {
         return switch (element) {
-            case Element.OfMount _ ->
-                    placeOfMount(element)
-                            .map(m ->
-                                    pointed.flatMap(this::placeOfNode)
-                                            .map(n -> cell(m, n))
-                                            .orElseGet(() -> mount(m)));
+            case Element.OfMount _ -> placeOfMount(element).map(m -> mountBadge(m, pointed));
             case Element.OfNode(NodeCard card) ->
-                    placeOfNode(element)
-                            .map(n ->
-                                    pointed.flatMap(this::placeOfMount)
-                                            .map(m -> cell(m, n))
-                                            .orElseGet(() -> node(n)))
-                            .or(() -> needsFile(card));
+                    placeOfNode(element).map(n -> nodeBadge(n, pointed)).or(() -> needsFile(card));
             case Element.OfPlugin p when p.card().database() -> Optional.empty();
             case Element e when e.part() -> Optional.empty();
             case Element e -> group(e, e.plugin()).map(RunBadge::of);
         };
+    }
+
+    private RunBadge mountBadge(int mount, Optional<Element> pointed) {
+        Optional<Integer> node = pointed.flatMap(this::placeOfNode);
+        return node.isPresent() ? cell(mount, node.get()) : mount(mount);
+    }
+
+    private RunBadge nodeBadge(int node, Optional<Element> pointed) {
+        Optional<Integer> mount = pointed.flatMap(this::placeOfMount);
+        return mount.isPresent() ? cell(mount.get(), node) : node(node);
     }
 
     /// Marks a node that isn't reloaded, but starts the new program once it leads or returns.

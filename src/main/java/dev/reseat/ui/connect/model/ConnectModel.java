@@ -115,16 +115,17 @@ public final class ConnectModel {
     private void forgetPreview() {
         preview.show(
                 switch (form.route().typed().through()) {
-                    case SavedRoute.KUBERNETES ->
-                            pods.status()
-                                    .getValue()
-                                    .orElse(
-                                            ServerDescription.hint(
-                                                    Messages.text("connect.kubernetes.later")));
+                    case SavedRoute.KUBERNETES -> describePods();
                     case SavedRoute.SSH ->
                             ServerDescription.hint(Messages.text("connect.ssh.later"));
                     default -> ServerDescription.hint("");
                 });
+    }
+
+    private ServerDescription describePods() {
+        return pods.status()
+                .getValue()
+                .orElse(ServerDescription.hint(Messages.text("connect.kubernetes.later")));
     }
 
     /// Moves the focus to the ways to the cluster.

@@ -71,12 +71,13 @@ public final class ConnectionEditor {
             lastUsed(_ -> true).ifPresentOrElse(this::select, this::create);
         } else {
             // A saved connection may be protected, which the environment can't tell.
-            lastUsed(s ->
-                            s.sharesEntry(offered)
-                                    && (offered.namespace().isEmpty()
-                                            || s.namespace().equals(offered.namespace())))
-                    .ifPresent(this::select);
+            lastUsed(s -> matchesOffer(s, offered)).ifPresent(this::select);
         }
+    }
+
+    private static boolean matchesOffer(SavedConnection saved, SavedConnection offered) {
+        return saved.sharesEntry(offered)
+                && (offered.namespace().isEmpty() || saved.namespace().equals(offered.namespace()));
     }
 
     private Optional<SavedConnection> lastUsed(Predicate<SavedConnection> wanted) {
@@ -228,17 +229,18 @@ public final class ConnectionEditor {
                 saved.all().stream()
                         .filter(used::isLike)
                         .findFirst()
-                        .map(s -> {
-                            SavedConnection now =
-                                    s.keepingSecret(s.keepSecret() || used.keepSecret())
-                                            .knowing(used.cluster());
-                            return now.equals(s) ? s : saved.replace(s, now);
-                        })
+                        .map(similar -> merge(similar, used))
                         .orElseGet(() -> saved.add(used));
         if (shown) {
             show(stored);
         }
         return stored.name();
+    }
+
+    private SavedConnection merge(SavedConnection similar, SavedConnection used) {
+        boolean keepSecret = similar.keepSecret() || used.keepSecret();
+        SavedConnection merged = similar.keepingSecret(keepSecret).knowing(used.cluster());
+        return merged.equals(similar) ? similar : saved.replace(similar, merged);
     }
 
     /// Begins with this connection at the next start.

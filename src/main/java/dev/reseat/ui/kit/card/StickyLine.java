@@ -50,16 +50,7 @@ public final class StickyLine {
     private void hold(TextLineView line, Parent card) {
         DoubleBinding lift =
                 Bindings.createDoubleBinding(
-                        () -> {
-                            double top = y(card, line.getLayoutY());
-                            double edge = y(page, page.getHeight());
-                            double above = y(free, free.getHeight());
-                            return Math.max(
-                                    0,
-                                    Math.min(
-                                            top + line.getHeight() + GAP - edge,
-                                            top - GAP - above));
-                        },
+                        () -> liftOf(line, card),
                         card.localToSceneTransformProperty(),
                         line.layoutYProperty(),
                         line.heightProperty(),
@@ -70,6 +61,13 @@ public final class StickyLine {
                 lift.subscribe(by -> lift(line, by.doubleValue()))
                         .and(lift::dispose)
                         .and(() -> lift(line, 0));
+    }
+
+    private double liftOf(TextLineView line, Parent card) {
+        double top = y(card, line.getLayoutY());
+        double belowEdge = top + line.getHeight() + GAP - y(page, page.getHeight());
+        double spaceAbove = top - GAP - y(free, free.getHeight());
+        return Math.max(0, Math.min(belowEdge, spaceAbove));
     }
 
     /// Reads the property, which otherwise reports no further change.

@@ -5,6 +5,7 @@ import dev.reseat.reload.plan.PluginChange;
 import dev.reseat.reload.rehearsal.RehearsalResult;
 import dev.reseat.reload.rehearsal.RehearsalResult.Trial;
 import dev.reseat.session.Approval;
+import dev.reseat.session.Refusal;
 import dev.reseat.session.RehearsedVersions;
 import dev.reseat.session.Session;
 import dev.reseat.ui.state.FxValue;
@@ -83,14 +84,12 @@ public final class RehearsalModel {
 
     /// Returns true if the typed name allows the rehearsal that waits for it.
     public boolean confirmedBy(String typed) {
-        return unconfirmed
-                .get()
-                .flatMap(plan ->
-                        session.get()
-                                .filter(s ->
-                                        s.objectionToRehearsal(Approval.of(plan).named(typed))
-                                                .isEmpty()))
-                .isPresent();
+        Optional<ReloadPlan> plan = unconfirmed.get();
+        if (plan.isEmpty()) {
+            return false;
+        }
+        Approval approval = Approval.of(plan.get()).named(typed);
+        return session.get().filter(on -> on.objectionToRehearsal(approval).isEmpty()).isPresent();
     }
 
     public void confirm(String typed) {
@@ -111,15 +110,14 @@ public final class RehearsalModel {
         }
         RehearsedVersions begun = RehearsedVersions.begun(approval.plan());
         show(begun);
-        threads.background()
-                .execute(() ->
-                        on.rehearse(approval, this::show)
-                                .ifPresent(refusal ->
-                                        show(
-                                                begun.with(
-                                                        new RehearsalResult(
-                                                                List.of(), refusal.why()),
-                                                        false))));
+        threads.background().execute(() -> rehearse(on, approval, begun));
+    }
+
+    private void rehearse(Session on, Approval approval, RehearsedVersions begun) {
+        Optional<Refusal> refusal = on.rehearse(approval, this::show);
+        if (refusal.isPresent()) {
+            show(begun.with(new RehearsalResult(List.of(), refusal.get().why()), false));
+        }
     }
 
     private void show(RehearsedVersions now) {

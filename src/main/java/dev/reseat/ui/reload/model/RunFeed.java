@@ -60,14 +60,7 @@ public final class RunFeed {
     private StartResult start(Session session, Approval approval, SecretValues secrets) {
 
         // a fast run has more events than the window can show
-        LatestOnlyWorker<Step> latest =
-                new LatestOnlyWorker<>(
-                        threads.background(),
-                        s ->
-                                shown.publish(
-                                        Optional.of(
-                                                new RunView(
-                                                        s.progress(), s.events(), s.places()))));
+        LatestOnlyWorker<Step> latest = new LatestOnlyWorker<>(threads.background(), this::publish);
         try {
             StartResult started =
                     session.apply(
@@ -83,6 +76,10 @@ public final class RunFeed {
                     Refusal.Code.NOT_RECORDED,
                     "Reseat failed before the run began, and nothing was sent: " + e.getMessage());
         }
+    }
+
+    private void publish(Step step) {
+        shown.publish(Optional.of(new RunView(step.progress(), step.events(), step.places())));
     }
 
     /// Adds the newest event. Progress may come without one, for example if the journal fails.

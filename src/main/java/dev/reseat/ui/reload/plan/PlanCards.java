@@ -120,15 +120,15 @@ public final class PlanCards {
                 plan.checks().stream()
                         .filter(c ->
                                 !c.risk() && c.level() != Check.Level.STOP && !said.contains(c))
-                        .map(c ->
-                                new TextLine(
-                                        c.level() == Check.Level.PASS
-                                                ? TextLine.Mark.GOOD
-                                                : TextLine.Mark.MUTED,
-                                        c.text()))
+                        .map(PlanCards::passedLine)
                         .sorted(Comparator.comparing(line -> line.mark() != TextLine.Mark.GOOD));
         return Card.section("reload-passed", Messages.text("reload.checks"))
                 .with(lines.toArray(TextLine[]::new));
+    }
+
+    private static TextLine passedLine(Check check) {
+        boolean passed = check.level() == Check.Level.PASS;
+        return new TextLine(passed ? TextLine.Mark.GOOD : TextLine.Mark.MUTED, check.text());
     }
 
     /// Sums up the fold from the lines of [#passed]: `4 checks passed · 1 note`.
@@ -148,12 +148,8 @@ public final class PlanCards {
         }
         Card card = Card.section("reload-left-out", Messages.text("reload.leftOut.why"));
         for (var reason : paths.entrySet()) {
-            card =
-                    card.with(TextLine.muted(reason.getKey()))
-                            .with(
-                                    lines(
-                                            reason.getValue(),
-                                            p -> new TextLine(TextLine.Mark.CODE, p)));
+            TextLine[] mounts = lines(reason.getValue(), p -> new TextLine(TextLine.Mark.CODE, p));
+            card = card.with(TextLine.muted(reason.getKey())).with(mounts);
         }
         return card;
     }

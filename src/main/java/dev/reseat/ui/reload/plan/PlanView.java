@@ -70,12 +70,7 @@ public final class PlanView extends VBox {
         tokenRefused.subscribe(_ -> onRehearsal.run());
         hiddenRisks =
                 Bindings.createStringBinding(
-                        () ->
-                                riskCount.get() > 0
-                                                && risks.getBoundsInParent().getMaxY()
-                                                        > scroll.getHeight()
-                                        ? Messages.text("reload.risks", riskCount.get())
-                                        : "",
+                        this::countHiddenRisks,
                         risks.boundsInParentProperty(),
                         scroll.heightProperty(),
                         riskCount);
@@ -86,6 +81,12 @@ public final class PlanView extends VBox {
         VBox.setVgrow(scroll, Priority.ALWAYS);
         VBox.setVgrow(this, Priority.ALWAYS);
         getChildren().setAll(scroll, footer);
+    }
+
+    private String countHiddenRisks() {
+        boolean hidden =
+                riskCount.get() > 0 && risks.getBoundsInParent().getMaxY() > scroll.getHeight();
+        return hidden ? Messages.text("reload.risks", riskCount.get()) : "";
     }
 
     /// Shows a plan.

@@ -74,13 +74,14 @@ record RehearsalCards(
         known.rehearsed().flatMap(RehearsalCards::progress).ifPresent(cards::add);
         boolean fails = failures(cards);
         for (Check c : results()) {
-            cards.add(
-                    c.level() != Check.Level.PASS
-                            ? card(cards, Tone.UNKNOWN, c.text())
-                            : fails
-                                    ? Card.section("reload-rehearsal-starts", "")
-                                            .with(new TextLine(TextLine.Mark.GOOD, c.text()))
-                                    : card(cards, Tone.SUCCESS, c.text()));
+            if (c.level() != Check.Level.PASS) {
+                cards.add(card(cards, Tone.UNKNOWN, c.text()));
+            } else if (fails) {
+                TextLine line = new TextLine(TextLine.Mark.GOOD, c.text());
+                cards.add(Card.section("reload-rehearsal-starts", "").with(line));
+            } else {
+                cards.add(card(cards, Tone.SUCCESS, c.text()));
+            }
         }
         known.rehearsed()
                 .filter(r -> !r.running() && !r.result().left().isEmpty())
@@ -157,11 +158,10 @@ record RehearsalCards(
         for (var failed : failedNodes().entrySet().stream().limit(MOST).toList()) {
             String words = failed.getKey().getLast();
             String id = "reload-rehearsal-copy-" + card.lines().size();
+            String label = Messages.text("reload.rehearse.path");
             Action[] copy =
                     PluginErrorGuide.program(words).stream()
-                            .map(path ->
-                                    Action.copy(id, path)
-                                            .named(Messages.text("reload.rehearse.path")))
+                            .map(path -> Action.copy(id, path).named(label))
                             .toArray(Action[]::new);
             card =
                     card.with(

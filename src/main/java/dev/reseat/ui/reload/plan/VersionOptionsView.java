@@ -55,12 +55,10 @@ final class VersionOptionsView extends VBox {
         Wanted wanted = choice.value();
         if (wanted != null) {
             boolean pins = pin.isVisible() && pin.isSelected() && wanted.version() != null;
-            options.versionProperty()
-                    .set(
-                            pins
-                                    ? new Wanted(
-                                            wanted.plugin(), wanted.version(), true, Pinning.SET)
-                                    : wanted);
+            if (pins) {
+                wanted = new Wanted(wanted.plugin(), wanted.version(), true, Pinning.SET);
+            }
+            options.versionProperty().set(wanted);
         }
     }
 

@@ -276,18 +276,20 @@ final class RunCards {
                         && !plan.mounts().isEmpty()
                         && verdict.word() == Verdict.Word.PARTIAL;
         String rest = old ? "" : VerdictBadge.sentences(verdict)[1];
-        String beside =
-                verdict.besideWithout(r ->
-                        switch (r.topic()) {
-                            // a later check can have found others
-                            case LEFTOVERS ->
-                                    run.checkedAgain().isEmpty()
-                                            ? !leftovers.isEmpty()
-                                            : r.text().equals(leftovers);
-                            case DOWN, LASTING, CONNECTIONS, LOGS, NOT_RELOADED -> true;
-                            case OTHER -> false;
-                        });
+        String beside = verdict.besideWithout(this::hasOwnCard);
         return ((untold ? withoutDamage(verdict) : rest) + " " + beside).strip();
+    }
+
+    private boolean hasOwnCard(Remark remark) {
+        return switch (remark.topic()) {
+            // a later check can have found others
+            case LEFTOVERS ->
+                    run.checkedAgain().isEmpty()
+                            ? !leftovers.isEmpty()
+                            : remark.text().equals(leftovers);
+            case DOWN, LASTING, CONNECTIONS, LOGS, NOT_RELOADED -> true;
+            case OTHER -> false;
+        };
     }
 
     /// The sentence of a step-down names what is down, which the title does already.

@@ -220,14 +220,13 @@ public final class NewVersionModel {
     Optional<Approval> approval(VersionForm form, String typed) {
         return plan(form)
                 .map(plan -> Approval.of(plan).named(typed))
-                .filter(a ->
-                        session.get()
-                                .filter(on ->
-                                        on.objection(a)
-                                                .filter(r ->
-                                                        r.code() != Refusal.Code.REHEARSAL_RUNS)
-                                                .isEmpty())
-                                .isPresent());
+                .filter(a -> session.get().filter(on -> allows(on, a)).isPresent());
+    }
+
+    private static boolean allows(Session session, Approval approval) {
+        return session.objection(approval)
+                .filter(refusal -> refusal.code() != Refusal.Code.REHEARSAL_RUNS)
+                .isEmpty();
     }
 
     /// Returns true if the nodes are simulated. Nobody can copy a program there, so registering does it.

@@ -43,13 +43,10 @@ record ReleaseCard(ReleaseModel model, NewVersion rules, VersionForm form, Consu
 
     private Card choice(Release release, String why) {
         List<Program> all = release.programs();
+        String prompt = why.isEmpty() ? Messages.text("version.program.choose") : why;
         Card card =
                 Card.framed(ID, why.isEmpty() ? Tone.NEUTRAL : Tone.ATTENTION, "")
-                        .with(
-                                TextLine.plain(
-                                        why.isEmpty()
-                                                ? Messages.text("version.program.choose")
-                                                : why));
+                        .with(TextLine.plain(prompt));
         boolean severalFiles = all.stream().map(Program::shippedAs).distinct().count() > 1;
         for (int i = 0; i < Math.min(all.size(), MOST_CHOICES); i++) {
             Program program = all.get(i);
@@ -81,23 +78,18 @@ record ReleaseCard(ReleaseModel model, NewVersion rules, VersionForm form, Consu
         List<ProgramCheck> findings =
                 Stream.concat(rules.findings(program).stream(), taken.release().unused().stream())
                         .toList();
+        boolean warns = findings.stream().anyMatch(ProgramCheck::warns);
         Card card =
-                Card.framed(
-                                ID,
-                                findings.stream().anyMatch(ProgramCheck::warns)
-                                        ? Tone.ATTENTION
-                                        : Tone.NEUTRAL,
-                                title(program))
+                Card.framed(ID, warns ? Tone.ATTENTION : Tone.NEUTRAL, title(program))
                         .with(findings.stream().map(ReleaseCard::line).toArray(TextLine[]::new));
         if (program.present() && rules.way() != EntrySource.DECLARED_IMAGE) {
             String name = rules.nameToSave(program, form);
-            card =
-                    card.with(saving(taken.saving()))
-                            .with(
-                                    Action.plain(
-                                            "version-save",
-                                            Messages.text("version.save", name),
-                                            () -> save.accept(name)));
+            Action saveAs =
+                    Action.plain(
+                            "version-save",
+                            Messages.text("version.save", name),
+                            () -> save.accept(name));
+            card = card.with(saving(taken.saving())).with(saveAs);
         }
         return taken.release().programs().size() == 1
                 ? card

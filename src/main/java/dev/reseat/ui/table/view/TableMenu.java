@@ -67,22 +67,21 @@ final class TableMenu<R extends Row> {
     }
 
     private void export() {
-        FileQuestion.ask(
-                table,
-                new FileQuestion.Asked(
-                        Messages.text("table.export.title"),
-                        model.export().proposed(EXPORTED.getFirst()),
-                        EXPORTED.stream()
-                                .map(f ->
-                                        new FileQuestion.Kind(
-                                                Messages.text(f.key()), f.extension()))
-                                .toList()),
-                to ->
-                        model.export()
-                                .save(
-                                        table.copiedColumns(),
-                                        List.copyOf(table.getItems()),
-                                        EXPORTED.get(to.kind()),
-                                        to));
+        String title = Messages.text("table.export.title");
+        String proposed = model.export().proposed(EXPORTED.getFirst());
+        List<FileQuestion.Kind> kinds =
+                EXPORTED.stream()
+                        .map(f -> new FileQuestion.Kind(Messages.text(f.key()), f.extension()))
+                        .toList();
+        FileQuestion.ask(table, new FileQuestion.Asked(title, proposed, kinds), this::save);
+    }
+
+    private void save(FileQuestion.Answer to) {
+        model.export()
+                .save(
+                        table.copiedColumns(),
+                        List.copyOf(table.getItems()),
+                        EXPORTED.get(to.kind()),
+                        to);
     }
 }

@@ -89,12 +89,7 @@ final class ViewsMenu extends MenuButton {
         name.setId(getId() + "-name");
         name.setPromptText(Messages.text("table.views.name"));
         Label taken = PanelWidgets.label(Messages.text("table.views.taken"), "muted");
-        taken.visibleProperty()
-                .bind(
-                        name.textProperty()
-                                .map(t ->
-                                        !t.strip().equalsIgnoreCase(before)
-                                                && model.views().taken(t)));
+        taken.visibleProperty().bind(name.textProperty().map(typed -> isTaken(typed, before)));
         Button keep = new Button(Messages.text("table.views.keep"));
         keep.setId(getId() + "-keep");
         keep.setDefaultButton(true);
@@ -113,5 +108,9 @@ final class ViewsMenu extends MenuButton {
         card.show(this);
         name.requestFocus();
         name.selectAll();
+    }
+
+    private boolean isTaken(String typed, String ownName) {
+        return !typed.strip().equalsIgnoreCase(ownName) && model.views().taken(typed);
     }
 }
