@@ -73,7 +73,7 @@ class CellAfterAnswerTest {
                 row("answered, not read", answered(DONE), "Reloading"),
                 row("answered, still old", answered(DONE).read(OLD), "Reloading"),
                 // after a clean answer
-                row("new build shows", answered(DONE).serving(NEW), "Proved"),
+                row("new build shows", answered(DONE).serving(NEW), "Verified"),
                 row(
                         "new build shown only while out",
                         begun().sent(0).read(NEW).answered(0, DONE),
@@ -81,11 +81,11 @@ class CellAfterAnswerTest {
                 row(
                         "ran it before already",
                         told(CHANGES).read(NEW).step(0, DONE).serving(NEW),
-                        "DoneWithoutProof"),
+                        "Unverified"),
                 row(
                         "before not seen",
                         told(CHANGES).step(0, DONE).serving(NEW),
-                        "DoneWithoutProof"),
+                        "Unverified"),
                 row(
                         "same version, other sha",
                         answered(DONE).read(build("v2.0.0", "beef")),
@@ -93,13 +93,13 @@ class CellAfterAnswerTest {
                 row(
                         "same version, other sha, and nothing more comes",
                         answered(DONE).read(build("v2.0.0", "beef")).givenUp("15 s"),
-                        "DoneWithoutProof"),
+                        "Unverified"),
                 row("no sha shows", answered(DONE).read(CellStories.EMPTY), "Failed"),
                 row("new build but down", answered(DONE).read(NEW).probed(DOWN), "Down"),
                 row(
                         "down, then healed",
                         answered(DONE).read(NEW).probed(DOWN).probed(SERVES),
-                        "Proved"),
+                        "Verified"),
                 row(
                         "down stays down by a probe that says nothing",
                         answered(DONE).read(NEW).probed(DOWN).probed(CANNOT_TELL),
@@ -108,7 +108,7 @@ class CellAfterAnswerTest {
                 row(
                         "new build, and no probe tells",
                         answered(DONE).read(NEW).probed(CANNOT_TELL).givenUp("15 s"),
-                        "NotSeen"),
+                        "Unknown"),
                 row(
                         "same binary, and no probe tells",
                         told(SAME)
@@ -117,49 +117,49 @@ class CellAfterAnswerTest {
                                 .read(OLD)
                                 .probed(CANNOT_TELL)
                                 .givenUp("15 s"),
-                        "NotSeen"),
+                        "Unknown"),
                 row("probe alone proves nothing", answered(DONE).probed(SERVES), "Reloading"),
                 // given up
                 row("old at the end of time", answered(DONE).read(OLD).givenUp("15 s"), "Failed"),
-                row("never read", answered(DONE).givenUp("15 s"), "NotSeen"),
+                row("never read", answered(DONE).givenUp("15 s"), "Unknown"),
                 row(
                         "unreachable",
                         answered(DONE).read(OLD).notRead("away").givenUp("15 s"),
-                        "NotSeen"),
+                        "Unknown"),
                 row(
                         "given up while out",
                         begun().sent(0).read(OLD).givenUp("no longer watched"),
-                        "NotSeen"),
+                        "Unknown"),
                 row(
                         "late, then new",
                         answered(DONE).read(OLD).givenUp("15 s").serving(NEW),
-                        "Proved"),
+                        "Verified"),
                 row(
                         "away, then back with the new",
                         answered(DONE).notRead("away").givenUp("15 s").serving(NEW),
-                        "Proved"),
+                        "Verified"),
                 row(
                         "away, then back with the old",
                         answered(DONE).notRead("away").givenUp("15 s").read(OLD),
                         "Failed"),
-                row("proved, then old again", answered(DONE).serving(NEW).read(OLD), "Failed"),
+                row("verified, then old again", answered(DONE).serving(NEW).read(OLD), "Failed"),
                 row(
-                        "proved, then unreachable",
+                        "verified, then unreachable",
                         answered(DONE).serving(NEW).notRead("away"),
-                        "Proved"),
+                        "Verified"),
                 row(
                         "giving up does not undo a proof",
                         answered(DONE).serving(NEW).givenUp("15 s"),
-                        "Proved"),
+                        "Verified"),
                 // No reading could prove these.
                 row(
                         "same binary",
                         told(SAME).read(OLD).step(0, DONE).serving(OLD),
-                        "DoneWithoutProof"),
+                        "Unverified"),
                 row(
                         "same binary where another ran",
                         told(SAME).read(NEW).step(0, DONE).serving(OLD),
-                        "Proved"),
+                        "Verified"),
                 row(
                         "same binary, other build shows",
                         told(SAME).read(NEW).step(0, DONE).read(NEW),
@@ -171,11 +171,11 @@ class CellAfterAnswerTest {
                 row(
                         "builtin",
                         told(BUILTIN).step(0, DONE).serving(Example.builtin()),
-                        "DoneWithoutProof"),
+                        "Unverified"),
                 row(
                         "unknown",
                         told(UNKNOWN).read(OLD).step(0, DONE).serving(OLD),
-                        "DoneWithoutProof"));
+                        "Unverified"));
     }
 
     @ParameterizedTest(name = "{0}")

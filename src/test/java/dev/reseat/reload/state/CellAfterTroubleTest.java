@@ -50,19 +50,19 @@ class CellAfterTroubleTest {
                                 .read(OLD)
                                 .step(0, failed("docs-1/"))
                                 .serving(NEW),
-                        "Proved"),
+                        "Verified"),
                 row(
                         "a name fits no mount, new, serves",
                         answered(failed("x/")).serving(NEW),
-                        "NotSeen"),
+                        "Unknown"),
                 row(
                         "not named, new, nobody knows if it serves",
                         answered(failed("x/")).read(NEW).probed(CANNOT_TELL),
-                        "NotSeen"),
+                        "Unknown"),
                 row(
                         "not named, new, given up without a probe",
                         answered(failed("x/")).read(NEW).givenUp("5 s"),
-                        "NotSeen"),
+                        "Unknown"),
                 row(
                         "not named, old, serves",
                         answered(failed("x/")).read(OLD).probed(SERVES),
@@ -81,17 +81,17 @@ class CellAfterTroubleTest {
                                 .read(OLD)
                                 .step(0, failed("docs-1/"))
                                 .serving(OLD),
-                        "DoneWithoutProof"),
+                        "Unverified"),
                 // after a lost answer
                 row("lost, not read", answered(LOST), "Reloading"),
-                row("lost, new, serves", answered(LOST).read(NEW).probed(SERVES), "Proved"),
+                row("lost, new, serves", answered(LOST).read(NEW).probed(SERVES), "Verified"),
                 row("lost, values alone", answered(LOST).read(NEW), "Reloading"),
                 row(
                         "lost, new, given up without a probe",
                         answered(LOST).read(NEW).givenUp("5 s"),
-                        "NotSeen"),
-                row("lost, old", answered(LOST).read(OLD).probed(SERVES), "NotSeen"),
-                row("lost, old, given up", answered(LOST).read(OLD).givenUp("5 s"), "NotSeen"),
+                        "Unknown"),
+                row("lost, old", answered(LOST).read(OLD).probed(SERVES), "Unknown"),
+                row("lost, old, given up", answered(LOST).read(OLD).givenUp("5 s"), "Unknown"),
                 row("lost, dead", answered(LOST).read(OLD).probed(DOWN), "Down"),
                 row(
                         "lost, serves by a probe made before",
@@ -108,14 +108,14 @@ class CellAfterTroubleTest {
                                 .stopped(ReloadEvent.Cause.CRASH, "ended")
                                 .read(NEW)
                                 .probed(SERVES),
-                        "Proved"),
+                        "Verified"),
                 row(
                         "crash, read again, old",
                         begun().sent(0)
                                 .stopped(ReloadEvent.Cause.CRASH, "ended")
                                 .read(OLD)
                                 .probed(SERVES),
-                        "NotSeen"),
+                        "Unknown"),
                 // refused
                 row("refused", answered(REFUSED), "Waiting"),
                 row("refused, and down as it was", answered(REFUSED).probed(DOWN), "Waiting"));
