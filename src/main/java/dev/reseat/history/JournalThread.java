@@ -91,11 +91,7 @@ final class JournalThread {
         List<Append> sound = new ArrayList<>(batch);
         batch.clear();
         try {
-            sound.removeIf(a ->
-                    a.source().broken()
-                            && a.done()
-                                    .completeExceptionally(
-                                            new SQLException("an earlier event was lost")));
+            sound.removeIf(JournalThread::refuseIfBroken);
             if (!sound.isEmpty()) {
                 file.write(f -> {
                     f.insertEvents(sound.stream().map(Append::row).toList());
@@ -108,6 +104,13 @@ final class JournalThread {
             sound.forEach(a -> a.source().lost(e));
             sound.forEach(a -> a.done().completeExceptionally(e));
         }
+    }
+
+    /// Fails an append whose log has lost an earlier event. Returns true if it did.
+    private static boolean refuseIfBroken(Append append) {
+        return append.source().broken()
+                && append.done()
+                        .completeExceptionally(new SQLException("an earlier event was lost"));
     }
 
     /// Runs the work after all earlier events and waits for it.

@@ -30,6 +30,7 @@ import dev.reseat.vault.PluginErrorGuide;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.address.Tunnel;
 import dev.reseat.vault.answer.Answer;
+import dev.reseat.vault.answer.ReloadStatus;
 import dev.reseat.vault.plugins.PluginBuild;
 import java.time.Duration;
 import java.time.Instant;
@@ -37,9 +38,12 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -311,15 +315,11 @@ final class MarkdownReport {
         Damage damage = Damage.of(run);
         if (!damage.none()) {
             out.heading(2, "Down");
-            damage.places()
-                    .forEach(d ->
-                            out.item(
-                                    words(d.mount().seenFrom(plan.origin().namespace()))
-                                            + " on "
-                                            + words(d.node())
-                                            + part(d.part())
-                                            + ": "
-                                            + words(d.words())));
+            for (Damage.Place down : damage.places()) {
+                String mount = words(down.mount().seenFrom(plan.origin().namespace()));
+                String node = words(down.node());
+                out.item(mount + " on " + node + part(down.part()) + ": " + words(down.words()));
+            }
         }
     }
 
@@ -363,30 +363,22 @@ final class MarkdownReport {
     /// Explains the words with which servers reported failures.
     private void explained() {
         record Failure(String words, Optional<String> file) {}
-        List<String> causes =
-                Stream.concat(
-                                run.placedCells()
-                                        .filter(p -> p.cell().state().bad())
-                                        .map(p ->
-                                                new Failure(
-                                                        p.cell().state().detail(),
-                                                        Optional.of(
-                                                                PluginErrorGuide.fileOf(
-                                                                        p.mount().plugin(),
-                                                                        p.mount().expected())))),
-                                run.otherMounts().down().stream()
-                                        .map(d -> new Failure(d.words(), Optional.empty())))
-                        .distinct()
-                        .flatMap(f ->
-                                PluginErrorGuide.explain(
-                                        f.words(),
-                                        plan.traits().product(),
-                                        plan.nodes().getFirst().asked(),
-                                        f.file())
-                                        .stream())
-                        .map(PluginErrorGuide.Advice::sentences)
-                        .distinct()
-                        .toList();
+        Set<Failure> failures = new LinkedHashSet<>();
+        for (var placed : run.placedCells().filter(p -> p.cell().state().bad()).toList()) {
+            PlannedMount mount = placed.mount();
+            String file = PluginErrorGuide.fileOf(mount.plugin(), mount.expected());
+            failures.add(new Failure(placed.cell().state().detail(), Optional.of(file)));
+        }
+        for (ReloadEvent.DownMount down : run.otherMounts().down()) {
+            failures.add(new Failure(down.words(), Optional.empty()));
+        }
+        Set<String> causes = new LinkedHashSet<>();
+        for (Failure failure : failures) {
+            NodeAddress asked = plan.nodes().getFirst().asked();
+            PluginErrorGuide.explain(
+                            failure.words(), plan.traits().product(), asked, failure.file())
+                    .ifPresent(advice -> causes.add(advice.sentences()));
+        }
         if (!causes.isEmpty()) {
             out.heading(2, "Causes and cures");
             causes.forEach(cause -> out.item(words(cause)));
@@ -482,19 +474,16 @@ final class MarkdownReport {
     }
 
     private void participants() {
-        run.status()
-                .ifPresent(s -> {
-                    out.heading(2, "Reports by participants");
-                    out.paragraph("The server’s IDs don’t name the nodes.");
-                    s.reports()
-                            .forEach(r ->
-                                    out.item(
-                                            words(r.participant())
-                                                    + ": "
-                                                    + (r.error().isEmpty()
-                                                            ? "success"
-                                                            : words(r.error()))));
-                });
+        Optional<ReloadStatus> status = run.status();
+        if (status.isEmpty()) {
+            return;
+        }
+        out.heading(2, "Reports by participants");
+        out.paragraph("The server’s IDs don’t name the nodes.");
+        for (ReloadStatus.Report report : status.get().reports()) {
+            String result = report.error().isEmpty() ? "success" : words(report.error());
+            out.item(words(report.participant()) + ": " + result);
+        }
     }
 
     private void rest() {
@@ -508,13 +497,10 @@ final class MarkdownReport {
         }
         if (!plan.checks().isEmpty()) {
             out.heading(2, "Checks before the reload");
-            plan.checks()
-                    .forEach(c ->
-                            out.item(
-                                    c.level().name().toLowerCase(java.util.Locale.ROOT)
-                                            + ": "
-                                            + words(c.text())
-                                            + rehearsal(c)));
+            for (Check check : plan.checks()) {
+                String level = check.level().name().toLowerCase(Locale.ROOT);
+                out.item(level + ": " + words(check.text()) + rehearsal(check));
+            }
         }
     }
 }

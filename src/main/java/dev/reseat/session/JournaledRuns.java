@@ -34,6 +34,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -183,19 +184,14 @@ public final class JournaledRuns implements Runs, RunHistory, AutoCloseable {
     public RehearsalResult rehearse(
             Connection on, ReloadPlan plan, Consumer<RehearsalResult> publish) {
         // The other one's request may never end, and must not be cut.
-        return rehearsing()
-                ? new RehearsalResult(
-                        List.of(),
-                        "Nothing was tried, because another rehearsal is still waiting for its server. Try again when that has answered or restarted.")
-                : withRehearsal(
-                        on,
-                        r ->
-                                r.run(
-                                        plan,
-                                        change ->
-                                                RegisteredVariables.has(
-                                                        this, Journal.Where.of(plan), change),
-                                        publish));
+        if (rehearsing()) {
+            return new RehearsalResult(
+                    List.of(),
+                    "Nothing was tried, because another rehearsal is still waiting for its server. Try again when that has answered or restarted.");
+        }
+        Predicate<PluginChange> hasVariables =
+                change -> RegisteredVariables.has(this, Journal.Where.of(plan), change);
+        return withRehearsal(on, r -> r.run(plan, hasVariables, publish));
     }
 
     /// One at a time, so that no rehearsal takes another's mount for a leftover. Keeps the connection open to the end, also if the

@@ -17,6 +17,7 @@ import dev.reseat.text.Plurals;
 import dev.reseat.vault.PluginErrorGuide;
 import dev.reseat.vault.PluginErrorGuide.Advice;
 import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.answer.Probe;
 import dev.reseat.vault.answer.VaultFailure;
@@ -118,48 +119,36 @@ final class ManualSteps {
     ManualStep before(List<AtNode> down) {
         ConnectionResult worst = down.getFirst().result();
         String nodes = named(down.stream().map(AtNode::node).distinct().toList());
+        if (worst.state() == ConnectionResult.State.CANNOT_CONNECT) {
+            return new ManualStep(
+                    Kind.REMOVE_CAUSE,
+                    "%s starts, but can’t connect. Check that the database is up, and read the server’s message."
+                            .formatted(worst.program()));
+        }
+        String advice =
+                PluginErrorGuide.explain(worst.words(), plan.traits().product())
+                        .map(Advice::sentences)
+                        .orElse(lookInLog(nodes));
         return new ManualStep(
                 Kind.REMOVE_CAUSE,
-                worst.state() == ConnectionResult.State.CANNOT_CONNECT
-                        ? "%s starts, but can’t connect. Check that the database is up, and read the server’s message."
-                                .formatted(worst.program())
-                        : "%s can’t start %s. %s"
-                                .formatted(
-                                        nodes,
-                                        worst.program(),
-                                        PluginErrorGuide.explain(
-                                                        worst.words(), plan.traits().product())
-                                                .map(Advice::sentences)
-                                                .orElse(lookInLog(nodes))));
+                "%s can’t start %s. %s".formatted(nodes, worst.program(), advice));
     }
 
     /// Names what has failed at the start of mounts that respond all the same.
     ManualStep beforeRestartOf(List<DownMount> halfStarted) {
+        List<String> mounts =
+                halfStarted.stream().map(d -> d.mount().seenFrom(home)).distinct().toList();
+        List<String> nodes = halfStarted.stream().map(DownMount::node).distinct().toList();
+        String error = halfStarted.getFirst().words();
         return new ManualStep(
                 Kind.REMOVE_CAUSE,
                 "Fix what made the start of %s fail on %s: %s"
-                        .formatted(
-                                Plurals.some(
-                                        halfStarted.stream()
-                                                .map(d -> d.mount().seenFrom(home))
-                                                .distinct()
-                                                .toList()),
-                                named(
-                                        halfStarted.stream()
-                                                .map(DownMount::node)
-                                                .distinct()
-                                                .toList()),
-                                halfStarted.getFirst().words()));
+                        .formatted(Plurals.some(mounts), named(nodes), error));
     }
 
     /// Names what has to change before a reload can help.
     ManualStep before(NextStep repair) {
-        List<String> nodes =
-                !repair.nodes().isEmpty()
-                        ? repair.nodes().stream().map(PlannedNode::name).toList()
-                        : failures.failedNodes().isEmpty()
-                                ? plan.nodes().stream().map(PlannedNode::name).toList()
-                                : failures.failedNodes();
+        List<String> nodes = nodesToRepair(repair);
         if (failures.hangs()) {
             return new ManualStep(
                     Kind.REMOVE_CAUSE,
@@ -173,28 +162,23 @@ final class ManualSteps {
         boolean usual = messages.isEmpty() && wanted.isPresent() && mount.orElseThrow().changes();
         Optional<String> file = mount.flatMap(this::file);
         Optional<Advice> advice =
-                messages.stream()
-                        .flatMap(w ->
-                                PluginErrorGuide.explain(
-                                        w,
-                                        plan.traits().product(),
-                                        plan.nodes().getFirst().asked(),
-                                        file)
-                                        .stream())
-                        .findFirst();
+                messages.stream().flatMap(w -> explain(w, file).stream()).findFirst();
         if (!usual && advice.isEmpty()) {
             boolean quoted =
                     run.placedCells()
                             .anyMatch(p ->
                                     p.cell().state().bad() && !p.cell().log().cause().isEmpty());
+            if (quoted) {
+                return new ManualStep(
+                        Kind.REMOVE_CAUSE,
+                        "Fix the cause that the log of %s names.".formatted(named(nodes)));
+            }
             return new ManualStep(
                     Kind.REMOVE_CAUSE,
-                    quoted
-                            ? "Fix the cause that the log of %s names.".formatted(named(nodes))
-                            : messages.isEmpty()
-                                    ? lookInLog(named(nodes))
-                                    : "Fix this cause on %s. The server log may say more."
-                                            .formatted(named(nodes)));
+                    messages.isEmpty()
+                            ? lookInLog(named(nodes))
+                            : "Fix this cause on %s. The server log may say more."
+                                    .formatted(named(nodes)));
         }
         Set<String> programs = new LinkedHashSet<>();
         mount.ifPresent(m -> programs.add(m.plugin() + " " + m.expectation().label()));
@@ -230,6 +214,19 @@ final class ManualSteps {
                 lacks ? nodes : List.of(),
                 wanted.filter(_ -> programs.size() == 1),
                 "");
+    }
+
+    private List<String> nodesToRepair(NextStep repair) {
+        if (!repair.nodes().isEmpty()) {
+            return repair.nodes().stream().map(PlannedNode::name).toList();
+        }
+        List<String> failed = failures.failedNodes();
+        return failed.isEmpty() ? plan.nodes().stream().map(PlannedNode::name).toList() : failed;
+    }
+
+    private Optional<Advice> explain(String message, Optional<String> file) {
+        NodeAddress asked = plan.nodes().getFirst().asked();
+        return PluginErrorGuide.explain(message, plan.traits().product(), asked, file);
     }
 
     private static String lookInLog(String nodes) {

@@ -1,6 +1,7 @@
 package dev.reseat.session;
 
 import dev.reseat.reload.Check;
+import dev.reseat.reload.LeftOut;
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadEvent.DownMount;
 import dev.reseat.reload.ReloadPlan;
@@ -19,6 +20,7 @@ import dev.reseat.session.NextSteps.Offer;
 import dev.reseat.text.Plurals;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.plugins.MountLocation;
+import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.snapshot.Assessment;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -109,15 +111,7 @@ final class NextStepPlanner {
     private void tryOut(FollowUp step) {
         ReloadPlan plan = planner.apply(ChoiceBuilder.of(step, ChoiceBuilder.USUAL_PACE));
         List<Check> stops = plan.checks().stream().filter(c -> stops(c, step.kind())).toList();
-        List<String> reasons =
-                Stream.concat(
-                                plan.leftOut().stream()
-                                        .limit(plan.mounts().isEmpty() ? 1 : 0)
-                                        .map(l -> l.path() + ": " + l.why()),
-                                stops.stream()
-                                        .filter(c -> c.code() != Check.Code.NO_MOUNTS)
-                                        .map(Check::text))
-                        .toList();
+        List<String> reasons = obstacles(plan, stops);
         if (step.kind() == Kind.GO_BACK) {
             List<String> overwritten = SharedFiles.overwritten(now, plan);
             if (!plan.sendable() || !reasons.isEmpty() || !overwritten.isEmpty()) {
@@ -131,19 +125,8 @@ final class NextStepPlanner {
             }
         }
         if (plan.sendable() && stops.isEmpty()) {
-            Stream<ManualStep> unseen =
-                    plan.unseenNodeChecks().stream()
-                            .map(c ->
-                                    new ManualStep(
-                                            ManualStep.Kind.REACH_NODES,
-                                            "Make %s reachable for Reseat, or accept that the result there stays unseen (%s)."
-                                                    .formatted(
-                                                            c.nodes().isEmpty()
-                                                                    ? "all nodes"
-                                                                    : Plurals.some(c.nodes()),
-                                                            c.code())));
             List<ManualStep> first = new ArrayList<>(before(step, plan));
-            unseen.forEach(first::add);
+            plan.unseenNodeChecks().forEach(check -> first.add(reachNodes(check)));
             List<MountLocation> neighbors = exposed.restartedBy(plan);
             if (!neighbors.isEmpty()) {
                 harmful.add(step);
@@ -165,6 +148,29 @@ final class NextStepPlanner {
             reasons.forEach(
                     why -> instead.add(new ManualStep(ManualStep.Kind.REMOVE_OBSTACLE, why)));
         }
+    }
+
+    /// Says why a plan can't be sent. For a plan without mounts, the first one that was left out gives the reason.
+    private static List<String> obstacles(ReloadPlan plan, List<Check> stops) {
+        List<String> reasons = new ArrayList<>();
+        if (plan.mounts().isEmpty() && !plan.leftOut().isEmpty()) {
+            LeftOut first = plan.leftOut().getFirst();
+            reasons.add(first.path() + ": " + first.why());
+        }
+        for (Check stop : stops) {
+            if (stop.code() != Check.Code.NO_MOUNTS) {
+                reasons.add(stop.text());
+            }
+        }
+        return reasons;
+    }
+
+    private static ManualStep reachNodes(Check unseen) {
+        String nodes = unseen.nodes().isEmpty() ? "all nodes" : Plurals.some(unseen.nodes());
+        return new ManualStep(
+                ManualStep.Kind.REACH_NODES,
+                "Make %s reachable for Reseat, or accept that the result there stays unseen (%s)."
+                        .formatted(nodes, unseen.code()));
     }
 
     private ManualStep spare(List<MountLocation> neighbors) {
@@ -200,36 +206,40 @@ final class NextStepPlanner {
             case STEP_DOWN ->
                     plan.checks().stream()
                             .filter(c -> c.code() == Check.Code.SUCCESSOR_NEEDS_FILES)
-                            .map(c ->
-                                    new ManualStep(
-                                            ManualStep.Kind.CHECK_FILES, c.text(), c.command()))
+                            .map(NextStepPlanner::checkFiles)
                             .toList();
-            case HEAL, RETRY -> {
-                List<DownMount> halfStarted =
-                        series.halfStarted().stream()
-                                .filter(d ->
-                                        plan.mounts().stream()
-                                                .map(plan::locate)
-                                                .anyMatch(d.mount()::equals))
-                                .toList();
-                if (!halfStarted.isEmpty() && Damage.of(run).none()) {
-                    yield List.of(manualSteps.beforeRestartOf(halfStarted));
-                }
-                if (step instanceof NextStep reload
-                        && NextStep.reopening(run).filter(reload::equals).isEmpty()) {
-                    // A repair that has worked shows that the cause is gone, unless a mount is down
-                    // elsewhere.
-                    boolean mended =
-                            !AttentionNeeded.after(run)
-                                    && reload.mounts().stream()
-                                            .flatMap(m -> now.mount(m).stream())
-                                            .noneMatch(Assessment.Assessed::down);
-                    yield mended ? List.of() : List.of(manualSteps.before(reload));
-                }
-                yield connections.down().isEmpty()
-                        ? List.of()
-                        : List.of(manualSteps.before(connections.down()));
-            }
+            case HEAL, RETRY -> beforeRepair(step, plan);
         };
+    }
+
+    private static ManualStep checkFiles(Check check) {
+        return new ManualStep(ManualStep.Kind.CHECK_FILES, check.text(), check.command());
+    }
+
+    private List<ManualStep> beforeRepair(FollowUp step, ReloadPlan plan) {
+        List<DownMount> halfStarted =
+                series.halfStarted().stream().filter(d -> reloads(plan, d.mount())).toList();
+        if (!halfStarted.isEmpty() && Damage.of(run).none()) {
+            return List.of(manualSteps.beforeRestartOf(halfStarted));
+        }
+        if (step instanceof NextStep reload
+                && NextStep.reopening(run).filter(reload::equals).isEmpty()) {
+            // A successful repair shows that the cause is gone, unless a mount is down elsewhere.
+            boolean mended = !AttentionNeeded.after(run) && noneDown(reload.mounts());
+            return mended ? List.of() : List.of(manualSteps.before(reload));
+        }
+        return connections.down().isEmpty()
+                ? List.of()
+                : List.of(manualSteps.before(connections.down()));
+    }
+
+    private static boolean reloads(ReloadPlan plan, MountLocation mount) {
+        return plan.mounts().stream().map(plan::locate).anyMatch(mount::equals);
+    }
+
+    private boolean noneDown(List<MountPath> mounts) {
+        return mounts.stream()
+                .flatMap(m -> now.mount(m).stream())
+                .noneMatch(Assessment.Assessed::down);
     }
 }

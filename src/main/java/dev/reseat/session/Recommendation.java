@@ -49,11 +49,11 @@ public sealed interface Recommendation {
                 Damage.of(run).places().stream().anyMatch(p -> !Probe.Down.tainted(p.words()));
         boolean leftSet =
                 PendingVersions.of(run).entries().stream().anyMatch(PendingVersions.Entry::pending);
-        // whatever refused it has to change first
+        // The cause of the refusal has to be removed first.
         if (refused(run) && !down && !leftSet && series.earlier().isEmpty()) {
             return new Nothing();
         }
-        // a reload would only bring back what is down until it can't save either
+        // A reload would bring mounts back only until they can't save either.
         if (stopped.stream().anyMatch(s -> s.kind() == Kind.STEP_DOWN)) {
             return new Check();
         }
@@ -80,10 +80,8 @@ public sealed interface Recommendation {
         } else {
             best =
                     best.or(() -> first(reloads, Kind.CONTINUE))
-                            .or(() -> back.filter(_ -> series.wentBack()))
-                            .or(() ->
-                                    first(moves, Kind.CONTINUE)
-                                            .filter(_ -> anyConnects(connections)));
+                            .or(() -> back.filter(_ -> series.wentBack()));
+            best = best.or(() -> first(moves, Kind.CONTINUE).filter(_ -> anyConnects(connections)));
         }
         boolean open =
                 !Damage.of(run).none()

@@ -48,14 +48,13 @@ public record RehearsedVersions(Subject subject, RehearsalResult result, boolean
 
     /// Returns true if it was about a version that a plan newly starts.
     boolean tried(ReloadPlan plan) {
-        return countsFor(plan)
-                && PluginChange.of(plan).stream()
-                        .anyMatch(c ->
-                                subject.changes().stream()
-                                        .anyMatch(own ->
-                                                own.type() == c.type()
-                                                        && own.plugin().equals(c.plugin())
-                                                        && own.to().equals(c.to())));
+        return countsFor(plan) && PluginChange.of(plan).stream().anyMatch(this::triedBuildOf);
+    }
+
+    private boolean triedBuildOf(PluginChange change) {
+        return subject.changes().stream()
+                .filter(own -> own.type() == change.type() && own.plugin().equals(change.plugin()))
+                .anyMatch(own -> own.to().equals(change.to()));
     }
 
     /// Returns a doubt unless every node has shown whether the versions start. A node that fails is a risk of the next plan.

@@ -111,15 +111,10 @@ final class UnreadParts {
                 .forEach((mount, state) ->
                         mounts.computeIfAbsent(state, _ -> new ArrayList<>())
                                 .add(mount.seenFrom(snapshot.namespace())));
-        mounts.entrySet().stream()
-                .limit(REASONS)
-                .forEach(e ->
-                        mayBeDown(
-                                "Couldn’t check %s%s: %s."
-                                        .formatted(
-                                                Plurals.some(e.getValue()),
-                                                e.getKey().where(),
-                                                e.getKey().why())));
+        for (MountState.Unanswered state : mounts.keySet().stream().limit(REASONS).toList()) {
+            String names = Plurals.some(mounts.getOrDefault(state, List.of()));
+            mayBeDown("Couldn’t check %s%s: %s.".formatted(names, state.where(), state.why()));
+        }
         List<String> rest = mounts.values().stream().skip(REASONS).flatMap(List::stream).toList();
         if (!rest.isEmpty()) {
             mayBeDown("Couldn’t check " + Plurals.some(rest) + " for other reasons.");

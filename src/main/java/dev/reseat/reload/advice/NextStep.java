@@ -183,19 +183,15 @@ public record NextStep(
                 Stream.concat(
                         ranWell.stream(),
                         gone ? successors(now, mount.mount()).stream() : Stream.empty());
-        return !(mount.down() || gone) || mount.tainted() || mount.elsewhere()
-                ? Optional.empty()
-                : builds.flatMap(build -> WayBack.to(now, mount.mount(), build).stream())
-                        .findFirst()
-                        .map(version ->
-                                new NextStep(
-                                        Kind.GO_BACK,
-                                        List.of(mount.mount().path()),
-                                        now.snapshot().traits().offersGlobal()
-                                                ? ReloadScope.GLOBAL
-                                                : ReloadScope.LOCAL,
-                                        List.of(),
-                                        version));
+        if (!(mount.down() || gone) || mount.tainted() || mount.elsewhere()) {
+            return Optional.empty();
+        }
+        List<MountPath> paths = List.of(mount.mount().path());
+        ReloadScope scope =
+                now.snapshot().traits().offersGlobal() ? ReloadScope.GLOBAL : ReloadScope.LOCAL;
+        return builds.flatMap(build -> WayBack.to(now, mount.mount(), build).stream())
+                .findFirst()
+                .map(version -> new NextStep(Kind.GO_BACK, paths, scope, List.of(), version));
     }
 
     /// The registered versions of a mount's plugin, the highest first.
@@ -344,19 +340,19 @@ public record NextStep(
         List<Damage.Place> places =
                 series.earlier().stream().flatMap(r -> series.stillDown(r).stream()).toList();
         for (Node node : now.snapshot().nodes().known().orElse(List.of())) {
-            heal(
-                    steps,
-                    PlannedNode.of(node),
+            List<MountPath> down =
                     places.stream()
                             .filter(p -> anyNode ? node.active() : p.node().equals(node.name()))
                             .map(p -> p.mount().path())
                             .distinct()
-                            .filter(path ->
-                                    now.mount(path)
-                                            .filter(a -> a.down() && !a.tainted())
-                                            .isPresent())
-                            .toList());
+                            .filter(path -> downAndReloadable(now, path))
+                            .toList();
+            heal(steps, PlannedNode.of(node), down);
         }
+    }
+
+    private static boolean downAndReloadable(Assessment now, MountPath path) {
+        return now.mount(path).filter(a -> a.down() && !a.tainted()).isPresent();
     }
 
     /// Extends a repair that has worked to the nodes where the same mount's failure still stands, such as standbys that followed a
@@ -367,16 +363,17 @@ public record NextStep(
             return;
         }
         for (Node node : now.snapshot().nodes().known().orElse(List.of())) {
-            heal(
-                    steps,
-                    PlannedNode.of(node),
+            List<MountPath> failed =
                     run.plan().mounts().stream()
-                            .filter(m ->
-                                    now.failuresOf(run.plan().locate(m)).stream()
-                                            .anyMatch(f -> f.node().alone() && f.node().is(node)))
+                            .filter(m -> failedAloneAt(node, now, run.plan().locate(m)))
                             .map(PlannedMount::path)
-                            .toList());
+                            .toList();
+            heal(steps, PlannedNode.of(node), failed);
         }
+    }
+
+    private static boolean failedAloneAt(Node node, Assessment now, MountLocation mount) {
+        return now.failuresOf(mount).stream().anyMatch(f -> f.node().alone() && f.node().is(node));
     }
 
     /// Reloads neighbors whose start failed. Waits for other repairs, because these restart the same process.

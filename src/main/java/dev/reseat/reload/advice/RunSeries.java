@@ -77,15 +77,16 @@ public record RunSeries(List<ReloadRun> runs) {
     }
 
     private static Set<MountPath> concerned(ReloadRun run) {
-        return Stream.concat(
-                        run.plan().mounts().stream().map(PlannedMount::path),
-                        Stream.concat(
-                                        Damage.of(run).mounts().stream(),
-                                        run.otherMounts().halfStarted().stream()
-                                                .map(DownMount::mount))
-                                .filter(m -> m.namespace().equals(run.plan().origin().namespace()))
-                                .map(m -> m.path()))
-                .collect(Collectors.toCollection(HashSet::new));
+        Set<MountPath> paths = new HashSet<>();
+        run.plan().mounts().forEach(m -> paths.add(m.path()));
+        List<MountLocation> harmed = new ArrayList<>(Damage.of(run).mounts());
+        run.otherMounts().halfStarted().forEach(d -> harmed.add(d.mount()));
+        for (MountLocation mount : harmed) {
+            if (mount.namespace().equals(run.plan().origin().namespace())) {
+                paths.add(mount.path());
+            }
+        }
+        return paths;
     }
 
     /// A move to another version begins a new series. So does any run after one that has left nothing to do.

@@ -88,12 +88,17 @@ public record SharedFiles(Catalog catalog) {
     }
 
     private Optional<String> sentence(Return back) {
-        return row(back)
-                .flatMap(old ->
-                        overwriter(old, back.left())
-                                .map(later ->
-                                        "%s uses the file of %s, and has probably overwritten it."
-                                                .formatted(later.fullName(), old.build().label())));
+        Plugin old = row(back).orElse(null);
+        if (old == null) {
+            return Optional.empty();
+        }
+        Plugin later = overwriter(old, back.left()).orElse(null);
+        if (later == null) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                "%s uses the file of %s, and has probably overwritten it."
+                        .formatted(later.fullName(), old.build().label()));
     }
 
     private static Stream<Return> returns(ReloadPlan plan) {
@@ -118,18 +123,17 @@ public record SharedFiles(Catalog catalog) {
     private static Stream<Return> ofMounts(ReloadPlan plan, Stream<PlannedMount> mounts) {
         boolean back = WayBack.goesBack(plan.choice());
         return mounts.filter(PlannedMount::external)
-                .flatMap(m ->
-                        Stream.of(
-                                        ReloadPlan.startsBefore(m),
-                                        m.before() == null ? "" : m.before().version())
-                                .map(left ->
-                                        new Return(
-                                                m.path().type(),
-                                                m.plugin(),
-                                                ReloadPlan.starts(plan.choice(), m).version(),
-                                                left)))
+                .flatMap(m -> returnsOf(plan, m))
                 .distinct()
                 .filter(r -> !r.left().isEmpty() && (back || higher(r.left(), r.version())));
+    }
+
+    /// A mount leaves two versions, which may differ: the one that it is set to, and the one that it runs.
+    private static Stream<Return> returnsOf(ReloadPlan plan, PlannedMount mount) {
+        String target = ReloadPlan.starts(plan.choice(), mount).version();
+        String running = mount.before() == null ? "" : mount.before().version();
+        return Stream.of(ReloadPlan.startsBefore(mount), running)
+                .map(left -> new Return(mount.path().type(), mount.plugin(), target, left));
     }
 
     private Optional<Plugin> row(Return back) {

@@ -85,18 +85,18 @@ public final class WayBack {
         Map<MountPath, PlannedMount> earlier = new HashMap<>();
         plan.choice().earlier().forEach(m -> earlier.put(m.path(), m));
         return plan.mounts().stream()
-                .filter(m -> {
-                    PlannedMount then = earlier.get(m.path());
-                    String now = ReloadPlan.startsBefore(m);
-                    return then != null
-                            && then.expectation() instanceof ExpectedBuild.Changes(var to)
-                            && !List.of(
-                                            to.version(),
-                                            ReloadPlan.startsBefore(then),
-                                            plan.startsAfter(m))
-                                    .contains(now);
-                })
+                .filter(m -> setBySomebodyElse(plan, m, earlier.get(m.path())))
                 .toList();
+    }
+
+    private static boolean setBySomebodyElse(
+            ReloadPlan plan, PlannedMount now, @Nullable PlannedMount then) {
+        if (then == null || !(then.expectation() instanceof ExpectedBuild.Changes(var to))) {
+            return false;
+        }
+        List<String> ours =
+                List.of(to.version(), ReloadPlan.startsBefore(then), plan.startsAfter(now));
+        return !ours.contains(ReloadPlan.startsBefore(now));
     }
 
     /// Returns the mounts that can go back after a run: those that its move set or changed, and those that are down since. Once the
@@ -127,38 +127,38 @@ public final class WayBack {
                 replaced.put(new Start(planned.plugin(), to.version()), before);
                 replaced.putIfAbsent(
                         new Start(planned.plugin(), planned.configuredVersion()), before);
-                now.mount(planned.path())
-                        .map(Assessed::mount)
-                        .filter(is -> is.accessor().equals(planned.accessor()))
-                        .ifPresent(is -> {
-                            boolean set = plan.choice().pinning() == Pinning.SET;
-                            if (restoresPin(catalog.get(), plan.choice(), planned)
-                                    && catalog.get().pin(is).isPresent() == set) {
-                                To pin =
-                                        set
-                                                ? new To(null, Pinning.REMOVE)
-                                                : new To(planned.pinned(), Pinning.SET);
-                                pins.put(planned.plugin(), pin);
-                                add(ways, pin, is);
-                            } else if (wasLatest(catalog.get(), planned) && !is.followsLatest()) {
-                                add(ways, new To(Mount.LATEST, Pinning.KEEP), is);
-                            } else {
-                                add(ways, catalog.get(), is, before);
-                            }
-                        });
+                Mount is = now.mount(planned.path()).map(Assessed::mount).orElse(null);
+                if (is == null || !is.accessor().equals(planned.accessor())) {
+                    continue;
+                }
+                boolean set = plan.choice().pinning() == Pinning.SET;
+                if (restoresPin(catalog.get(), plan.choice(), planned)
+                        && catalog.get().pin(is).isPresent() == set) {
+                    To pin =
+                            set
+                                    ? new To(null, Pinning.REMOVE)
+                                    : new To(planned.pinned(), Pinning.SET);
+                    pins.put(planned.plugin(), pin);
+                    add(ways, pin, is);
+                } else if (wasLatest(catalog.get(), planned) && !is.followsLatest()) {
+                    add(ways, new To(Mount.LATEST, Pinning.KEEP), is);
+                } else {
+                    add(ways, catalog.get(), is, before);
+                }
             }
         }
         for (ReloadEvent.DownMount d : series.last().otherMounts().down()) {
-            if (d.mount().namespace().equals(plan.origin().namespace())) {
-                now.mount(d.mount().path())
-                        .map(Assessed::mount)
-                        .ifPresent(is -> {
-                            if (pins.containsKey(is.plugin())) {
-                                add(ways, pins.get(is.plugin()), is);
-                            } else {
-                                add(ways, catalog.get(), is, before(catalog.get(), is, replaced));
-                            }
-                        });
+            if (!d.mount().namespace().equals(plan.origin().namespace())) {
+                continue;
+            }
+            Mount is = now.mount(d.mount().path()).map(Assessed::mount).orElse(null);
+            if (is == null) {
+                continue;
+            }
+            if (pins.containsKey(is.plugin())) {
+                add(ways, pins.get(is.plugin()), is);
+            } else {
+                add(ways, catalog.get(), is, before(catalog.get(), is, replaced));
             }
         }
         return ways;

@@ -139,11 +139,12 @@ record ActiveNodeTracker(Cluster cluster, EventRecorder recorder, RunClock clock
 
     Optional<Node> active() {
         return cluster.readNodes().known().orElse(List.of()).stream()
-                .filter(n ->
-                        n.active()
-                                && (n.unrouted()
-                                        || n.failure().filter(ActiveNodeTracker::isGone).isEmpty()))
+                .filter(n -> n.active() && !hasLeft(n))
                 .findFirst();
+    }
+
+    private static boolean hasLeft(Node node) {
+        return !node.unrouted() && node.failure().filter(ActiveNodeTracker::isGone).isPresent();
     }
 
     static boolean isGone(VaultFailure why) {

@@ -21,6 +21,7 @@ import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.MountReading;
 import dev.reseat.vault.answer.Probe;
 import dev.reseat.vault.answer.TestResult;
+import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.snapshot.FailedReload;
 import dev.reseat.vault.snapshot.Node;
@@ -111,17 +112,18 @@ public final class CheckAgain {
         for (int i = 0; i < nodes.size(); i++) {
             int column = i;
             PlannedNode node = nodes.get(i);
-            if (node.unseen() == null) {
-                routed(node, listed)
-                        .ifPresentOrElse(
-                                now -> tasks.add(() -> node(column, now, restarts, lag, threads)),
-                                () ->
-                                        untold.add(
-                                                node.name()
-                                                        + ": Reseat can’t tell whether it still answers at "
-                                                        + node.asked()));
-            } else {
+            if (node.unseen() != null) {
                 tasks.add(() -> unseen(node, threads));
+                continue;
+            }
+            Optional<PlannedNode> routed = routed(node, listed);
+            if (routed.isPresent()) {
+                tasks.add(() -> node(column, routed.get(), restarts, lag, threads));
+            } else {
+                untold.add(
+                        node.name()
+                                + ": Reseat can’t tell whether it still answers at "
+                                + node.asked());
             }
         }
         others(listed).forEach(other -> tasks.add(() -> other(other, threads)));
@@ -155,18 +157,15 @@ public final class CheckAgain {
         List<ReloadEvent.Setting> settings =
                 new SettingsReader(cluster, recorder.run(), clock, threads).read(listed).read();
         if (!settings.isEmpty()) {
-            recorder.record((n, at) ->
-                    new ReloadEvent.Inspected(
-                            n,
-                            at,
-                            settings,
-                            recorder.run()
-                                    .inspected()
-                                    .map(ReloadEvent.Inspected::unconfirmed)
-                                    .orElse(List.of())));
+            recorder.record(
+                    (n, at) -> new ReloadEvent.Inspected(n, at, settings, unconfirmedSoFar()));
         }
         recorder.record(
                 (n, at) -> new ReloadEvent.CheckedAgain(n, at, looked.get(), found, gaps, faults));
+    }
+
+    private List<String> unconfirmedSoFar() {
+        return recorder.run().inspected().map(ReloadEvent.Inspected::unconfirmed).orElse(List.of());
     }
 
     /// Finds a node's present route, because a forward can lead to another node by now. Empty if its old address may do so.
@@ -252,13 +251,10 @@ public final class CheckAgain {
                         List.copyOf(mounts.keySet()),
                         node.name(),
                         untold,
-                        (_, mount) ->
-                                cell(
-                                        run,
-                                        new CellRef(
-                                                Objects.requireNonNull(mounts.get(mount)), column),
-                                        node,
-                                        restarts));
+                        (_, mount) -> {
+                            int row = Objects.requireNonNull(mounts.get(mount));
+                            return cell(run, new CellRef(row, column), node, restarts);
+                        });
     }
 
     /// The nodes without cells that have started the mounts too: the reload spread there, or they have returned or become active.
@@ -277,24 +273,19 @@ public final class CheckAgain {
 
     private void other(Node node, Executor threads) {
         ReloadPlan plan = recorder.run().plan();
-        node.failure()
-                .ifPresentOrElse(
-                        why -> untold.add(node.name() + ": " + why.brief()),
-                        () ->
-                                new ProbeRound(cluster, clock, threads)
-                                        .each(
-                                                plan.mounts().stream()
-                                                        .filter(PlannedMount::external)
-                                                        .map(plan::locate)
-                                                        .toList(),
-                                                node.name(),
-                                                untold,
-                                                (there, mount) ->
-                                                        probe(
-                                                                there,
-                                                                mount,
-                                                                node.name(),
-                                                                node.asked())));
+        Optional<VaultFailure> failure = node.failure();
+        if (failure.isPresent()) {
+            untold.add(node.name() + ": " + failure.get().brief());
+            return;
+        }
+        List<MountLocation> external =
+                plan.mounts().stream().filter(PlannedMount::external).map(plan::locate).toList();
+        new ProbeRound(cluster, clock, threads)
+                .each(
+                        external,
+                        node.name(),
+                        untold,
+                        (there, mount) -> probe(there, mount, node.name(), node.asked()));
     }
 
     /// Asks only about what was found down at this address, because no other answer says anything about the node.
@@ -363,16 +354,11 @@ public final class CheckAgain {
 
     /// Returns true if a cell can still be decided: it was unknown, or down and not set to another version since.
     private static boolean open(ReloadRun run, CellRef place, MountReading seen) {
-        ReloadPlan plan = run.plan();
         return switch (run.cells().at(place).state()) {
             case CellState.Unknown _ -> true;
             case CellState.Down _ ->
                     seen instanceof MountReading.Own own
-                            && own.configuredVersion()
-                                    .equals(
-                                            plan.versionAt(
-                                                    plan.steps().get(run.stepOf(place)),
-                                                    plan.mounts().get(place.mount())));
+                            && own.configuredVersion().equals(plannedVersion(run, place));
             case CellState.Waiting _,
                     CellState.Reloading _,
                     CellState.Verified _,
@@ -380,6 +366,12 @@ public final class CheckAgain {
                     CellState.Failed _ ->
                     false;
         };
+    }
+
+    private static String plannedVersion(ReloadRun run, CellRef place) {
+        ReloadPlan plan = run.plan();
+        return plan.versionAt(
+                plan.steps().get(run.stepOf(place)), plan.mounts().get(place.mount()));
     }
 
     /// Returns true if a run touched anything that can be checked again.

@@ -74,14 +74,11 @@ record ConnectionMoveWatcher(Cluster cluster, EventRecorder recorder, RateLimit 
         }
         String now =
                 read.pin(PluginType.DATABASE, move.plugin()).map(Catalog.Pin::version).orElse("");
-        return plan().connections().stream().allMatch(c -> c.pinned().equals(now))
-                ? Optional.empty()
-                : Optional.of(
-                        DriftCheck.changed(
-                                move.plugin()
-                                        + (now.isEmpty()
-                                                ? " is no longer pinned"
-                                                : " is now pinned to " + now)));
+        if (plan().connections().stream().allMatch(c -> c.pinned().equals(now))) {
+            return Optional.empty();
+        }
+        String change = now.isEmpty() ? " is no longer pinned" : " is now pinned to " + now;
+        return Optional.of(DriftCheck.changed(move.plugin() + change));
     }
 
     /// Records the result of a step that has ended. A connection that keeps its version has none.
@@ -116,15 +113,7 @@ record ConnectionMoveWatcher(Cluster cluster, EventRecorder recorder, RateLimit 
             Part<DatabaseConnection> read = read(node.asked(), was.connection());
             String now = read.known().map(c -> version(c, pinned)).orElse(null);
             if (now == null) {
-                record(
-                        was.down()
-                                ? was
-                                : was.as(
-                                        State.UNKNOWN,
-                                        read.known().isEmpty()
-                                                ? ConnectionWatcher.why(read)
-                                                : "the server reports no running version"),
-                        node.name());
+                record(was.down() ? was : was.as(State.UNKNOWN, whyNoVersion(read)), node.name());
             } else if (!now.equals(was.version()) || starts) {
                 State state = read.known().orElseThrow().verifies() ? State.STARTS : State.UNTESTED;
                 record(
@@ -132,6 +121,12 @@ record ConnectionMoveWatcher(Cluster cluster, EventRecorder recorder, RateLimit 
                         node.name());
             }
         }
+    }
+
+    private static String whyNoVersion(Part<DatabaseConnection> read) {
+        return read.known().isEmpty()
+                ? ConnectionWatcher.why(read)
+                : "the server reports no running version";
     }
 
     private ConnectionResult compared(ConnectionResult aim, NodeAddress node, boolean pinned) {

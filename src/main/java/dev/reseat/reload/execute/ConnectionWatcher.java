@@ -141,40 +141,26 @@ final class ConnectionWatcher {
             String name = names.get(tried);
             Part<DatabaseConnection> read =
                     limit.part(() -> cluster.readConnection(asked.asked(), engine, name));
-            read.known()
-                    .filter(DatabaseConnection::read)
-                    .ifPresentOrElse(
-                            c ->
-                                    bySetting
-                                            .computeIfAbsent(
-                                                    List.of(c.plugin(), c.version()),
-                                                    _ -> new ArrayList<>())
-                                            .add(c),
-                            () ->
-                                    unread.add(
-                                            new ConnectionResult(
-                                                    new Config(engine, name),
-                                                    "",
-                                                    "",
-                                                    State.UNKNOWN,
-                                                    why(read))));
+            DatabaseConnection found = read.known().filter(DatabaseConnection::read).orElse(null);
+            if (found == null) {
+                Config config = new Config(engine, name);
+                unread.add(new ConnectionResult(config, "", "", State.UNKNOWN, why(read)));
+            } else {
+                List<String> setting = List.of(found.plugin(), found.version());
+                bySetting.computeIfAbsent(setting, _ -> new ArrayList<>()).add(found);
+            }
         }
-        String untold =
-                listed.known().isEmpty()
-                        ? why(listed)
-                        : tried < names.size()
-                                ? Plurals.of(names.size() - tried, "connection") + " not read"
-                                : "";
+        String untold = notRead(listed, names.size() - tried);
         for (PlannedNode node : nodes) {
             if (node.equals(asked) || node.unseen() == null) {
                 Map<Config, ConnectionResult> results = new LinkedHashMap<>();
-                bySetting.values().stream()
-                        .flatMap(same ->
-                                (opens(node)
-                                                ? atActive(same, node, mayReset, earlier)
-                                                : atStandby(same, node))
-                                        .stream())
-                        .forEach(r -> results.put(r.connection(), r));
+                for (List<DatabaseConnection> same : bySetting.values()) {
+                    List<ConnectionResult> checked =
+                            opens(node)
+                                    ? atActive(same, node, mayReset, earlier)
+                                    : atStandby(same, node);
+                    checked.forEach(r -> results.put(r.connection(), r));
+                }
                 unread.forEach(r -> results.put(r.connection(), r));
                 keepDown(engine, node, listed.known().map(Set::copyOf), results);
                 recorder.record((n, at) ->
@@ -182,6 +168,14 @@ final class ConnectionWatcher {
                                 n, at, engine, node.name(), List.copyOf(results.values()), untold));
             }
         }
+    }
+
+    /// Returns a clause about the connections that were not read. Empty if all were.
+    private static String notRead(Part<List<String>> listed, int skipped) {
+        if (listed.known().isEmpty()) {
+            return why(listed);
+        }
+        return skipped > 0 ? Plurals.of(skipped, "connection") + " not read" : "";
     }
 
     /// A connection that was down counts as down until a reading shows otherwise, or it is deleted.
@@ -266,13 +260,13 @@ final class ConnectionWatcher {
     private Map<DatabaseConnection, ConnectionResult> open(
             List<DatabaseConnection> same, PlannedNode node, BooleanSupplier mayReset) {
         Map<DatabaseConnection, ConnectionResult> opened = new LinkedHashMap<>();
-        List<DatabaseConnection> doubtful =
+        List<DatabaseConnection> toReset =
                 same.stream()
                         .filter(c -> !runs(c) || changes(c))
                         .sorted(Comparator.comparing(c -> !c.verifies()))
                         .limit(TRIES)
                         .toList();
-        for (DatabaseConnection c : doubtful) {
+        for (DatabaseConnection c : toReset) {
             if (!mayReset.getAsBoolean()) {
                 break;
             }
@@ -290,13 +284,7 @@ final class ConnectionWatcher {
                         case Answer.Done _ ->
                                 c.verifies() ? result(c, State.CONNECTS, "") : started(c);
                         case Answer.Failed f -> result(c, failure(f), f.words());
-                        case Answer.Refused r ->
-                                result(
-                                        c,
-                                        State.UNKNOWN,
-                                        r.status() == 403
-                                                ? "the token lacks " + Capabilities.Right.of(wire)
-                                                : r.proof());
+                        case Answer.Refused r -> result(c, State.UNKNOWN, whyRefused(r, wire));
                         case Answer.Lost l -> result(c, State.UNKNOWN, l.why());
                     };
             opened.put(c, result);
@@ -305,6 +293,12 @@ final class ConnectionWatcher {
             }
         }
         return opened;
+    }
+
+    private static String whyRefused(Answer.Refused refused, PlannedRequest request) {
+        return refused.status() == 403
+                ? "the token lacks " + Capabilities.Right.of(request)
+                : refused.proof();
     }
 
     static State failure(Answer.Failed reset) {

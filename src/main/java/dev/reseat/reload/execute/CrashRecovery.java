@@ -1,6 +1,7 @@
 package dev.reseat.reload.execute;
 
 import dev.reseat.reload.ReloadEvent;
+import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.RunName;
 import dev.reseat.reload.Stop;
 import dev.reseat.reload.journal.Journal;
@@ -38,13 +39,11 @@ public final class CrashRecovery implements AutoCloseable {
                 all.add(r);
             } catch (RuntimeException e) {
                 // The events don't fit the plan.
-                unreadable.accept(
-                        new JournalException(
-                                "The record of “%s” on %s is inconsistent, and has no verdict."
-                                        .formatted(
-                                                RunName.of(u.stored().plan()),
-                                                u.stored().plan().origin().connection()),
-                                e));
+                ReloadPlan plan = u.stored().plan();
+                String text =
+                        "The record of “%s” on %s is inconsistent, and has no verdict."
+                                .formatted(RunName.of(plan), plan.origin().connection());
+                unreadable.accept(new JournalException(text, e));
                 u.log().close();
             }
         }

@@ -176,12 +176,8 @@ final class DamageSurvey {
             Set<MountLocation> reloaded = column < 0 ? Set.of() : reloadedAt(column);
             List<MountLocation> otherMounts =
                     mounts.stream()
-                            .filter(m ->
-                                    !reloaded.contains(m)
-                                            && (again
-                                                    || !recorder.run()
-                                                            .otherMounts()
-                                                            .wasDown(m, node.name())))
+                            .filter(m -> !reloaded.contains(m))
+                            .filter(m -> again || !wasDown(m, node))
                             .toList();
             tasks.add(() -> {
                 if (again) {
@@ -204,6 +200,10 @@ final class DamageSurvey {
         if (found.looked().get() > 0 || !found.untold().isEmpty() || !found.silent().isEmpty()) {
             recorder.record((number, at) -> found.event(number, at, half));
         }
+    }
+
+    private boolean wasDown(MountLocation mount, PlannedNode node) {
+        return recorder.run().otherMounts().wasDown(mount, node.name());
     }
 
     /// The results of one survey.
@@ -285,14 +285,9 @@ final class DamageSurvey {
 
     private Probe probe(PlannedNode node, Cluster there, MountLocation mount, Found found) {
         DownMount.Key key = new DownMount.Key(mount, node.name());
-        Supplier<Probe> ask =
-                () ->
-                        new RateLimit(clock)
-                                .probe(() ->
-                                        there.probe(
-                                                node.asked(),
-                                                mount.path(),
-                                                recorder.run().probeLimit()));
+        Supplier<Probe> once =
+                () -> there.probe(node.asked(), mount.path(), recorder.run().probeLimit());
+        Supplier<Probe> ask = () -> new RateLimit(clock).probe(once);
         Probe probe = ask.get();
         boolean missed =
                 probe instanceof Probe.CannotTell

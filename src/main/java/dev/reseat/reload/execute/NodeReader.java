@@ -22,6 +22,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Reads and probes the mounts of a step at one node. Journals only new results. Several threads can use it, each
@@ -201,12 +202,8 @@ final class NodeReader {
                         && recorder.run().cells().at(mount, node).state() instanceof CellState.Down;
         Duration limit = hung ? Cluster.PROBE_LIMIT : recorder.run().probeLimit();
         Duration start = clock.elapsed();
-        Probe probe =
-                hangBudget.spend(
-                        new RateLimit(clock)
-                                .probe(() ->
-                                        cluster.probe(
-                                                planned.asked(), planned(mount).path(), limit)));
+        Supplier<Probe> once = () -> cluster.probe(planned.asked(), planned(mount).path(), limit);
+        Probe probe = hangBudget.spend(new RateLimit(clock).probe(once));
         long took = clock.elapsed().minus(start).toMillis();
         if (probe instanceof Probe.Serves) {
             answers.add(took);

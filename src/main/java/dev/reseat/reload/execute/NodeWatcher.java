@@ -162,26 +162,26 @@ public final class NodeWatcher {
     private Optional<String> difference(int mount, MountReading seen) {
         ReloadPlan plan = recorder.run().plan();
         PlannedMount m = planned(mount);
-        return Optional.ofNullable(
-                        switch (seen) {
-                            case MountReading.NoMount _ -> " is gone";
-                            case MountReading.Own own when m.isNot(own) -> " is another mount now";
-                            case MountReading.Own own
-                                    when !own.configuredVersion().equals(plan.versionAt(step, m)) ->
-                                    " is now set to " + named(own.configuredVersion());
-                            case MountReading.Own own
-                                    when node == 0
-                                            && m.before() != null
-                                            && !own.running().equals(m.before()) ->
-                                    " now runs " + own.running().label();
-                            // The active node would get the reload instead.
-                            case MountReading.Forwarded _
-                                    when !plan.choice().nodes().isEmpty()
-                                            && plan.traits().othersRunPlugins() ->
-                                    " isn’t served by " + plan.nodes().get(node).name() + " itself";
-                            default -> null;
-                        })
-                .map(change -> m.path() + change);
+        String change =
+                switch (seen) {
+                    case MountReading.NoMount _ -> " is gone";
+                    case MountReading.Own own when m.isNot(own) -> " is another mount now";
+                    case MountReading.Own own
+                            when !own.configuredVersion().equals(plan.versionAt(step, m)) ->
+                            " is now set to " + named(own.configuredVersion());
+                    case MountReading.Own own
+                            when node == 0
+                                    && m.before() != null
+                                    && !own.running().equals(m.before()) ->
+                            " now runs " + own.running().label();
+                    // The active node would get the reload instead.
+                    case MountReading.Forwarded _
+                            when !plan.choice().nodes().isEmpty()
+                                    && plan.traits().othersRunPlugins() ->
+                            " isn’t served by " + plan.nodes().get(node).name() + " itself";
+                    default -> null;
+                };
+        return change == null ? Optional.empty() : Optional.of(m.path() + change);
     }
 
     /// Reads and probes each external mount again, for example after its node restarted.

@@ -68,12 +68,13 @@ record RefusalCheck(Cluster cluster, ReloadRun run) {
 
     private boolean unchanged(Step step) {
         int node = run.plan().askedNode(step);
-        return node >= 0
-                && step.mounts().stream()
-                        .allMatch(m ->
-                                cluster.readMount(step.asked(), run.plan().mounts().get(m).path())
-                                                instanceof MountReading.Own own
-                                        && own.running().equals(run.cells().at(m, node).before()));
+        return node >= 0 && step.mounts().stream().allMatch(m -> runsAsBefore(step, m, node));
+    }
+
+    private boolean runsAsBefore(Step step, int mount, int node) {
+        MountReading seen = cluster.readMount(step.asked(), run.plan().mounts().get(mount).path());
+        return seen instanceof MountReading.Own own
+                && own.running().equals(run.cells().at(mount, node).before());
     }
 
     /// From Vault 1.19, a plugin that fails with the text `permission denied` gives the same answer as a missing policy. That is a

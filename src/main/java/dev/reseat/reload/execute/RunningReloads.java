@@ -25,16 +25,14 @@ record RunningReloads(Cluster cluster, RunClock clock) {
         }
         List<RunningReload> others =
                 step.number() == 0 ? running(step) : awaitEnd(step, watching).others();
-        return others.stream()
-                .findFirst()
-                .map(r ->
-                        new Stop(
-                                Stop.Code.RELOAD_RUNNING,
-                                "A reload is still running on this server%s. Try again when that has ended."
-                                        .formatted(
-                                                r.from().isEmpty()
-                                                        ? ""
-                                                        : " (from " + r.from() + ")")));
+        if (others.isEmpty()) {
+            return Optional.empty();
+        }
+        String from = others.getFirst().from();
+        String text =
+                "A reload is still running on this server%s. Try again when that has ended."
+                        .formatted(from.isEmpty() ? "" : " (from " + from + ")");
+        return Optional.of(new Stop(Stop.Code.RELOAD_RUNNING, text));
     }
 
     /// Waits until the server has finished a reload whose answer was lost, because before that no reading counts.

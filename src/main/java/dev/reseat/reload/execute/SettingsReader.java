@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /// Reads which version each external mount of a run starts next. The active node decides that for all nodes.
@@ -38,52 +39,40 @@ record SettingsReader(Cluster cluster, ReloadRun run, RunClock clock, Executor t
             return new Settings(List.of(), mounts.isEmpty() || nodes.isEmpty());
         }
         NodeAddress asked = source.get();
-        boolean reloaded =
-                active.isPresent()
-                        && (plan.followsActive()
-                                || plan.nodes().stream()
-                                        .anyMatch(n ->
-                                                n.asked().equals(asked) && n.unseen() == null));
+        boolean reloaded = active.isPresent() && (plan.followsActive() || readsInPlan(asked));
         Optional<Map<MountPath, String>> pins = pins(mounts);
         Map<Integer, ReloadEvent.Setting> found = new ConcurrentSkipListMap<>();
         AtomicBoolean gone = new AtomicBoolean();
-        new ParallelProbes(threads)
-                .each(
-                        mounts,
-                        m -> {
-                            PlannedMount mount = plan.mounts().get(m);
-                            boolean pinned =
-                                    !mount.pinned().isEmpty() || plan.choice().changesPin("");
-                            if (gone.get() || (pinned && pins.isEmpty())) {
-                                return;
-                            }
-                            switch (new RateLimit(clock)
-                                    .mount(() -> cluster.readMount(asked, mount.path()))) {
-                                case MountReading.Own own when !mount.isNot(own) -> {
-                                    String version =
-                                            pins.orElse(Map.of())
-                                                    .getOrDefault(
-                                                            mount.path(), own.configuredVersion());
-                                    found.put(
-                                            m,
-                                            new ReloadEvent.Setting(
-                                                    m,
-                                                    version,
-                                                    reloaded
-                                                            ? running(
-                                                                    m,
-                                                                    version,
-                                                                    own.running(),
-                                                                    asked)
-                                                            : null));
-                                }
-                                // Each further mount would fail in the same way.
-                                case MountReading.NotReadable(var why) when why.leavesOpen() ->
-                                        gone.set(true);
-                                default -> {}
-                            }
-                        });
+        Consumer<Integer> readOne =
+                m -> {
+                    PlannedMount mount = plan.mounts().get(m);
+                    boolean pinned = !mount.pinned().isEmpty() || plan.choice().changesPin("");
+                    if (gone.get() || (pinned && pins.isEmpty())) {
+                        return;
+                    }
+                    switch (new RateLimit(clock)
+                            .mount(() -> cluster.readMount(asked, mount.path()))) {
+                        case MountReading.Own own when !mount.isNot(own) -> {
+                            Map<MountPath, String> pinOf = pins.orElse(Map.of());
+                            String version =
+                                    pinOf.getOrDefault(mount.path(), own.configuredVersion());
+                            PluginBuild build =
+                                    reloaded ? running(m, version, own.running(), asked) : null;
+                            found.put(m, new ReloadEvent.Setting(m, version, build));
+                        }
+                        // Each further mount would fail in the same way.
+                        case MountReading.NotReadable(var why) when why.leavesOpen() ->
+                                gone.set(true);
+                        default -> {}
+                    }
+                };
+        new ParallelProbes(threads).each(mounts, readOne);
         return new Settings(List.copyOf(found.values()), !gone.get());
+    }
+
+    private boolean readsInPlan(NodeAddress address) {
+        return run.plan().nodes().stream()
+                .anyMatch(n -> n.asked().equals(address) && n.unseen() == null);
     }
 
     /// Returns the standby that the run went through for want of a route to the active node, if it learns what mounts are set to.

@@ -155,15 +155,14 @@ record CatalogChangeChecks(Assessment assessment, CheckList found) {
 
     /// Servers prefer an external entry without a version, then the highest external version, and only then their own plugin.
     private static boolean becomesDefault(Catalog catalog, ReloadTarget.CatalogEntry entry) {
-        return catalog.builtin(entry.type(), entry.name()).isPresent()
-                && catalog.pin(entry.type(), entry.name()).isEmpty()
-                && catalog.versions(entry.type(), entry.name()).stream()
-                        .map(row -> row.build().version())
-                        .allMatch(other ->
-                                !other.isEmpty()
-                                        && Versions.LOWEST_FIRST.compare(
-                                                        other, entry.build().version())
-                                                < 0);
+        if (catalog.builtin(entry.type(), entry.name()).isEmpty()
+                || catalog.pin(entry.type(), entry.name()).isPresent()) {
+            return false;
+        }
+        String version = entry.build().version();
+        return catalog.versions(entry.type(), entry.name()).stream()
+                .map(row -> row.build().version())
+                .allMatch(v -> !v.isEmpty() && Versions.LOWEST_FIRST.compare(v, version) < 0);
     }
 
     private void removal(ReloadTarget.CatalogEntry entry) {

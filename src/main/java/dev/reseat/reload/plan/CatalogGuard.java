@@ -29,35 +29,37 @@ public final class CatalogGuard {
                 catalog.row(entry.type(), entry.name(), entry.build().version())
                         .filter(p -> !p.builtin());
         if (same.filter(catalog::declared).isPresent()) {
+            String advice =
+                    entry.removes()
+                            ? "Remove its plugin block on every node instead, or it comes back."
+                            : "Registering it too would leave the cluster without an active node after"
+                                    + " the next restart or step-down. Change its plugin block instead.";
             return Optional.of(
-                    entry.label()
-                            + " is declared in the server’s configuration. "
-                            + (entry.removes()
-                                    ? "Remove its plugin block on every node instead, or it comes back."
-                                    : "Registering it too would leave the cluster without an active node after"
-                                            + " the next restart or step-down. Change its plugin block instead."));
+                    entry.label() + " is declared in the server’s configuration. " + advice);
         }
         if (same.isPresent() && catalog.source(same.get()).isEmpty()) {
+            String harm =
+                    entry.removes()
+                            ? "it would come back at the next restart"
+                            : "registering it would leave the cluster without an active node later";
+            String path = Capabilities.entry(entry.type(), entry.name());
             return Optional.of(
                     ("%s is in the catalog, and Reseat couldn’t read whether the server’s configuration declares it."
                                     + " If so, %s."
                                     + " Reading needs read and sudo on %s, and its file on the active node.")
-                            .formatted(
-                                    entry.label(),
-                                    entry.removes()
-                                            ? "it would come back at the next restart"
-                                            : "registering it would leave the cluster without an active node later",
-                                    Capabilities.entry(entry.type(), entry.name())));
+                            .formatted(entry.label(), harm, path));
         }
         if (entry.removes()) {
             return Optional.empty();
         }
         // A declared version that somebody deregistered is missing until the next start. Only its
         // siblings show the danger.
-        return catalog.newestDeclared(entry.type(), entry.name())
-                .filter(_ -> same.isEmpty())
-                .map(sibling ->
-                        "%s is declared in the server’s configuration, so add a plugin block for %s there too."
-                                .formatted(sibling.fullName(), entry.build().version()));
+        Optional<Plugin> sibling = catalog.newestDeclared(entry.type(), entry.name());
+        if (sibling.isEmpty() || same.isPresent()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                "%s is declared in the server’s configuration, so add a plugin block for %s there too."
+                        .formatted(sibling.get().fullName(), entry.build().version()));
     }
 }

@@ -184,14 +184,13 @@ record ConnectionChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList fou
             return;
         }
         Set<Config> planned = Set.copyOf(move.connections());
+        Databases databases = snapshot.databases().known().orElse(Databases.NONE);
         List<String> others =
-                snapshot.databases().known().orElse(Databases.NONE).using(move.plugin()).stream()
-                        .filter(c ->
-                                !planned.contains(new Config(c.engine(), c.name()))
-                                        && !move.version().equals(c.running()))
+                databases.using(move.plugin()).stream()
+                        .filter(c -> !planned.contains(new Config(c.engine(), c.name())))
+                        .filter(c -> !move.version().equals(c.running()))
                         .map(DatabaseConnection::label)
                         .toList();
-        Databases databases = snapshot.databases().known().orElse(Databases.NONE);
         boolean more =
                 plan.traits().namespaces() || databases.cut() || !databases.closed().isEmpty();
         if (!others.isEmpty() || more) {
@@ -199,13 +198,7 @@ record ConnectionChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList fou
                     RiskKind.HITS_OTHERS,
                     Code.STARTS_LATER,
                     "The pin also changes what other connections start next time: %s."
-                            .formatted(
-                                    !more
-                                            ? Plurals.some(others)
-                                            : (others.isEmpty()
-                                                            ? ""
-                                                            : Plurals.some(others) + ", and ")
-                                                    + "those that Reseat hasn’t read, in any namespace"));
+                            .formatted(more ? withUnread(others) : Plurals.some(others)));
         }
         Capabilities.Right right = Capabilities.Right.of(plan.steps().getFirst().wire());
         if (plan.origin().namespace().root()
@@ -215,6 +208,11 @@ record ConnectionChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList fou
                     Code.LACKS_RIGHT,
                     "Your token lacks " + right + ", so this plan will stop there.");
         }
+    }
+
+    private static String withUnread(List<String> connections) {
+        String named = connections.isEmpty() ? "" : Plurals.some(connections) + ", and ";
+        return named + "those that Reseat hasn’t read, in any namespace";
     }
 
     private void untested(List<PlannedConnection> changing) {

@@ -39,23 +39,21 @@ record ConnectionPlanner(ClusterSnapshot snapshot) {
             all.forEach(c -> known.put(new Config(c.engine(), c.name()), c));
             Optional<Plugin> row = row(move);
             return move.connections().stream()
-                    .map(c ->
-                            planned(
-                                    known.getOrDefault(
-                                            c, DatabaseConnection.named(c.engine(), c.name())),
-                                    row))
+                    .map(c -> known.getOrDefault(c, DatabaseConnection.named(c.engine(), c.name())))
+                    .map(c -> planned(c, row))
                     .toList();
         }
         Set<MountPath> engines = engines(mounts);
         return all.stream()
                 .filter(c -> engines.contains(c.engine()))
-                .map(c ->
-                        planned(
-                                c,
-                                c.next(snapshot.catalog()) instanceof NextStart.Row r
-                                        ? Optional.of(r.plugin())
-                                        : Optional.empty()))
+                .map(c -> planned(c, nextEntry(c)))
                 .toList();
+    }
+
+    private Optional<Plugin> nextEntry(DatabaseConnection connection) {
+        return connection.next(snapshot.catalog()) instanceof NextStart.Row row
+                ? Optional.of(row.plugin())
+                : Optional.empty();
     }
 
     static Set<MountPath> engines(List<PlannedMount> mounts) {
@@ -105,18 +103,20 @@ record ConnectionPlanner(ClusterSnapshot snapshot) {
                             asked,
                             List.of(0)));
         }
-        IntStream.range(0, connections.size())
-                .boxed()
-                .sorted(Comparator.comparing(i -> !connections.get(i).verifies()))
-                .forEachOrdered(i -> {
-                    Config config = connections.get(i).config();
-                    PlannedRequest wire =
-                            pinned.isEmpty()
-                                    ? PlannedRequests.ofConnection(
-                                            config, move.version(), snapshot.namespace())
-                                    : PlannedRequests.ofReset(config, snapshot.namespace());
-                    steps.add(new Step.MoveConnection(steps.size(), wire, asked, i, List.of(0)));
-                });
+        List<Integer> verifyingFirst =
+                IntStream.range(0, connections.size())
+                        .boxed()
+                        .sorted(Comparator.comparing(i -> !connections.get(i).verifies()))
+                        .toList();
+        for (int i : verifyingFirst) {
+            Config config = connections.get(i).config();
+            PlannedRequest wire =
+                    pinned.isEmpty()
+                            ? PlannedRequests.ofConnection(
+                                    config, move.version(), snapshot.namespace())
+                            : PlannedRequests.ofReset(config, snapshot.namespace());
+            steps.add(new Step.MoveConnection(steps.size(), wire, asked, i, List.of(0)));
+        }
         return steps;
     }
 }

@@ -26,6 +26,7 @@ import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.ExternalMounts;
 import dev.reseat.vault.snapshot.NextStart;
 import dev.reseat.vault.traits.ServerTraits;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -85,20 +86,24 @@ record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, Start
                             ? to.version()
                             : m.configuredVersion();
             catalog.flatMap(c -> c.row(m.path().type(), m.plugin(), version))
-                    .ifPresent(row -> {
-                        String file = catalog.get().file(row).orElse("");
-                        for (Plugin other : catalog.get().rivals(file, row.build().sha256())) {
-                            if (row.build().withoutSum() || other.build().withoutSum()) {
-                                // An entry without a sha256 starts whatever the file holds.
-                                continue;
-                            }
-                            shared.add(
-                                    "%s and %s use one file, %s, so only one of them can start."
-                                            .formatted(row.fullName(), other.fullName(), file));
-                        }
-                    });
+                    .ifPresent(row -> shared.addAll(fileConflicts(catalog.get(), row)));
         }
         shared.forEach(text -> found.warn(RiskKind.FAILS, Code.SHARED_FILE, text));
+    }
+
+    /// Returns a sentence for each other entry that expects another program in the file of this one.
+    private static List<String> fileConflicts(Catalog catalog, Plugin row) {
+        String file = catalog.file(row).orElse("");
+        List<String> sentences = new ArrayList<>();
+        for (Plugin other : catalog.rivals(file, row.build().sha256())) {
+            // An entry without a sha256 starts whatever the file holds.
+            if (!row.build().withoutSum() && !other.build().withoutSum()) {
+                sentences.add(
+                        "%s and %s use one file, %s, so only one of them can start."
+                                .formatted(row.fullName(), other.fullName(), file));
+            }
+        }
+        return sentences;
     }
 
     private void failures() {
@@ -132,15 +137,13 @@ record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, Start
                     case 1 -> starting.iterator().next();
                     default -> "one of the new versions";
                 };
+        String missing =
+                evidence.missing().isEmpty()
+                        ? ""
+                        : " Missing now: " + Plurals.some(evidence.missing()) + ".";
         String text =
                 "If a standby can’t start %s, it restarts all its plugins. Then every mount whose program is missing there goes down.%s"
-                        .formatted(
-                                what,
-                                evidence.missing().isEmpty()
-                                        ? ""
-                                        : " Missing now: "
-                                                + Plurals.some(evidence.missing())
-                                                + ".");
+                        .formatted(what, missing);
         if (!starting.isEmpty()
                 || !evidence.missing().isEmpty()
                 || evidence.checks().stream().anyMatch(Check::fails)) {
@@ -323,21 +326,17 @@ record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, Start
                     && !returning.contains(m.path())
                     && !failed.contains(m.plugin() + " " + before.version())) {
                 String build = m.plugin() + " " + before.label();
-                if (catalog.filter(
-                                c ->
-                                        WayBack.inCatalog(c, m.path(), m.plugin(), before)
-                                                || WayBack.restoresPin(c, plan.choice(), m))
-                        .isEmpty()) {
+                Catalog known = catalog.orElse(null);
+                if (known == null
+                        || !(WayBack.inCatalog(known, m.path(), m.plugin(), before)
+                                || WayBack.restoresPin(known, plan.choice(), m))) {
                     boolean getsVersion = before.version().isEmpty() && !to.version().isEmpty();
                     (getsVersion ? unversioned : gone).add(build);
                     continue;
                 }
                 SharedFiles.State file =
-                        catalog.orElseThrow()
-                                .row(m.path().type(), m.plugin(), before.version())
-                                .map(old ->
-                                        new SharedFiles(catalog.orElseThrow())
-                                                .afterMove(old, to.version()))
+                        known.row(m.path().type(), m.plugin(), before.version())
+                                .map(old -> new SharedFiles(known).afterMove(old, to.version()))
                                 .orElse(SharedFiles.State.UNREAD);
                 if (file == SharedFiles.State.SHARED
                         || (snapshot().rights().known().isPresent() && !lacks(undoing(m)))) {

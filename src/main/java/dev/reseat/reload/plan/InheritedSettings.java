@@ -14,6 +14,7 @@ import dev.reseat.vault.plugins.Versions;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Assessment.Assessed;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.Node;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -72,19 +73,17 @@ public record InheritedSettings(
     /// Reads the entry of the version in use at the active node. Empty if the plugin has no external version. Blocks.
     public static Optional<InheritedSettings> read(
             Cluster cluster, Assessment now, PluginType type, String name) {
-        return inUse(now, type, name)
-                .map(row ->
-                        now.snapshot()
-                                .active()
-                                .map(node ->
-                                        of(
-                                                row,
-                                                cluster.readProgram(
-                                                        node.asked(),
-                                                        type,
-                                                        name,
-                                                        row.build().version())))
-                                .orElseGet(() -> unread(row, "no active node is known")));
+        return inUse(now, type, name).map(row -> readAtActive(cluster, now, type, name, row));
+    }
+
+    private static InheritedSettings readAtActive(
+            Cluster cluster, Assessment now, PluginType type, String name, Plugin row) {
+        Optional<Node> active = now.snapshot().active();
+        if (active.isEmpty()) {
+            return unread(row, "no active node is known");
+        }
+        return of(
+                row, cluster.readProgram(active.get().asked(), type, name, row.build().version()));
     }
 
     private static InheritedSettings of(Plugin row, Part<PluginProgram> read) {

@@ -17,6 +17,7 @@ import dev.reseat.vault.snapshot.NextStart;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// Rules for mounts that are set to `latest`, and so start the highest version in the catalog.
 public final class LatestMounts {
@@ -91,11 +92,7 @@ public final class LatestMounts {
     static ReloadChoice keeping(ReloadChoice choice, List<Assessed> chosen) {
         boolean follow =
                 !chosen.isEmpty()
-                        && chosen.stream()
-                                .allMatch(a ->
-                                        a.mount().followsLatest()
-                                                && a.next() instanceof NextStart.Row(var row, _)
-                                                && row.build().version().equals(choice.version()));
+                        && chosen.stream().allMatch(a -> followsLatestTo(a, choice.version()));
         return follow
                 ? new ReloadChoice(
                         choice.target(),
@@ -107,6 +104,12 @@ public final class LatestMounts {
                         choice.pinning(),
                         choice.earlier())
                 : choice;
+    }
+
+    private static boolean followsLatestTo(Assessed mount, @Nullable String version) {
+        return mount.mount().followsLatest()
+                && mount.next() instanceof NextStart.Row(var row, _)
+                && row.build().version().equals(version);
     }
 
     /// Warns of mounts that a plan sets to a fixed version.

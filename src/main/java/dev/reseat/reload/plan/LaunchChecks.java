@@ -31,15 +31,16 @@ record LaunchChecks(Assessment assessment, Catalog catalog, CheckList found) {
         Plugin from = model.get();
         String to = same.isPresent() ? "this registration" : entry.build().label();
         LaunchSettings next = new LaunchSettings(entry.arguments(), entry.image(), entry.runtime());
-        catalog.launch(from)
-                .ifPresentOrElse(
-                        now -> compare(from, now, to, next, !entry.command().isEmpty()),
-                        () ->
-                                found.warn(
-                                        RiskKind.SIDE_EFFECT,
-                                        Code.LAUNCH_UNREAD,
-                                        "Reseat couldn’t read whether %s has arguments or runs in a container. The new entry has only what you enter."
-                                                .formatted(from.fullName())));
+        Optional<LaunchSettings> now = catalog.launch(from);
+        if (now.isPresent()) {
+            compare(from, now.get(), to, next, !entry.command().isEmpty());
+        } else {
+            found.warn(
+                    RiskKind.SIDE_EFFECT,
+                    Code.LAUNCH_UNREAD,
+                    "Reseat couldn’t read whether %s has arguments or runs in a container. The new entry has only what you enter."
+                            .formatted(from.fullName()));
+        }
         if (same.isPresent()) {
             found.warn(
                     RiskKind.NO_WAY_BACK,

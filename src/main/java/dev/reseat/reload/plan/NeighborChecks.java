@@ -6,6 +6,7 @@ import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.RiskKind;
 import dev.reseat.text.Plurals;
+import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
@@ -25,15 +26,14 @@ record NeighborChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found
             registeredAgain(external);
         }
         if (!plan.interrupted().isEmpty()) {
+            Namespace here = plan.origin().namespace();
+            List<String> names = plan.interrupted().stream().map(m -> m.seenFrom(here)).toList();
             found.warn(
                     RiskKind.HITS_OTHERS,
                     Code.RESTARTS_NEIGHBORS,
-                    Plurals.of(plan.interrupted().size(), "mount")
+                    Plurals.of(names.size(), "mount")
                             + " you didn’t select may restart too: "
-                            + Plurals.some(
-                                    plan.interrupted().stream()
-                                            .map(m -> m.seenFrom(plan.origin().namespace()))
-                                            .toList())
+                            + Plurals.some(names)
                             + ".");
         }
         unread();

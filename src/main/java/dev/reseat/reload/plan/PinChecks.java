@@ -14,8 +14,10 @@ import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Assessment.Assessed;
 import dev.reseat.vault.snapshot.ExternalMounts;
 import dev.reseat.vault.snapshot.NextStart;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -66,6 +68,8 @@ record PinChecks(Assessment assessment, ReloadPlan plan, CheckList found) {
             });
         }
         if (!others.isEmpty()) {
+            List<String> names = new ArrayList<>();
+            others.forEach((mount, version) -> names.add(mount.seenFrom(here) + version));
             found.warn(
                     RiskKind.HITS_OTHERS,
                     Code.STARTS_LATER,
@@ -73,10 +77,7 @@ record PinChecks(Assessment assessment, ReloadPlan plan, CheckList found) {
                             + Plurals.of(others.size(), "other mount")
                             + (others.size() == 1 ? " starts" : " start")
                             + " next time: "
-                            + Plurals.some(
-                                    others.entrySet().stream()
-                                            .map(o -> o.getKey().seenFrom(here) + o.getValue())
-                                            .toList())
+                            + Plurals.some(names)
                             + ".");
         }
     }

@@ -2,6 +2,7 @@ package dev.reseat.reload.plan;
 
 import dev.reseat.reload.Check;
 import dev.reseat.reload.Check.Code;
+import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
@@ -94,12 +95,7 @@ final class PlanChecks {
         new ConnectionChecks(snapshot, plan, found).reload();
         List<String> foreign =
                 WayBack.overwritten(plan).stream()
-                        .map(m ->
-                                m.path()
-                                        + " to "
-                                        + (m.pinned().isEmpty()
-                                                ? m.configuredVersion()
-                                                : m.pinned()))
+                        .map(m -> m.path() + " to " + setVersion(m))
                         .toList();
         if (!foreign.isEmpty()) {
             found.warn(
@@ -108,6 +104,10 @@ final class PlanChecks {
                     "Somebody else has set %s since. This plan overwrites that."
                             .formatted(Plurals.some(foreign)));
         }
+    }
+
+    private static String setVersion(PlannedMount mount) {
+        return mount.pinned().isEmpty() ? mount.configuredVersion() : mount.pinned();
     }
 
     private void rights() {
@@ -193,9 +193,7 @@ final class PlanChecks {
             case EVERY_NODE ->
                     found.pass(
                             Code.RELOADS_ALL_NODES,
-                            plan.origin().unlisted().isEmpty()
-                                            && plan.nodes().stream()
-                                                    .allMatch(n -> n.unseen() == null)
+                            checksEveryNode()
                                     ? "This server reloads all nodes, and Reseat checks each of them."
                                     : "This server reloads all nodes.");
             case DISPATCHED -> {
@@ -214,5 +212,10 @@ final class PlanChecks {
                 }
             }
         }
+    }
+
+    private boolean checksEveryNode() {
+        return plan.origin().unlisted().isEmpty()
+                && plan.nodes().stream().allMatch(n -> n.unseen() == null);
     }
 }

@@ -221,15 +221,13 @@ public final class Planner {
             case ReloadTarget.OfMounts m -> {
                 List<Assessed> found = new ArrayList<>();
                 for (MountPath path : new LinkedHashSet<>(m.mounts())) {
-                    assessment
-                            .mount(path)
-                            .ifPresentOrElse(
-                                    found::add,
-                                    () ->
-                                            leftOut.add(
-                                                    new LeftOut(
-                                                            path,
-                                                            "This mount no longer exists or can’t be read.")));
+                    Optional<Assessed> mount = assessment.mount(path);
+                    if (mount.isPresent()) {
+                        found.add(mount.get());
+                    } else {
+                        leftOut.add(
+                                new LeftOut(path, "This mount no longer exists or can’t be read."));
+                    }
                 }
                 yield found;
             }

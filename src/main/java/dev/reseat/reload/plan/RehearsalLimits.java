@@ -8,6 +8,7 @@ import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.plugins.PluginProgram;
 import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.traits.ServerTraits;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -59,16 +60,16 @@ public final class RehearsalLimits {
 
     /// Returns why a rehearsal would start programs where Reseat can't see them, as a clause. Empty if it wouldn't.
     public static Optional<String> unreadableNodes(ServerTraits traits, List<Node> nodes) {
-        List<String> names =
-                nodes.stream()
-                        .filter(n -> n.active() || traits.othersRunPlugins())
-                        .filter(n ->
-                                (n.unrouted() && !n.absent())
-                                        || (n.way() == Node.Way.BALANCED
-                                                && traits.othersRunPlugins()
-                                                && nodes.size() > 1))
-                        .map(Node::name)
-                        .toList();
+        boolean severalRunPlugins = traits.othersRunPlugins() && nodes.size() > 1;
+        List<String> names = new ArrayList<>();
+        for (Node node : nodes) {
+            boolean runsPlugins = node.active() || traits.othersRunPlugins();
+            boolean noRoute = node.unrouted() && !node.absent();
+            boolean behindBalancer = node.way() == Node.Way.BALANCED && severalRunPlugins;
+            if (runsPlugins && (noRoute || behindBalancer)) {
+                names.add(node.name());
+            }
+        }
         return names.isEmpty()
                 ? Optional.empty()
                 : Optional.of(

@@ -70,15 +70,18 @@ final class StandbyFiles {
     StandbyFiles(ClusterSnapshot snapshot, CheckList found) {
         this.snapshot = snapshot;
         this.found = found;
-        this.standbys =
-                snapshot.nodes() instanceof Part.Partial<?>
-                        ? List.of()
-                        : Stream.concat(
-                                        snapshot.nodes().known().orElse(List.of()).stream()
-                                                .filter(n -> !n.active())
-                                                .map(Node::name),
-                                        snapshot.unlisted().stream().map(Raft.Server::id))
-                                .toList();
+        this.standbys = standbyNames(snapshot);
+    }
+
+    private static List<String> standbyNames(ClusterSnapshot snapshot) {
+        if (snapshot.nodes() instanceof Part.Partial<?>) {
+            return List.of();
+        }
+        Stream<String> listed =
+                snapshot.nodes().known().orElse(List.of()).stream()
+                        .filter(n -> !n.active())
+                        .map(Node::name);
+        return Stream.concat(listed, snapshot.unlisted().stream().map(Raft.Server::id)).toList();
     }
 
     /// The standbys as a sentence or a command names them.
@@ -174,21 +177,24 @@ final class StandbyFiles {
 
     /// Tells how the program of a new entry gets into pods.
     void forRegistration(ReloadPlan plan, ReloadTarget.CatalogEntry entry) {
-        if (!entry.removes() && entry.image().isEmpty()) {
-            String file = PLAIN.matcher(entry.command()).matches() ? entry.command() : "FILE";
-            PodCommands.of(plan)
-                    .ifPresent(pods ->
-                            found.add(
-                                    new Check(
-                                            Check.Level.NOTE,
-                                            Code.NEEDS_FILE,
-                                            List.of(),
-                                            "Every pod needs the program from its image or init container.",
-                                            pods.checksum(
-                                                    addresses(),
-                                                    "PLUGIN_DIRECTORY/" + file,
-                                                    entry.build().sha256()))));
+        if (entry.removes() || !entry.image().isEmpty()) {
+            return;
         }
+        Optional<PodCommands> pods = PodCommands.of(plan);
+        if (pods.isEmpty()) {
+            return;
+        }
+        String file = PLAIN.matcher(entry.command()).matches() ? entry.command() : "FILE";
+        String command =
+                pods.get()
+                        .checksum(addresses(), "PLUGIN_DIRECTORY/" + file, entry.build().sha256());
+        found.add(
+                new Check(
+                        Check.Level.NOTE,
+                        Code.NEEDS_FILE,
+                        List.of(),
+                        "Every pod needs the program from its image or init container.",
+                        command));
     }
 
     private String described(Plugin row) {
@@ -263,13 +269,7 @@ final class StandbyFiles {
             }
         }
         boolean onlyBuiltins =
-                snapshot.catalog()
-                        .known()
-                        .filter(c ->
-                                c.plugins().stream()
-                                        .noneMatch(p ->
-                                                p.type() == PluginType.DATABASE && !p.builtin()))
-                        .isPresent();
+                snapshot.catalog().known().filter(c -> !hasExternalDatabasePlugin(c)).isPresent();
         if (!onlyBuiltins) {
             snapshot.unreadEngines().forEach(engine -> names.add("the plugins of " + engine));
         }
@@ -284,6 +284,11 @@ final class StandbyFiles {
                                     .formatted(Plurals.some(names)),
                             commands(plan, programs)));
         }
+    }
+
+    private static boolean hasExternalDatabasePlugin(Catalog catalog) {
+        return catalog.plugins().stream()
+                .anyMatch(p -> p.type() == PluginType.DATABASE && !p.builtin());
     }
 
     private String commands(ReloadPlan plan, Set<Plugin> programs) {

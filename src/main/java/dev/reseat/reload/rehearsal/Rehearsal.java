@@ -20,6 +20,7 @@ import dev.reseat.vault.traits.ServerTraits;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -89,28 +90,31 @@ public final class Rehearsal {
         }
         publish.accept(result);
         for (PluginChange change : changes) {
-            BuildTrial trial =
-                    new BuildTrial(
-                            cluster,
-                            change,
-                            nodes,
-                            (node, outcome) -> {
-                                Outcome fair =
-                                        outcome instanceof WouldFail(String words)
-                                                        && !TrialText.aboutFile(words)
-                                                        && hasVariables.test(change)
-                                                ? new CannotTell(
-                                                        "it didn’t start without its environment variables, which a rehearsal can’t pass on")
-                                                : outcome;
-                                result = result.with(new Trial(change, node, fair));
-                                publish.accept(result);
-                            });
+            BiConsumer<PlannedNode, Outcome> report =
+                    (node, outcome) -> {
+                        Outcome fair = allowForVariables(outcome, change, hasVariables);
+                        result = result.with(new Trial(change, node, fair));
+                        publish.accept(result);
+                    };
+            BuildTrial trial = new BuildTrial(cluster, change, nodes, report);
             if (trial.prepare()) {
                 tryOn(plan, change, trial, nodes);
             }
         }
         publish.accept(result);
         return result;
+    }
+
+    /// A failed start says nothing about a build that needs environment variables, unless its file is at fault.
+    private static Outcome allowForVariables(
+            Outcome outcome, PluginChange change, Predicate<PluginChange> hasVariables) {
+        if (outcome instanceof WouldFail(String words)
+                && !TrialText.aboutFile(words)
+                && hasVariables.test(change)) {
+            return new CannotTell(
+                    "it didn’t start without its environment variables, which a rehearsal can’t pass on");
+        }
+        return outcome;
     }
 
     private TemporaryMount mount(PluginChange change, BuildTrial trial) {

@@ -78,16 +78,17 @@ public record RehearsalResult(List<Trial> trials, String left) {
     public RehearsalResult after(RehearsalResult earlier) {
         List<Trial> failed = earlier.trials.stream().filter(Trial::fails).toList();
         return new RehearsalResult(
-                trials.stream()
-                        .map(now ->
-                                failed.stream()
-                                        .filter(f ->
-                                                now.outcome() instanceof CannotTell
-                                                        && f.isAbout(now.change(), now.node()))
-                                        .findFirst()
-                                        .orElse(now))
-                        .toList(),
-                left);
+                trials.stream().map(now -> orEarlierFailure(now, failed)).toList(), left);
+    }
+
+    private static Trial orEarlierFailure(Trial now, List<Trial> failed) {
+        if (!(now.outcome() instanceof CannotTell)) {
+            return now;
+        }
+        return failed.stream()
+                .filter(f -> f.isAbout(now.change(), now.node()))
+                .findFirst()
+                .orElse(now);
     }
 
     RehearsalResult leaving(String why) {

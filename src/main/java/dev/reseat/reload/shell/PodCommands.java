@@ -28,18 +28,13 @@ public record PodCommands(Tunnel.Kubernetes tunnel) {
                 sha256.isEmpty()
                         ? Stream.empty()
                         : Stream.of("echo " + PosixShell.quoted(sha256 + "  expected"));
-        return Stream.concat(
-                        expected,
-                        nodes.stream()
-                                .map(this::pod)
-                                .distinct()
-                                .map(pod ->
-                                        kubectl()
-                                                + " exec "
-                                                + pod
-                                                + " -- sha256sum "
-                                                + PosixShell.quoted(path)))
-                .collect(Collectors.joining("\n"));
+        String sum = " -- sha256sum " + PosixShell.quoted(path);
+        Stream<String> onEachPod =
+                nodes.stream()
+                        .map(this::pod)
+                        .distinct()
+                        .map(pod -> kubectl() + " exec " + pod + sum);
+        return Stream.concat(expected, onEachPod).collect(Collectors.joining("\n"));
     }
 
     /// Makes a pasted request reach a pod: names the forward to open, and uses its port.

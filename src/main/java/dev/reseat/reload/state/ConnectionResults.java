@@ -108,17 +108,15 @@ public record ConnectionResults(List<AtNode> all, List<String> untold) {
     /// Says what is down, without a period. Empty if nothing is.
     public String downSentence() {
         List<AtNode> down = down();
+        if (down.isEmpty()) {
+            return "";
+        }
         List<String> nodes = down.stream().map(AtNode::node).distinct().toList();
-        return down.isEmpty()
-                ? ""
-                : "%s down on %s"
-                        .formatted(
-                                down.size() == 1
-                                        ? "The connection "
-                                                + down.getFirst().result().connection()
-                                                + " is"
-                                        : Plurals.of(down.size(), "database connection") + " are",
-                                Plurals.some(nodes));
+        String subject =
+                down.size() == 1
+                        ? "The connection " + down.getFirst().result().connection() + " is"
+                        : Plurals.of(down.size(), "database connection") + " are";
+        return "%s down on %s".formatted(subject, Plurals.some(nodes));
     }
 
     /// Says what couldn't be checked, as sentences. Empty if everything was.
@@ -127,17 +125,13 @@ public record ConnectionResults(List<AtNode> all, List<String> untold) {
         List<AtNode> lacking =
                 all.stream().filter(r -> r.result().state() == State.STANDBY_LACKS_FILE).toList();
         if (!lacking.isEmpty()) {
+            List<String> programs =
+                    lacking.stream().map(r -> r.result().program()).distinct().toList();
+            List<String> nodes = lacking.stream().map(AtNode::node).distinct().toList();
+            String connections = names(in(State.STANDBY_LACKS_FILE));
             sentences.add(
                     "%s is missing on %s. If such a standby becomes active, %s can’t open."
-                            .formatted(
-                                    Plurals.some(
-                                            lacking.stream()
-                                                    .map(r -> r.result().program())
-                                                    .distinct()
-                                                    .toList()),
-                                    Plurals.some(
-                                            lacking.stream().map(AtNode::node).distinct().toList()),
-                                    names(in(State.STANDBY_LACKS_FILE))));
+                            .formatted(Plurals.some(programs), Plurals.some(nodes), connections));
         }
         List<ConnectionResult> untested = in(State.UNTESTED);
         if (!untested.isEmpty()) {

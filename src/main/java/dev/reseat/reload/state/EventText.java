@@ -159,17 +159,21 @@ public final class EventText {
 
     /// Describes a check after the verdict, without a period.
     public static String checkedAgain(ReloadEvent.CheckedAgain e, ReloadPlan plan) {
-        String down =
-                !e.down().isEmpty()
-                        ? "down: " + places(e.down(), plan)
-                        : !e.impaired().isEmpty()
-                                ? Plurals.some(e.impaired())
-                                : e.allWell()
-                                        ? "everything answers"
-                                        : e.looked() == 0
-                                                ? "no mount could be checked"
-                                                : "nothing is known to be down";
+        String down = checkResult(e, plan);
         return e.untold().isEmpty() ? down : down + ". Couldn’t check " + Plurals.some(e.untold());
+    }
+
+    private static String checkResult(ReloadEvent.CheckedAgain e, ReloadPlan plan) {
+        if (!e.down().isEmpty()) {
+            return "down: " + places(e.down(), plan);
+        }
+        if (!e.impaired().isEmpty()) {
+            return Plurals.some(e.impaired());
+        }
+        if (e.allWell()) {
+            return "everything answers";
+        }
+        return e.looked() == 0 ? "no mount could be checked" : "nothing is known to be down";
     }
 
     private static String places(List<ReloadEvent.DownMount> down, ReloadPlan plan) {
@@ -274,14 +278,7 @@ public final class EventText {
                     e.down().isEmpty() && e.impaired().isEmpty() ? Weight.UNKNOWN : Weight.BAD;
             case ReloadEvent.Inspected e ->
                     e.unconfirmed().isEmpty() ? Weight.PLAIN : Weight.UNKNOWN;
-            case ReloadEvent.ConnectionsChecked e ->
-                    e.results().stream().anyMatch(ConnectionResult::down)
-                            ? Weight.BAD
-                            : e.untold().isEmpty()
-                                            && e.results().stream()
-                                                    .noneMatch(ConnectionResult::open)
-                                    ? Weight.PLAIN
-                                    : Weight.UNKNOWN;
+            case ReloadEvent.ConnectionsChecked e -> weight(e);
             case ReloadEvent.Logged e ->
                     switch (e.says()) {
                         case RESTART -> Weight.GOOD;
@@ -302,6 +299,15 @@ public final class EventText {
                         case UNKNOWN -> Weight.UNKNOWN;
                     };
         };
+    }
+
+    private static Weight weight(ReloadEvent.ConnectionsChecked e) {
+        if (e.results().stream().anyMatch(ConnectionResult::down)) {
+            return Weight.BAD;
+        }
+        boolean allKnown =
+                e.untold().isEmpty() && e.results().stream().noneMatch(ConnectionResult::open);
+        return allKnown ? Weight.PLAIN : Weight.UNKNOWN;
     }
 
     private static Weight weight(Answer answer) {

@@ -52,21 +52,19 @@ public final class Judge {
         boolean asked = !activeChanged && node == plan.askedNode(step);
         if (cell.probe() instanceof Probe.Down d
                 && !(d.silent() && mayStillReload(planned, cell, how, asked))) {
-            String words =
-                    (asked && d.noBackend() ? cause(planned, step, how) : Optional.<String>empty())
-                            .orElse(
-                                    d.noBackend() && !cell.log().cause().isEmpty()
-                                            ? ""
-                                            : d.words());
+            Optional<String> named =
+                    asked && d.noBackend() ? cause(planned, step, how) : Optional.empty();
+            boolean logHasCause = d.noBackend() && !cell.log().cause().isEmpty();
+            String words = named.orElse(logHasCause ? "" : d.words());
             return new CellState.Down(quoting(words, node, cell));
         }
         if (coreRestarted(cell) && how instanceof StepState.Ended) {
-            return new CellState.Failed(
-                    plan.nodes().get(node).name()
-                            + (cell.log().cause().isEmpty()
-                                    ? CAME_BACK
-                                    : " restarted all plugins after this error: "
-                                            + cell.log().cause()));
+            String cause = cell.log().cause();
+            String restarted =
+                    cause.isEmpty()
+                            ? CAME_BACK
+                            : " restarted all plugins after this error: " + cause;
+            return new CellState.Failed(plan.nodes().get(node).name() + restarted);
         }
         if (facts.lags(step.number(), node, cell)) {
             return new CellState.Reloading();

@@ -296,12 +296,14 @@ public final class ReloadRun {
                                     plan.mounts().get(place.mount()).expectation());
             case CellState.Unknown _ ->
                     (cell.respondsUnread() && !lags(place))
-                            || (cell.alwaysForwarded()
-                                    && place.node()
-                                            != plan.askedNode(plan.steps().get(stepOf(place))));
+                            || (cell.alwaysForwarded() && !atAskedNode(place));
             case CellState.Waiting _, CellState.Reloading _, CellState.Failed _, CellState.Down _ ->
                     false;
         };
+    }
+
+    private boolean atAskedNode(CellRef place) {
+        return place.node() == plan.askedNode(plan.steps().get(stepOf(place)));
     }
 
     /// Returns true if a node still ran another build than expected at its time limit. It may only be slow.

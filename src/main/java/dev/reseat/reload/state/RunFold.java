@@ -106,59 +106,54 @@ final class RunFold {
                         ? step.mounts()
                         : step.mounts().contains(line.mount()) ? List.of(line.mount()) : List.of();
         Judge judge = new Judge(run);
-        Cells cells =
-                run.cells()
-                        .withAll(
-                                mounts,
-                                (m, n, cell) -> {
-                                    if (n != line.node()) {
-                                        return cell;
-                                    }
-                                    Cell told = cell.withLog(cell.log().after(line));
-                                    CellState state = judge.of(m, n, told, step, how);
-                                    if (!cell.state().bad() && judge.coreRestarted(told)) {
-                                        return told.to(state, line);
-                                    }
-                                    return cell.state().bad() && state.bad()
-                                            ? told.as(state)
-                                            : told;
-                                });
-        return run.with(cells, run.steps(), line);
+        Cells.CellChange addLine =
+                (m, n, cell) -> {
+                    if (n != line.node()) {
+                        return cell;
+                    }
+                    Cell told = cell.withLog(cell.log().after(line));
+                    CellState state = judge.of(m, n, told, step, how);
+                    if (!cell.state().bad() && judge.coreRestarted(told)) {
+                        return told.to(state, line);
+                    }
+                    return cell.state().bad() && state.bad() ? told.as(state) : told;
+                };
+        return run.with(run.cells().withAll(mounts, addLine), run.steps(), line);
     }
 
     /// Drops what a standby showed before it had the reload. A restart that it logged by then was somebody else's.
     private ReloadRun raftChecked(ReloadEvent.RaftChecked event) {
-        Cells cells =
-                run.cells()
-                        .withAll(
-                                plan.steps().get(event.step()).mounts(),
-                                (_, n, cell) ->
-                                        n != event.node()
-                                                ? cell
-                                                : event.reached()
-                                                        ? cell.beforeReceipt()
-                                                        : cell.withLog(
-                                                                cell.log().withoutRestart()));
+        Cells.CellChange change =
+                (_, n, cell) -> {
+                    if (n != event.node()) {
+                        return cell;
+                    }
+                    return event.reached()
+                            ? cell.beforeReceipt()
+                            : cell.withLog(cell.log().withoutRestart());
+                };
+        Cells cells = run.cells().withAll(plan.steps().get(event.step()).mounts(), change);
         return run.with(cells, run.steps(), event);
     }
 
     /// Drops what the former active node showed, because the new one has started every mount by itself.
     private ReloadRun anotherIsActive(ReloadEvent.TakenOver event) {
-        CellState now =
-                event.asked() == null
-                        ? new CellState.Unknown(CellState.NO_ACTIVE_NODE)
-                        : run.verdict().isPresent()
-                                ? new CellState.Unknown("not checked on " + event.node())
-                                : new CellState.Reloading();
-        Cells forgotten =
-                run.cells()
-                        .withAll(
-                                plan.allMounts(),
-                                (m, n, cell) ->
-                                        run.touched(new CellRef(m, n))
-                                                ? cell.forgotten().as(now).by(event)
-                                                : cell);
+        CellState now = stateAfter(event);
+        Cells.CellChange forget =
+                (m, n, cell) ->
+                        run.touched(new CellRef(m, n)) ? cell.forgotten().as(now).by(event) : cell;
+        Cells forgotten = run.cells().withAll(plan.allMounts(), forget);
         return run.with(forgotten, run.steps(), event);
+    }
+
+    private CellState stateAfter(ReloadEvent.TakenOver event) {
+        if (event.asked() == null) {
+            return new CellState.Unknown(CellState.NO_ACTIVE_NODE);
+        }
+        if (run.verdict().isPresent()) {
+            return new CellState.Unknown("not checked on " + event.node());
+        }
+        return new CellState.Reloading();
     }
 
     /// Where a version is set first, standbys can start it before the reload: OpenBao 2.7.1 does, and 2.7.2 where a failure
@@ -217,20 +212,15 @@ final class RunFold {
         next[number] = state;
         Step step = plan.steps().get(number);
         Judge judge = new Judge(run);
-        Cells judged =
-                run.cells()
-                        .withAll(
-                                step.mounts(),
-                                (m, n, cell) -> {
-                                    if (run.stepOf(new CellRef(m, n)) != number) {
-                                        return cell;
-                                    }
-                                    Cell old =
-                                            state instanceof StepState.Ended
-                                                    ? cell.answered()
-                                                    : cell;
-                                    return old.to(judge.of(m, n, old, step, state), event);
-                                });
+        Cells.CellChange judgeAgain =
+                (m, n, cell) -> {
+                    if (run.stepOf(new CellRef(m, n)) != number) {
+                        return cell;
+                    }
+                    Cell old = state instanceof StepState.Ended ? cell.answered() : cell;
+                    return old.to(judge.of(m, n, old, step, state), event);
+                };
+        Cells judged = run.cells().withAll(step.mounts(), judgeAgain);
         return run.with(judged, Collections.unmodifiableList(Arrays.asList(next)), event);
     }
 

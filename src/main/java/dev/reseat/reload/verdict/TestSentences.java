@@ -74,12 +74,9 @@ public final class TestSentences {
             if (mount.testRead() != null) {
                 List<String> nodes = nodes(m, has);
                 if (!nodes.isEmpty()) {
-                    reads.add(
-                            mount.testRead()
-                                    + " on "
-                                    + (nodes.size() == 1
-                                            ? nodes.getFirst()
-                                            : Plurals.of(nodes.size(), "node")));
+                    String where =
+                            nodes.size() == 1 ? nodes.getFirst() : Plurals.of(nodes.size(), "node");
+                    reads.add(mount.testRead() + " on " + where);
                 }
             }
         }

@@ -149,20 +149,23 @@ final class VerdictSentences {
     private Optional<String> stoppedByName(List<CellRef> bad) {
         boolean unnamed =
                 bad.size() > 1
-                        && plan.steps().stream()
-                                .anyMatch(s ->
-                                        s.byName()
-                                                && run.answer(s.number()).orElse(null)
-                                                        instanceof Answer.Failed f
-                                                && f.items().isEmpty())
-                        && bad.stream()
-                                .allMatch(
-                                        p -> run.cells().at(p).state() instanceof CellState.Failed);
+                        && plan.steps().stream().anyMatch(this::failedWithoutNamingMounts)
+                        && bad.stream().allMatch(this::hasFailed);
         return unnamed
                 ? Optional.of(
                         "The server stopped at the first mount that failed, so %s weren’t reloaded."
                                 .formatted(where(bad)))
                 : Optional.empty();
+    }
+
+    private boolean failedWithoutNamingMounts(Step step) {
+        return step.byName()
+                && run.answer(step.number()).orElse(null) instanceof Answer.Failed f
+                && f.items().isEmpty();
+    }
+
+    private boolean hasFailed(CellRef place) {
+        return run.cells().at(place).state() instanceof CellState.Failed;
     }
 
     /// Says what is down or failed, or what else the server reported.
@@ -252,19 +255,25 @@ final class VerdictSentences {
 
     /// Says first what wasn't seen.
     String unconfirmed() {
-        List<String> nodes = UnconfirmedNodes.nodes(run);
-        String first =
-                onlyActiveMissing()
-                        ? NO_ACTIVE
-                        : !nodes.isEmpty()
-                                ? Plurals.some(nodes) + " couldn’t be checked."
-                                : run.inspected().isEmpty()
-                                        ? "The cluster wasn’t checked at the end."
-                                        : "Other nodes may have been reloaded too, but can’t be checked: "
-                                                + plan.origin().unlisted()
-                                                + ".";
+        String first = whyUnconfirmed();
         String seen = seen();
         return first + " " + (seen.isEmpty() ? "The server reports success." : seen) + failover();
+    }
+
+    private String whyUnconfirmed() {
+        if (onlyActiveMissing()) {
+            return NO_ACTIVE;
+        }
+        List<String> nodes = UnconfirmedNodes.nodes(run);
+        if (!nodes.isEmpty()) {
+            return Plurals.some(nodes) + " couldn’t be checked.";
+        }
+        if (run.inspected().isEmpty()) {
+            return "The cluster wasn’t checked at the end.";
+        }
+        return "Other nodes may have been reloaded too, but can’t be checked: "
+                + plan.origin().unlisted()
+                + ".";
     }
 
     /// Returns true if nothing else than a missing active node can leave the run unconfirmed.
@@ -552,16 +561,10 @@ final class VerdictSentences {
         for (int i = 0; i < run.steps().size(); i++) {
             StepState step = run.steps().get(i);
             if (step instanceof StepState.Ended(_, Answer.Refused r)) {
-                lines.add(
-                        "Step "
-                                + (i + 1)
-                                + (step.neverLeft()
-                                        ? " was not sent: "
-                                        : r.held() ? " didn’t run: " : " was refused: ")
-                                + sentence(
-                                        r.status() == 403 || r.words().isEmpty()
-                                                ? r.proof()
-                                                : r.words()));
+                String refused = r.held() ? " didn’t run: " : " was refused: ";
+                String outcome = step.neverLeft() ? " was not sent: " : refused;
+                String why = r.status() == 403 || r.words().isEmpty() ? r.proof() : r.words();
+                lines.add("Step " + (i + 1) + outcome + sentence(why));
             }
         }
         return lines;

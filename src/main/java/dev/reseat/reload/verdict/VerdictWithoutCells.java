@@ -8,6 +8,7 @@ import static dev.reseat.reload.Verdict.Word.UNKNOWN;
 import static dev.reseat.reload.Verdict.Word.VERIFIED;
 
 import dev.reseat.reload.Check;
+import dev.reseat.reload.PlannedConnection;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadEvent.TakenOver;
 import dev.reseat.reload.ReloadPlan;
@@ -26,6 +27,7 @@ import dev.reseat.reload.state.StepState;
 import dev.reseat.text.Plurals;
 import dev.reseat.vault.PluginErrorGuide;
 import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.snapshot.Capabilities;
 import java.util.ArrayList;
@@ -46,13 +48,7 @@ final class VerdictWithoutCells {
     /// Returns the verdict. Empty if the answers and cells decide.
     Optional<Verdict> decide() {
         return switch (plan.choice().target()) {
-            case ReloadTarget.Rehearsal r ->
-                    Optional.of(
-                            new Verdict(
-                                    UNKNOWN,
-                                    "This rehearsal has no result, because Reseat closed before it ended.",
-                                    "Reseat removes %s from the server, at the latest when it next connects."
-                                            .formatted(r.mount())));
+            case ReloadTarget.Rehearsal r -> Optional.of(interrupted(r));
             case ReloadTarget.ActiveNode _, ReloadTarget.CatalogEntry _, ReloadTarget.Connections _
                     when sent().isEmpty() ->
                     Optional.empty();
@@ -68,6 +64,14 @@ final class VerdictWithoutCells {
                         : notReloaded().map(this::withDamage);
             }
         };
+    }
+
+    private static Verdict interrupted(ReloadTarget.Rehearsal rehearsal) {
+        return new Verdict(
+                UNKNOWN,
+                "This rehearsal has no result, because Reseat closed before it ended.",
+                "Reseat removes %s from the server, at the latest when it next connects."
+                        .formatted(rehearsal.mount()));
     }
 
     /// Says why a request changed nothing, or may have. Empty after a success.
@@ -87,30 +91,26 @@ final class VerdictWithoutCells {
                                 not + ": " + why + ".",
                                 r.held() ? VerdictSentences.HELD : ""));
             }
-            case Answer.Failed f -> {
-                Optional<ReloadTarget.CatalogEntry> registered =
-                        plan.choice().target() instanceof ReloadTarget.CatalogEntry entry
-                                        && !entry.removes()
-                                ? Optional.of(entry)
-                                : Optional.empty();
-                String cure =
-                        PluginErrorGuide.explain(
-                                        f.words(),
-                                        plan.traits().product(),
-                                        plan.nodes().getFirst().asked(),
-                                        registered
-                                                .map(ReloadTarget.CatalogEntry::command)
-                                                .filter(file -> !file.isEmpty()),
-                                        registered.isPresent()
-                                                ? PluginErrorGuide.Request.REGISTRATION
-                                                : PluginErrorGuide.Request.OTHER)
-                                .map(PluginErrorGuide.Advice::sentences)
-                                .orElse("");
-                yield Optional.of(new Verdict(FAILED, not + ": " + f.words() + ".", cure));
-            }
+            case Answer.Failed f ->
+                    Optional.of(new Verdict(FAILED, not + ": " + f.words() + ".", advice(f)));
             case Answer.Lost l ->
                     Optional.of(new Verdict(UNKNOWN, maybe + ": " + l.why() + ".", ""));
         };
+    }
+
+    /// Returns the cause of a failure and its remedy, as sentences. Empty if the server's words are unknown.
+    private String advice(Answer.Failed failed) {
+        Optional<String> file = Optional.empty();
+        PluginErrorGuide.Request request = PluginErrorGuide.Request.OTHER;
+        if (plan.choice().target() instanceof ReloadTarget.CatalogEntry entry && !entry.removes()) {
+            file = Optional.of(entry.command()).filter(command -> !command.isEmpty());
+            request = PluginErrorGuide.Request.REGISTRATION;
+        }
+        NodeAddress asked = plan.nodes().getFirst().asked();
+        return PluginErrorGuide.explain(
+                        failed.words(), plan.traits().product(), asked, file, request)
+                .map(PluginErrorGuide.Advice::sentences)
+                .orElse("");
     }
 
     private static String right(Step step) {
@@ -190,19 +190,8 @@ final class VerdictWithoutCells {
                         ? "%s is pinned to %s, which each of its connections starts when it opens next."
                                 .formatted(moved.plugin(), moved.version())
                         : "";
-        String rest =
-                joined(
-                        List.of(
-                                left == 0 ? "" : Plurals.of(left, "connection") + " not changed.",
-                                moved.leftOut().isEmpty()
-                                        ? ""
-                                        : "Left out: "
-                                                + Plurals.some(
-                                                        moved.leftOut().stream()
-                                                                .map(Object::toString)
-                                                                .toList())
-                                                + ".",
-                                pin));
+        String unchanged = left == 0 ? "" : Plurals.of(left, "connection") + " not changed.";
+        String rest = joined(List.of(unchanged, leftOut(moved), pin));
         String open = results.openSentences();
         if (!results.down().isEmpty()) {
             return new Verdict(
@@ -246,19 +235,20 @@ final class VerdictWithoutCells {
             return new Verdict(ACCEPTED, pin, "");
         }
         // Only a server that reports what connections run can show the new version.
-        boolean shown =
-                plan.connections().stream()
-                        .allMatch(c ->
-                                !c.running().isEmpty()
-                                        && c.after().filter(v -> !v.isEmpty()).isPresent());
-        return new Verdict(
-                shown ? VERIFIED : ACCEPTED,
-                now,
-                joined(
-                        List.of(
-                                "The server has connected to "
-                                        + (done == 1 ? "its database." : "their databases."),
-                                rest)));
+        boolean shown = plan.connections().stream().allMatch(VerdictWithoutCells::reportsVersion);
+        String connected =
+                "The server has connected to " + (done == 1 ? "its database." : "their databases.");
+        return new Verdict(shown ? VERIFIED : ACCEPTED, now, joined(List.of(connected, rest)));
+    }
+
+    private static String leftOut(ReloadTarget.Connections moved) {
+        List<String> names = moved.leftOut().stream().map(Object::toString).toList();
+        return names.isEmpty() ? "" : "Left out: " + Plurals.some(names) + ".";
+    }
+
+    private static boolean reportsVersion(PlannedConnection connection) {
+        return !connection.running().isEmpty()
+                && connection.after().filter(v -> !v.isEmpty()).isPresent();
     }
 
     private String stopped() {
@@ -271,20 +261,16 @@ final class VerdictWithoutCells {
         if (!now.isEmpty() && !now.equals(before)) {
             return takenOver(now);
         }
-        return unsuccessful(
-                        plan.steps().getFirst(),
-                        before + " is still active",
-                        now.isEmpty()
-                                ? "It’s unknown whether " + before + " has stepped down"
-                                : before + " is still active, and its answer was lost")
-                .orElse(
-                        new Verdict(
-                                FAILED,
-                                before
-                                        + (now.isEmpty()
-                                                ? " stepped down, but no other node has taken over yet."
-                                                : " accepted the request, but is still active. Restart its server instead."),
-                                ""));
+        String maybe =
+                now.isEmpty()
+                        ? "It’s unknown whether " + before + " has stepped down"
+                        : before + " is still active, and its answer was lost";
+        String accepted =
+                now.isEmpty()
+                        ? " stepped down, but no other node has taken over yet."
+                        : " accepted the request, but is still active. Restart its server instead.";
+        return unsuccessful(plan.steps().getFirst(), before + " is still active", maybe)
+                .orElse(new Verdict(FAILED, before + accepted, ""));
     }
 
     private Verdict takenOver(String now) {
@@ -327,14 +313,9 @@ final class VerdictWithoutCells {
                                         .formatted(s.subject(plan), s.change()));
                 if (failure.isPresent()) {
                     Verdict t = failure.get();
-                    return Optional.of(
-                            new Verdict(
-                                    t.word() == UNKNOWN
-                                            ? UNKNOWN
-                                            : set.isEmpty() ? REFUSED : PARTIAL,
-                                    t.detail(),
-                                    t.sentence(),
-                                    t.beside()));
+                    Verdict.Word known = set.isEmpty() ? REFUSED : PARTIAL;
+                    Verdict.Word word = t.word() == UNKNOWN ? UNKNOWN : known;
+                    return Optional.of(new Verdict(word, t.detail(), t.sentence(), t.beside()));
                 }
                 set.add(s);
             }
@@ -372,13 +353,14 @@ final class VerdictWithoutCells {
                                 new Remark(
                                         Remark.Topic.LEFTOVERS,
                                         PendingVersions.of(run).sentences())));
-        run.takenOver()
-                .filter(t -> t.asked() != null)
-                .ifPresent(t ->
-                        beside.add(
-                                Remark.other(
-                                        t.node()
-                                                + " has become the active node, which starts every mount as it is set.")));
+        Optional<TakenOver> takenOver = run.takenOver().filter(t -> t.asked() != null);
+        if (takenOver.isPresent()) {
+            String node = takenOver.get().node();
+            beside.add(
+                    Remark.other(
+                            node
+                                    + " has become the active node, which starts every mount as it is set."));
+        }
         if (damage.none()) {
             return new Verdict(
                     verdict.word(), verdict.detail(), verdict.sentence(), beside, List.of());

@@ -8,6 +8,7 @@ import dev.reseat.vault.snapshot.MountState;
 import dev.reseat.vault.snapshot.NextStart;
 import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.snapshot.NodeReports;
+import dev.reseat.vault.traits.Product;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -26,19 +27,7 @@ record Conclusion(Evidence e) {
             case MountState.Down d
                     when !d.tainted() && e.assessed().next() instanceof NextStart.NoRow ->
                     register();
-            case MountState.Down _ ->
-                    e.snapshot()
-                            .active()
-                            .map(n ->
-                                    PluginErrorGuide.explain(
-                                            e.serverError(),
-                                            e.traits().product(),
-                                            n.asked(),
-                                            file()))
-                            .orElseGet(() ->
-                                    PluginErrorGuide.explain(e.serverError(), e.traits().product()))
-                            .map(PluginErrorGuide.Advice::sentences)
-                            .orElse("Fix what the server reports, then reload this mount.");
+            case MountState.Down _ -> adviceWhenDown();
             case MountState.CannotSave s -> s.why();
             case MountState.Differs d -> d.why();
             case MountState.NoCatalogRow _ -> register();
@@ -48,6 +37,18 @@ record Conclusion(Evidence e) {
             case MountState.Unanswered u -> u.sentence();
             case MountState.InOrder _ -> inOrder();
         };
+    }
+
+    private String adviceWhenDown() {
+        Product product = e.traits().product();
+        Optional<Node> active = e.snapshot().active();
+        Optional<PluginErrorGuide.Advice> advice =
+                active.isPresent()
+                        ? PluginErrorGuide.explain(
+                                e.serverError(), product, active.get().asked(), file())
+                        : PluginErrorGuide.explain(e.serverError(), product);
+        return advice.map(PluginErrorGuide.Advice::sentences)
+                .orElse("Fix what the server reports, then reload this mount.");
     }
 
     private Optional<String> file() {

@@ -94,15 +94,15 @@ record Evidence(ClusterSnapshot snapshot, Assessed assessed, NodeReports words) 
     /// Standbys whose configured version for the mount differs from the active node's mount table.
     List<Node> unaware() {
         return words.all().stream()
-                .filter(w ->
-                        !w.node().active()
-                                && w.own()
-                                        .filter(o ->
-                                                !o.configuredVersion()
-                                                        .equals(mount().configuredVersion()))
-                                        .isPresent())
+                .filter(w -> !w.node().active() && isSetDifferently(w))
                 .map(NodeReport::node)
                 .toList();
+    }
+
+    private boolean isSetDifferently(NodeReport report) {
+        return report.own()
+                .filter(own -> !own.configuredVersion().equals(mount().configuredVersion()))
+                .isPresent();
     }
 
     /// Nodes that report running something other than what would start.

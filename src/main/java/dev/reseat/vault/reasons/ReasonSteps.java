@@ -180,15 +180,9 @@ final class ReasonSteps {
         List<String> why =
                 reports.stream().flatMap(r -> r.whyMissing().stream()).distinct().toList();
         if (!why.isEmpty()) {
-            unseen(
-                    About.NODES,
-                    "%s can’t be checked%s."
-                            .formatted(
-                                    NodeReports.names(
-                                            reports.stream().map(NodeReport::node).toList()),
-                                    why.size() == 1
-                                            ? ": " + why.getFirst()
-                                            : ", for different reasons"));
+            String nodes = NodeReports.names(reports.stream().map(NodeReport::node).toList());
+            String reason = why.size() == 1 ? ": " + why.getFirst() : ", for different reasons";
+            unseen(About.NODES, "%s can’t be checked%s.".formatted(nodes, reason));
         }
     }
 
@@ -207,15 +201,15 @@ final class ReasonSteps {
     private void tuned() {
         List<Node> unaware = e.unaware();
         if (!unaware.isEmpty()) {
+            String verb = unaware.size() == 1 ? "has" : "have";
+            String hint =
+                    e.traits().standbyLearnsTune()
+                            ? ""
+                            : " On this version, standbys pick up a change only when they restart.";
             explains(
                     About.STANDBYS,
                     "%s still %s another version set for this mount.%s"
-                            .formatted(
-                                    NodeReports.names(unaware),
-                                    unaware.size() == 1 ? "has" : "have",
-                                    e.traits().standbyLearnsTune()
-                                            ? ""
-                                            : " On this version, standbys pick up a change only when they restart."));
+                            .formatted(NodeReports.names(unaware), verb, hint));
         } else if (!e.traits().standbyLearnsTune() && !e.mount().builtin()) {
             unseen(
                     About.STANDBYS,

@@ -255,15 +255,9 @@ public final class Assessment {
             if (own && asked) {
                 every.addAll(mounts);
             } else {
-                n.mounts()
-                        .forEach(m ->
-                                every.add(
-                                        Assessed.of(
-                                                m,
-                                                snapshot.catalog(),
-                                                nodes,
-                                                n.namespace(),
-                                                !own)));
+                for (Mount mount : n.mounts().toList()) {
+                    every.add(Assessed.of(mount, snapshot.catalog(), nodes, n.namespace(), !own));
+                }
             }
         }
         return new Assessment(snapshot, every, Optional.of(read), nodes.down(), nodes.unanswered());

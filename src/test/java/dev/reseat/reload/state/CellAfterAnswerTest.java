@@ -82,10 +82,7 @@ class CellAfterAnswerTest {
                         "ran it before already",
                         told(CHANGES).read(NEW).step(0, DONE).serving(NEW),
                         "Unverified"),
-                row(
-                        "before not seen",
-                        told(CHANGES).step(0, DONE).serving(NEW),
-                        "Unverified"),
+                row("before not seen", told(CHANGES).step(0, DONE).serving(NEW), "Unverified"),
                 row(
                         "same version, other sha",
                         answered(DONE).read(build("v2.0.0", "beef")),
@@ -152,10 +149,7 @@ class CellAfterAnswerTest {
                         answered(DONE).serving(NEW).givenUp("15 s"),
                         "Verified"),
                 // No reading could prove these.
-                row(
-                        "same binary",
-                        told(SAME).read(OLD).step(0, DONE).serving(OLD),
-                        "Unverified"),
+                row("same binary", told(SAME).read(OLD).step(0, DONE).serving(OLD), "Unverified"),
                 row(
                         "same binary where another ran",
                         told(SAME).read(NEW).step(0, DONE).serving(OLD),
@@ -172,10 +166,7 @@ class CellAfterAnswerTest {
                         "builtin",
                         told(BUILTIN).step(0, DONE).serving(Example.builtin()),
                         "Unverified"),
-                row(
-                        "unknown",
-                        told(UNKNOWN).read(OLD).step(0, DONE).serving(OLD),
-                        "Unverified"));
+                row("unknown", told(UNKNOWN).read(OLD).step(0, DONE).serving(OLD), "Unverified"));
     }
 
     @ParameterizedTest(name = "{0}")
