@@ -218,14 +218,15 @@ class ArchitectureTest {
                         .and()
                         .doNotBelongToAnyOf(Planner.class, Runner.class, Rehearsal.class)
                         .should()
-                        .callConstructorWhere(
+                        .accessTargetWhere(
                                 target(
-                                        owner(
-                                                belongToAnyOf(
-                                                                Planner.class,
-                                                                Runner.class,
-                                                                Rehearsal.class)
-                                                        .and(TOP_LEVEL_CLASSES))))
+                                                owner(
+                                                        belongToAnyOf(
+                                                                        Planner.class,
+                                                                        Runner.class,
+                                                                        Rehearsal.class)
+                                                                .and(TOP_LEVEL_CLASSES)))
+                                        .and(target(name("<init>"))))
                         .because("each of these can change a server without asking the rules"));
         holds(
                 noClasses()
@@ -329,7 +330,7 @@ class ArchitectureTest {
                 "tools.jackson..",
                 List.of("client", "tunnel", "practice", "history", "profile.json", "cli", "app"),
                 "records and nouns do not know how they are written down");
-        onlyIn("java.sql..", List.of("history", "app"), "one room knows the disk's language");
+        onlyIn("java.sql..", List.of("history"), "one room knows the disk's language");
         onlyIn(
                 "com.microsoft.credentialstorage..",
                 List.of("profile"),
@@ -360,7 +361,7 @@ class ArchitectureTest {
                         .that()
                         .resideOutsideOfPackage("dev.reseat.app..")
                         .should()
-                        .callMethodWhere(
+                        .accessTargetWhere(
                                 target(owner(name("javafx.application.Platform")))
                                         .and(target(name("runLater"))))
                         .because("what was published is the only door to the window's thread"));
@@ -371,10 +372,10 @@ class ArchitectureTest {
                         .and()
                         .doNotBelongToAnyOf(AskPassProgram.class)
                         .should()
-                        .callMethodWhere(
+                        .accessTargetWhere(
                                 target(owner(name("java.lang.System"))).and(target(name("exit"))))
                         .orShould()
-                        .callMethodWhere(
+                        .accessTargetWhere(
                                 target(owner(name("java.lang.Runtime"))).and(target(name("halt"))))
                         .orShould()
                         .accessFieldWhere(
@@ -404,13 +405,11 @@ class ArchitectureTest {
         holds(
                 noClasses()
                         .that()
-                        .resideOutsideOfPackages("dev.reseat.app..", "dev.reseat.practice..")
                         // Its pauses are part of one read, in real time like the limits of its
                         // sockets.
-                        .and()
                         .doNotHaveFullyQualifiedName("dev.reseat.client.http.RetryOn412")
                         .should()
-                        .callMethodWhere(
+                        .accessTargetWhere(
                                 target(owner(name("java.lang.Thread"))).and(target(name("sleep"))))
                         .because("time is handed in, so that tests can let it pass"));
     }
