@@ -65,7 +65,7 @@ final class App implements AutoCloseable {
     private final Clock clock = Clock.system(ZoneId.systemDefault());
     private final EnvironmentOffer environment;
 
-    /// What the user's environment offers now. It changes when the user gets a new token with a CLI.
+    /// The current values of the user's environment. They change when the user gets a new token with a CLI.
     private volatile EnvironmentDefaults offer;
 
     private final JournaledRuns runs;
@@ -130,7 +130,8 @@ final class App implements AutoCloseable {
                                 () -> SqliteJournal.open(folders.journalFile(), Clock.systemUTC()),
                                 new SystemClock(),
                                 io,
-                                new TemporaryMountsFile(folders.throwAwayFile(), trouble::add)));
+                                new TemporaryMountsFile(
+                                        folders.temporaryMountsFile(), trouble::add)));
         looks = opened(new PreferencesFile(folders.looksFile(), io, trouble::add));
         connections = opened(SavedConnections.open(folders.connectionsFile(), threads, trouble));
         seen = opened(new SeenClusters(folders.seenClusters(), io));
@@ -314,7 +315,7 @@ final class App implements AutoCloseable {
                 l -> made.model().lookLike(l.model()), () -> restoreLook(made.model()));
         Window window = made.stage(Settings.of(settingsFile.all()));
         made.addContent(window);
-        last.ifPresent(l -> l.makeRoom(window));
+        last.ifPresent(l -> l.positionNewWindow(window));
         show(made, window);
         threads.background()
                 .execute(() -> {
@@ -327,15 +328,15 @@ final class App implements AutoCloseable {
     }
 
     private void restoreLook(WindowModel model) {
-        Settings kept = Settings.of(settingsFile.all());
-        model.themeProperty().set(Theme.valueOf(kept.theme()));
-        model.textPercentProperty().set(kept.textPercent());
+        Settings current = Settings.of(settingsFile.all());
+        model.themeProperty().set(Theme.valueOf(current.theme()));
+        model.textPercentProperty().set(current.textPercent());
     }
 
     /// Brings a window to the front, because another start has handed its request over. Call it on the window's thread.
     void handedOver(StartRequest said) {
         AppWindow asked = windowFor(said);
-        asked.comeUp();
+        asked.bringToFront();
         asked.take(said);
         newAddress(said)
                 .ifPresent(a -> offer(a, Objects.requireNonNullElse(said.namespace(), ""), asked));
@@ -356,7 +357,7 @@ final class App implements AutoCloseable {
     private void offer(NodeAddress address, String namespace, AppWindow asked) {
         Optional<AppWindow> there = windows.stream().filter(w -> w.isAt(address)).findFirst();
         if (there.isPresent()) {
-            there.get().comeUp();
+            there.get().bringToFront();
         } else {
             (asked.connected() ? openAnother() : asked).offer(address, namespace);
         }
@@ -455,8 +456,8 @@ final class App implements AutoCloseable {
         }
     }
 
-    /// Returns what a tour needs of the first window.
-    Tour.Program toured() {
+    /// Returns the parts of the first window that a tour uses.
+    Tour.Program tourProgram() {
         return new Tour.Program(model(), reload(), runs, offer);
     }
 }

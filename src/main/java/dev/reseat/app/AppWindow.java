@@ -56,7 +56,7 @@ final class AppWindow implements AutoCloseable {
                 model.snapshots().mounts().shownProperty().get(),
                 live instanceof LiveState.Paused,
                 trouble,
-                this::comeUp);
+                this::bringToFront);
     }
 
     /// Creates the stage. It can be shown before it has content.
@@ -75,7 +75,7 @@ final class AppWindow implements AutoCloseable {
     }
 
     /// Places a new window so that this one can still be seen.
-    void makeRoom(Window made) {
+    void positionNewWindow(Window made) {
         if (visible()) {
             made.cascade(Objects.requireNonNull(shown));
         }
@@ -85,9 +85,9 @@ final class AppWindow implements AutoCloseable {
         made.addContent(reloadFeature, asked);
     }
 
-    void comeUp() {
+    void bringToFront() {
         if (shown != null) {
-            shown.comeUp();
+            shown.bringToFront();
         }
     }
 

@@ -48,7 +48,7 @@ public class CommandWiring implements CommandEnvironment {
     }
 
     @Override
-    public Map<String, String> environment() {
+    public Map<String, String> variables() {
         return environment;
     }
 
@@ -137,12 +137,12 @@ public class CommandWiring implements CommandEnvironment {
     }
 
     @Override
-    public TemporaryMounts throwAways(Directories folders, Consumer<String> trouble) {
-        return new TemporaryMountsFile(folders.throwAwayFile(), trouble);
+    public TemporaryMounts temporaryMounts(Directories folders, Consumer<String> trouble) {
+        return new TemporaryMountsFile(folders.temporaryMountsFile(), trouble);
     }
 
     @Override
-    public JournaledRuns runs(Directories folders, TemporaryMounts throwAways) {
+    public JournaledRuns runs(Directories folders, TemporaryMounts temporaryMounts) {
         return new JournaledRuns(
                 new JournaledRuns.Opening() {
                     @Override
@@ -157,7 +157,7 @@ public class CommandWiring implements CommandEnvironment {
                 },
                 new SystemClock(),
                 Thread::startVirtualThread,
-                throwAways);
+                temporaryMounts);
     }
 
     @Override

@@ -23,7 +23,7 @@ import jdk.net.ExtendedSocketOptions;
 /// socket. If the system identifies the caller, other users are rejected.
 final class InstanceSocket implements AutoCloseable {
     private static final String HEARD = "heard\n";
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final Duration ANSWER_LIMIT = Duration.ofSeconds(5);
 
     /// Maximum length of a socket's path that every system supports, in bytes.
     private static final int LONGEST_NAME = 100;
@@ -94,7 +94,7 @@ final class InstanceSocket implements AutoCloseable {
     private void hear(SocketChannel caller, Consumer<StartRequest> received) {
         try (caller) {
             if (isOwner(caller)) {
-                StartRequest said = StartRequest.read(readWithin(PATIENCE, caller));
+                StartRequest said = StartRequest.read(readWithin(ANSWER_LIMIT, caller));
                 if (said != null) {
                     received.accept(said);
                     caller.write(ByteBuffer.wrap(HEARD.getBytes(StandardCharsets.UTF_8)));
@@ -120,11 +120,11 @@ final class InstanceSocket implements AutoCloseable {
     /// Sends a request and waits for an answer within the time limit.
     ///
     /// @return true if it was answered
-    static boolean send(Path state, StartRequest mine, Duration patience) {
-        try (SocketChannel line = SocketChannel.open(StandardProtocolFamily.UNIX)) {
-            line.connect(UnixDomainSocketAddress.of(socketOf(state)));
-            line.write(ByteBuffer.wrap(mine.text().getBytes(StandardCharsets.UTF_8)));
-            return readWithin(patience, line).equals(HEARD);
+    static boolean send(Path state, StartRequest mine, Duration limit) {
+        try (SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX)) {
+            channel.connect(UnixDomainSocketAddress.of(socketOf(state)));
+            channel.write(ByteBuffer.wrap(mine.text().getBytes(StandardCharsets.UTF_8)));
+            return readWithin(limit, channel).equals(HEARD);
         } catch (IOException | UnsupportedOperationException _) {
             return false;
         }
@@ -142,11 +142,11 @@ final class InstanceSocket implements AutoCloseable {
     }
 
     /// Reads until an empty line, our one-line answer, or the end.
-    private static String readAll(SocketChannel line) throws IOException {
+    private static String readAll(SocketChannel channel) throws IOException {
         ByteBuffer bytes = ByteBuffer.allocate(4 * StartRequest.LONGEST);
         String text = "";
         while (!text.endsWith("\n\n") && !text.equals(HEARD) && bytes.hasRemaining()) {
-            if (line.read(bytes) < 0) {
+            if (channel.read(bytes) < 0) {
                 break;
             }
             text = new String(bytes.array(), 0, bytes.position(), StandardCharsets.UTF_8);
@@ -155,13 +155,13 @@ final class InstanceSocket implements AutoCloseable {
     }
 
     /// Reads with a time limit. Closes the connection to end a blocked read.
-    private static String readWithin(Duration patience, SocketChannel line) throws IOException {
-        FutureTask<String> read = new FutureTask<>(() -> readAll(line));
+    private static String readWithin(Duration limit, SocketChannel channel) throws IOException {
+        FutureTask<String> read = new FutureTask<>(() -> readAll(channel));
         Thread.ofVirtual().start(read);
         try {
-            return read.get(patience.toMillis(), TimeUnit.MILLISECONDS);
+            return read.get(limit.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException | ExecutionException e) {
-            line.close();
+            channel.close();
             throw new IOException("nothing to read", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

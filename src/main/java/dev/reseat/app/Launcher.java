@@ -35,7 +35,7 @@ import javafx.application.Platform;
 /// Decides between opening a window, running a tour, and handing over to a running Reseat. Creates the program while JavaFX
 /// starts.
 final class Launcher {
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final Duration ANSWER_LIMIT = Duration.ofSeconds(5);
 
     private final Options options;
     private final Defaults defaults =
@@ -118,7 +118,7 @@ final class Launcher {
             App app = models.call(() -> new App(folders, defaults, thread, marks));
             ShutdownGuard last = guard(app);
             try {
-                return new Tour(options.tourInto(folder), app.toured(), models, Terminal::out)
+                return new Tour(options.tourInto(folder), app.tourProgram(), models, Terminal::out)
                         .walk();
             } finally {
                 app.close();
@@ -143,7 +143,7 @@ final class Launcher {
             var _ = Reseat.start();
         }
         return switch (SingleInstance.claim(
-                folders.state(), StartRequest.of(options, System.getenv()), PATIENCE)) {
+                folders.state(), StartRequest.of(options, System.getenv()), ANSWER_LIMIT)) {
             case SingleInstance.Claim.HandedOver _ -> {
                 Terminal.out("Reseat is already running. Switched to its window.");
                 yield 0;
@@ -189,7 +189,9 @@ final class Launcher {
         try {
             TourStage stage =
                     new TourStage(window.stage(), Platform::runLater, app.model(), folder);
-            code = new Tour(options.tourInto(folder), app.toured(), stage, Terminal::out).walk();
+            code =
+                    new Tour(options.tourInto(folder), app.tourProgram(), stage, Terminal::out)
+                            .walk();
         } finally {
             app.close();
             int result = code;

@@ -47,8 +47,8 @@ final class SingleInstance implements AutoCloseable {
     /// doesn't answer.
     ///
     /// @param state the private folder; must exist
-    /// @param patience time limit for the answer of the other process
-    static Claim claim(Path state, StartRequest mine, Duration patience) {
+    /// @param limit time limit for the answer of the other process
+    static Claim claim(Path state, StartRequest mine, Duration limit) {
         try {
             FileChannel file = open(state.resolve("instance.lock"));
             try (FileLock _ = file.lock(1, 1, false)) {
@@ -63,7 +63,7 @@ final class SingleInstance implements AutoCloseable {
         } catch (IOException e) {
             return new Claim.Unknown(e.toString());
         }
-        return InstanceSocket.send(state, mine, patience)
+        return InstanceSocket.send(state, mine, limit)
                 ? new Claim.HandedOver()
                 : new Claim.NoAnswer();
     }
@@ -102,8 +102,7 @@ final class SingleInstance implements AutoCloseable {
         }
     }
 
-    // No constant: creating a logger would initialize logging even in a start that only hands
-    // over.
+    // The logger is no constant, so that a start that only hands over never initializes logging.
     private static void warn(String trouble, Exception e) {
         System.getLogger(SingleInstance.class.getName())
                 .log(System.Logger.Level.WARNING, trouble, e);

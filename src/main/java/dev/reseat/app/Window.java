@@ -129,8 +129,7 @@ final class Window {
                     @Override
                     public void run() {
                         scene.removePostLayoutPulseListener(this);
-                        // JavaFX passes the layout to its render thread only at the end of this
-                        // pulse.
+                        // The render thread gets the layout only at the end of this pulse.
                         Platform.runLater(() -> whenDrawn(phase, action));
                     }
                 });
@@ -159,7 +158,7 @@ final class Window {
     void cascade(Window other) {
         Stage from = other.stage;
         Rectangle2D screen = ScreenBounds.of(from).visible();
-        // the frame is as wide as the other one's
+        // The frame is as wide as the other window's.
         double width = scene.getWidth() + from.getWidth() - other.scene.getWidth();
         double height = scene.getHeight() + from.getHeight() - other.scene.getHeight();
         stage.setX(step(from.getX(), width, screen.getMinX(), screen.getMaxX()));
@@ -182,7 +181,7 @@ final class Window {
     }
 
     /// Brings the window to the front, if the desktop allows it.
-    void comeUp() {
+    void bringToFront() {
         stage.setIconified(false);
         stage.show();
         stage.toFront();

@@ -128,8 +128,8 @@ final class ChangeWorkflow {
     List<ReloadChoice> following(String id, NextStep.Kind kind, Pace pace) throws CommandFailure {
         ReloadRun run = call.find(id).run();
         ReloadPlan.Origin origin = run.plan().origin();
-        // The run's own node may have died. A variable that was left set could lead to a restored
-        // copy.
+        // --address may name another node, because the run's own may have died. A forgotten
+        // variable may not: it could lead to a restored copy.
         boolean otherNode = where.address != null && connection().hasClusterOf(run.plan());
         if (!connection().reaches(run.plan()) && !otherNode) {
             String why =
@@ -223,7 +223,7 @@ final class ChangeWorkflow {
         return end(begun.progress(), events);
     }
 
-    /// Goes on from the run whose failure a stopped plan was to repair, so that `--accept` isn't the only advice.
+    /// Prints the way back of the failed run that a blocked plan was to repair, so that `--accept` isn't the only advice.
     private void offerWayBack(ReloadPlan repair) throws CommandFailure {
         Optional<String> id =
                 repair.mounts().stream()
@@ -344,7 +344,7 @@ final class ChangeWorkflow {
         if (!options.yes) {
             boolean named = session.needsName(plan);
             CommandEnvironment.Keyboard keys =
-                    call.host().keyboard().orElseThrow(() -> noTerminal(named, own));
+                    call.environment().keyboard().orElseThrow(() -> noTerminal(named, own));
             boolean byName = named && name.isEmpty();
             String question =
                     byName

@@ -121,7 +121,7 @@ final class ClusterOptions {
         if (set == null) {
             environment.put("BAO_ADDR", wanted.value());
         } else if (!names(set, wanted)) {
-            // An agent goes before the server's variable, but may lead anywhere.
+            // An agent takes precedence over the server's variable, but may lead anywhere.
             environment.put("BAO_AGENT_ADDR", "");
             if (!names(EnvironmentOffer.address(environment), wanted)) {
                 throw CommandFailure.usage(

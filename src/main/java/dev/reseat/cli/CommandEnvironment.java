@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The process and the computer, as a command needs them.
 public interface CommandEnvironment {
-    Map<String, String> environment();
+    Map<String, String> variables();
 
     boolean windows();
 
@@ -59,14 +59,14 @@ public interface CommandEnvironment {
 
     Keychain keychain();
 
-    TemporaryMounts throwAways(Directories folders, Consumer<String> trouble);
+    TemporaryMounts temporaryMounts(Directories folders, Consumer<String> trouble);
 
-    JournaledRuns runs(Directories folders, TemporaryMounts throwAways);
+    JournaledRuns runs(Directories folders, TemporaryMounts temporaryMounts);
 
     /// Starts a practice cluster.
     ///
     /// @param server the name of a server, or the file of a saved copy
-    /// @throws Failure if there is no such server or problem, or the cluster doesn't start
+    /// @throws CommandFailure if there is no such server or problem, or the cluster doesn't start
     PracticeServer practice(String server, String badDay) throws CommandFailure;
 
     /// Saves a report in place of an older one.

@@ -32,43 +32,44 @@ public final class Commands {
     /// Runs a command to its end, and returns its exit code.
     ///
     /// @param arguments the first is one of [#NAMES]
-    public static int run(List<String> arguments, CommandEnvironment host) {
+    public static int run(List<String> arguments, CommandEnvironment environment) {
         CommandLine line = definition(arguments.getFirst());
         Subcommand command = line.getCommand();
         try {
             line.parseArgs(arguments.stream().skip(1).toArray(String[]::new));
         } catch (CommandLine.ParameterException e) {
             String help = " Try reseat " + arguments.getFirst() + " --help.";
-            return new Output(host, arguments.contains("--json"))
+            return new Output(environment, arguments.contains("--json"))
                     .fail(CommandFailure.usage(Help.explain(e) + help));
         }
         if (command.help) {
             line.setCommandName("reseat " + arguments.getFirst());
-            line.getUsageMessage(CommandLine.Help.Ansi.OFF).lines().forEach(host::out);
+            line.getUsageMessage(CommandLine.Help.Ansi.OFF).lines().forEach(environment::out);
             return ExitCode.DONE;
         }
-        Output output = new Output(host, command.json);
-        try (Invocation call = new Invocation(host, output, command.data)) {
+        Output output = new Output(environment, command.json);
+        try (Invocation call = new Invocation(environment, output, command.data)) {
             try {
-                return delivered(command, command.run(call), host);
+                return exitCode(command, command.run(call), environment);
             } catch (CommandFailure e) {
                 return output.fail(e);
             }
         } catch (RuntimeException e) {
             System.getLogger(Commands.class.getName())
                     .log(System.Logger.Level.ERROR, "a command failed", e);
-            String history = new ShellCommand(host.windows(), command.data, "history").text();
+            String history =
+                    new ShellCommand(environment.windows(), command.data, "history").text();
             String why = "Reseat failed: " + e + ". See its log, and for what was sent: " + history;
             return output.fail(new CommandFailure(CommandFailure.Code.DEFECT, why));
         }
     }
 
-    /// The output is all that a reading command does. A change keeps its code, so that no script repeats it.
-    private static int delivered(Subcommand command, int code, CommandEnvironment host) {
-        if (!host.outputLost()) {
+    /// A reading command fails if its output is lost. A change keeps its exit code, so that no script repeats it.
+    private static int exitCode(Subcommand command, int code, CommandEnvironment environment) {
+        if (!environment.outputLost()) {
             return code;
         }
-        host.err(
+        environment.err(
                 "Couldn’t write to standard output. Check where it leads, and the free space there.");
         return command instanceof StatusCommand || command instanceof HistoryCommand
                 ? ExitCode.STUCK

@@ -47,28 +47,28 @@ import org.jspecify.annotations.Nullable;
 final class Connector {
     static final String SECRET = ChildProcesses.SECRET;
 
-    private final CommandEnvironment host;
+    private final CommandEnvironment environment;
     private final Output output;
     private final Directories folders;
     private final ClusterOptions options;
     private final TextStore memory;
-    private final EnvironmentOffer environment;
+    private final EnvironmentOffer offered;
     private final TerminalQuestions questions;
 
     Connector(Invocation call, Directories folders, ClusterOptions options, TextStore memory)
             throws CommandFailure {
-        this.host = call.host();
+        this.environment = call.environment();
         this.output = call.output();
         this.folders = folders;
         this.options = options;
         this.memory = memory;
-        this.environment =
+        this.offered =
                 new EnvironmentOffer(
-                        options.over(host.environment()),
+                        options.over(environment.variables()),
                         folders.home(),
-                        host.defaults(),
+                        environment.defaults(),
                         folders.certificates());
-        this.questions = new TerminalQuestions(host, options.allowHttp);
+        this.questions = new TerminalQuestions(environment, options.allowHttp);
     }
 
     Connection to(CommandEnvironment.PracticeServer practice) throws CommandFailure {
@@ -82,7 +82,7 @@ final class Connector {
         GuardedSignIn.Entered in =
                 enter(
                         new GuardedSignIn(
-                                host.signIn(environment, questions),
+                                environment.signIn(offered, questions),
                                 new KnownClusters(List.of(), memory),
                                 unsaved,
                                 false),
@@ -93,9 +93,9 @@ final class Connector {
 
     /// @param changing true if the command may change the cluster, so that it needs the marks of the saved connections
     Connection connect(boolean changing) throws CommandFailure {
-        EnvironmentDefaults offer = environment.read();
-        host.defaults().trouble().forEach(output::note);
-        environment.trouble().lines().forEach(output::note);
+        EnvironmentDefaults offer = offered.read();
+        environment.defaults().trouble().forEach(output::note);
+        offered.trouble().lines().forEach(output::note);
         ConnectionsFile file = ConnectionsFile.read(folders.connectionsFile(), output::note);
         List<SavedConnection> saved = file.connections();
         // A session would refuse the change too, but only after the sign-in.
@@ -107,63 +107,66 @@ final class Connector {
             tellOtherNamespace(used, offer.namespace());
         }
         ConnectionAccess access = access(used, offer);
-        GuardedSignIn entrance =
+        GuardedSignIn guarded =
                 new GuardedSignIn(
-                        host.signIn(environment, questions),
+                        environment.signIn(offered, questions),
                         new KnownClusters(saved, memory),
                         used,
                         options.connection != null);
-        KeychainSecrets kept = new KeychainSecrets(host.keychain());
-        ServerAddress server = withHeaders(kept, access.server(), used);
-        GuardedSignIn.Entered in = enter(entrance, server, withSecret(kept, access.login(), used));
+        KeychainSecrets keychain = new KeychainSecrets(environment.keychain());
+        ServerAddress server = withHeaders(keychain, access.server(), used);
+        GuardedSignIn.Entered in =
+                enter(guarded, server, withSecret(keychain, access.login(), used));
         // A mark that comes from a saved connection asks for that one's name.
-        boolean guarded =
+        boolean markInherited =
                 used.environment() != in.connection().environment() && !in.markedLike().isEmpty();
         return Connection.of(
-                guarded ? in.connection().named(in.markedLike().getFirst()) : in.connection(),
+                markInherited ? in.connection().named(in.markedLike().getFirst()) : in.connection(),
                 in.cluster(),
                 server.address());
     }
 
-    private void tellOtherNamespace(SavedConnection used, @Nullable Sourced<String> offered) {
-        if (offered == null || !offered.from().endsWith("_NAMESPACE")) {
+    private void tellOtherNamespace(SavedConnection used, @Nullable Sourced<String> variable) {
+        if (variable == null || !variable.from().endsWith("_NAMESPACE")) {
             return;
         }
         Namespace own = new Namespace(used.namespace());
-        Namespace other = new Namespace(offered.value());
+        Namespace other = new Namespace(variable.value());
         if (!own.equals(other)) {
             output.note(
                     "The connection %s keeps its namespace %s, although %s is %s. To work there, add: --namespace %s"
                             .formatted(
                                     used.name(),
                                     own.label(),
-                                    offered.from(),
+                                    variable.from(),
                                     other.label(),
-                                    ShellCommand.quoted(ShellCommand.word(other), host.windows())));
+                                    ShellCommand.quoted(
+                                            ShellCommand.word(other), environment.windows())));
         }
     }
 
     /// Asks for the secret if the keychain doesn't give it.
-    private Login withSecret(KeychainSecrets kept, Login login, SavedConnection used)
+    private Login withSecret(KeychainSecrets keychain, Login login, SavedConnection used)
             throws CommandFailure {
         try {
-            return kept.complete(login, used);
+            return keychain.complete(login, used);
         } catch (IOException e) {
-            return login.with(typed(secretOf(used), notKept(e) + "Set " + SECRET + " instead."));
+            return login.with(
+                    typed(secretOf(used), notInKeychain(e) + "Set " + SECRET + " instead."));
         }
     }
 
     /// Asks for the values of the headers if the keychain doesn't give them.
     private ServerAddress withHeaders(
-            KeychainSecrets kept, ServerAddress server, SavedConnection used)
+            KeychainSecrets keychain, ServerAddress server, SavedConnection used)
             throws CommandFailure {
         try {
-            return kept.complete(server, used);
+            return keychain.complete(server, used);
         } catch (IOException e) {
             ExtraHeaders headers = server.route().headers();
             for (String name : used.extras().headerNames()) {
                 if (!headers.has(name)) {
-                    String value = header(name, notKept(e));
+                    String value = header(name, notInKeychain(e));
                     try {
                         headers = headers.with(Map.of(name, value));
                     } catch (IllegalArgumentException wrong) {
@@ -177,7 +180,7 @@ final class Connector {
         }
     }
 
-    private static String notKept(IOException why) {
+    private static String notInKeychain(IOException why) {
         return "Couldn’t use the keychain: " + why.getMessage() + ". ";
     }
 
@@ -231,7 +234,7 @@ final class Connector {
 
     private SavedConnection inKubernetes(EnvironmentDefaults offer)
             throws TunnelFailure, CommandFailure {
-        Tunnels tunnels = host.tunnels();
+        Tunnels tunnels = environment.tunnels();
         List<String> contexts = tunnels.contexts();
         String context =
                 Objects.requireNonNullElse(
@@ -328,7 +331,7 @@ final class Connector {
                         "The token helper failed: " + e.getMessage() + ".");
             }
         }
-        String given = host.environment().getOrDefault(SECRET, "");
+        String given = environment.variables().getOrDefault(SECRET, "");
         // A token variable without an address belongs to no other server. A token file may.
         boolean free =
                 options.kubernetes()
@@ -383,11 +386,11 @@ final class Connector {
                                 "The %s is missing. %s".formatted(what, advice)));
     }
 
-    private GuardedSignIn.Entered enter(GuardedSignIn entrance, ServerAddress server, Login login)
+    private GuardedSignIn.Entered enter(GuardedSignIn guarded, ServerAddress server, Login login)
             throws CommandFailure {
         // The auth method and its secret stay in the connection's own namespace.
         ServerAddress there = options.namedNamespace().map(server::in).orElse(server);
-        return switch (entrance.signIn(there, login.orIn(server.namespace()), questions)) {
+        return switch (guarded.signIn(there, login.orIn(server.namespace()), questions)) {
             case GuardedSignIn.Entered in -> in;
             case GuardedSignIn.Failed(VaultFailure why) ->
                     throw new CommandFailure(

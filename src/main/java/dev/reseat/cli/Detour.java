@@ -31,14 +31,14 @@ record Detour(NodeAddress from, NodeAddress to, Optional<ManualStep> act) {
                             .formatted(from, where.connection, to),
                     "");
         }
-        Sourced<String> set = EnvironmentOffer.address(call.host().environment());
+        Sourced<String> set = EnvironmentOffer.address(call.environment().variables());
         if (set == null) {
             return Optional.empty();
         }
         return act(
                 "%s doesn’t serve now. Set %s to another node, and keep your token for it."
                         .formatted(from, set.from()),
-                call.host().windows()
+                call.environment().windows()
                         ? "$env:%s = '%s'".formatted(set.from(), to.value().replace("'", "''"))
                         : "export %s=%s".formatted(set.from(), call.quoted(to.value())));
     }

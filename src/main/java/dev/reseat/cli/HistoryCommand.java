@@ -133,7 +133,7 @@ final class HistoryCommand extends Subcommand {
                 row.what() + (row.scope().isEmpty() ? "" : " · " + row.scope()));
     }
 
-    /// Has the fields that a plan has for it.
+    /// Writes the same fields as a plan's document.
     private static JsonNode kubernetes(Tunnel.@Nullable Kubernetes pods) {
         JsonNodeFactory json = JsonNodeFactory.instance;
         return pods == null

@@ -45,12 +45,12 @@ import tools.jackson.databind.node.ObjectNode;
 
 /// One call of a command: its files, its connection, and how it ends. It writes no settings, so it can run beside a window.
 final class Invocation implements AutoCloseable {
-    private final CommandEnvironment host;
+    private final CommandEnvironment environment;
     private final Output output;
     private final @Nullable Path data;
     private final Directories folders;
     private final Deque<Runnable> closing = new ArrayDeque<>();
-    private final TemporaryMounts throwAways;
+    private final TemporaryMounts temporaryMounts;
     private final JournaledRuns runs;
     private final StopSignals signals;
     private volatile boolean changes;
@@ -59,37 +59,37 @@ final class Invocation implements AutoCloseable {
     /// Adds cluster and namespace to a command, once they are known.
     private Consumer<ShellCommand> target = _ -> {};
 
-    Invocation(CommandEnvironment host, Output output, @Nullable Path data) {
-        this.host = host;
+    Invocation(CommandEnvironment environment, Output output, @Nullable Path data) {
+        this.environment = environment;
         this.output = output;
         this.data = data;
-        this.folders = host.open(data);
-        this.throwAways = host.throwAways(folders, output::note);
-        this.runs = host.runs(folders, new OnlyWhenChanging());
-        this.signals = new StopSignals(host, output, this::abort);
+        this.folders = environment.open(data);
+        this.temporaryMounts = environment.temporaryMounts(folders, output::note);
+        this.runs = environment.runs(folders, new OnlyWhenChanging());
+        this.signals = new StopSignals(environment, output, this::abort);
         closing.push(runs::close);
-        host.onSignal(signals::received);
+        environment.onSignal(signals::received);
     }
 
     /// Keeps a command that only reads from removing what a rehearsal has left.
     private final class OnlyWhenChanging implements TemporaryMounts {
         @Override
         public List<TemporaryMount> all() {
-            return changes ? throwAways.all() : List.of();
+            return changes ? temporaryMounts.all() : List.of();
         }
 
         @Override
         public void add(TemporaryMount mount) throws IOException {
-            throwAways.add(mount);
+            temporaryMounts.add(mount);
         }
 
         @Override
         public void remove(TemporaryMount mount) {
-            throwAways.remove(mount);
+            temporaryMounts.remove(mount);
         }
     }
 
-    /// What the user has said in the window. Changes last until the command ends.
+    /// The choices that the user has made in the window. Changes last until the command ends.
     private record Memory(Map<String, String> texts) implements TextStore {
         @Override
         public Optional<String> read(String name) {
@@ -102,8 +102,8 @@ final class Invocation implements AutoCloseable {
         }
     }
 
-    CommandEnvironment host() {
-        return host;
+    CommandEnvironment environment() {
+        return environment;
     }
 
     Output output() {
@@ -128,22 +128,22 @@ final class Invocation implements AutoCloseable {
 
     /// Begins a command that uses the same folders.
     ShellCommand command(String... first) {
-        return new ShellCommand(host.windows(), data, first);
+        return new ShellCommand(environment.windows(), data, first);
     }
 
     /// Adds the cluster and the namespace of this call. Every printed command that connects needs them.
-    ShellCommand aimed(ShellCommand command) {
+    ShellCommand withTarget(ShellCommand command) {
         target.accept(command);
         return command;
     }
 
     /// Returns the command that checks this cluster and namespace.
     ShellCommand statusCheck() {
-        return aimed(command("status", "--check"));
+        return withTarget(command("status", "--check"));
     }
 
     String quoted(String word) {
-        return ShellCommand.quoted(word, host.windows());
+        return ShellCommand.quoted(word, environment.windows());
     }
 
     /// Gives a verdict to the runs that a crash has interrupted, and tells what they left.
@@ -188,7 +188,7 @@ final class Invocation implements AutoCloseable {
     /// @param changing false for a command that must send no change
     Session connect(ClusterOptions where, boolean changing) throws CommandFailure {
         where.check();
-        if (changing && folders.homeless()) {
+        if (changing && folders.lacksHome()) {
             throw new CommandFailure(
                     new Refusal(
                             Refusal.Code.NOT_RECORDED,
@@ -217,7 +217,7 @@ final class Invocation implements AutoCloseable {
                 Session.open(
                         connection, runs, InstantSource.system(), new SavedTestReads(memory)::of);
         runs.awaitConnected();
-        throwAways.all().stream()
+        temporaryMounts.all().stream()
                 .filter(m -> m.isOn(connection.address(), connection.cluster()))
                 .forEach(m ->
                         output.note(
@@ -231,7 +231,7 @@ final class Invocation implements AutoCloseable {
         if (where.practice != null) {
             practice =
                     Optional.of(
-                            host.practice(
+                            environment.practice(
                                     where.practice,
                                     Objects.requireNonNullElse(where.badDay, "all-well")));
             whenClosing(practice.get()::stop);
@@ -268,7 +268,7 @@ final class Invocation implements AutoCloseable {
                 .put("namespace", now.snapshot().namespace().path())
                 .put("cluster", now.snapshot().clusterName())
                 .put("server", now.snapshot().traits().label())
-                .put("environment", environment(on).name())
+                .put("environment", environmentOf(on).name())
                 .put("readOnly", on.cluster().readOnly());
         Namespace namespace = now.snapshot().namespace();
         output.say(
@@ -276,7 +276,7 @@ final class Invocation implements AutoCloseable {
                 "%s (%s%s): %s at %s%s"
                         .formatted(
                                 on.name(),
-                                environment(on).label(),
+                                environmentOf(on).label(),
                                 on.cluster().readOnly() ? ", read-only" : "",
                                 now.snapshot().traits().label(),
                                 on.where().placeBesideName(),
@@ -284,7 +284,7 @@ final class Invocation implements AutoCloseable {
         return now;
     }
 
-    private static Environment environment(Connection on) {
+    private static Environment environmentOf(Connection on) {
         return on.production() ? Environment.PRODUCTION : on.environment();
     }
 
@@ -317,7 +317,7 @@ final class Invocation implements AutoCloseable {
         }
     }
 
-    /// Waits for the request that is out, with no time limit. Revokes a token that only this command has.
+    /// Waits for the request in flight, with no time limit. Revokes a token that only this command has.
     private void leave(Cluster cluster) {
         CompletableFuture<Void> finished =
                 CompletableFuture.runAsync(runs::finish, Thread::startVirtualThread);
@@ -330,7 +330,7 @@ final class Invocation implements AutoCloseable {
         if (cluster.ownsToken()) {
             cluster.revokeToken()
                     .map(why -> "The token wasn’t revoked: " + why.brief() + ".")
-                    .ifPresent(text -> host.err(Output.harmless(text)));
+                    .ifPresent(text -> environment.err(Output.harmless(text)));
         }
         cluster.close();
         cluster.awaitClosed();
@@ -347,7 +347,7 @@ final class Invocation implements AutoCloseable {
                                 CommandFailure.Code.INTERRUPTED,
                                 "Interrupted. No reload was sent."));
         close();
-        host.exit(code);
+        environment.exit(code);
     }
 
     @Override

@@ -151,12 +151,12 @@ record NextCommands(
         }
     }
 
-    /// Names the command for the rest of a move whose token has ended. Nothing could plan it, so it lacks `--yes`.
+    /// Prints the command for the rest of a move whose token has ended. It has no plan yet, so it lacks `--yes`.
     private void printRest(Output out) {
         if (steps.beforeCheck().stream().anyMatch(a -> a.kind() == ManualStep.Kind.SIGN_IN)
                 && after.possible().stream().anyMatch(s -> s.kind() == Kind.CONTINUE)) {
             ShellCommand rest =
-                    call.aimed(
+                    call.withTarget(
                             call.command(
                                     "reload", "--continue", RunText.id(after.run().plan().id())));
             detour.ifPresent(way -> way.apply(rest));
@@ -165,7 +165,8 @@ record NextCommands(
         }
     }
 
-    /// Returns the command that helps with an act. Nothing could plan a reload in another namespace, so that lacks `--yes`.
+    /// Returns the command that helps with a manual step.
+    /// A reload in another namespace has no plan yet, so its command lacks `--yes`.
     private String command(ManualStep act) {
         if (act.elsewhere().isEmpty()) {
             return act.command();
@@ -218,7 +219,7 @@ record NextCommands(
                     "--scope",
                     nodes(step, form).isEmpty() ? EnumOptions.of(Scope.of(choice)) : null);
         }
-        call.aimed(command);
+        call.withTarget(command);
         if (step != null) {
             nodes(step, form).forEach(n -> command.option("--node", n.name()));
         }

@@ -17,7 +17,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class Output {
     private static final String ESCAPE = "\033[";
 
-    private final CommandEnvironment host;
+    private final CommandEnvironment environment;
     private final boolean json;
     private final boolean redraws;
     private final boolean colors;
@@ -47,16 +47,16 @@ final class Output {
     record StyledText(Tone tone, String text) {}
 
     /// @param json true to print the document, and the lines to standard error
-    Output(CommandEnvironment host, boolean json) {
-        this.host = host;
+    Output(CommandEnvironment environment, boolean json) {
+        this.environment = environment;
         this.json = json;
-        Map<String, String> variables = host.environment();
+        Map<String, String> variables = environment.variables();
         String terminal = variables.getOrDefault("TERM", variables.getOrDefault("WT_SESSION", ""));
         this.redraws =
                 !json
                         && !terminal.isEmpty()
                         && !terminal.equals("dumb")
-                        && host.keyboard().isPresent();
+                        && environment.keyboard().isPresent();
         this.colors = redraws && variables.getOrDefault("NO_COLOR", "").isEmpty();
     }
 
@@ -90,7 +90,7 @@ final class Output {
     /// Prints a warning, also after the end: then to standard error.
     synchronized void warn(String text) {
         if (ended.isPresent()) {
-            host.err(harmless(text));
+            environment.err(harmless(text));
         } else {
             say(Tone.WARNING, text);
         }
@@ -158,9 +158,9 @@ final class Output {
             return;
         }
         if (toError) {
-            host.err(line);
+            environment.err(line);
         } else {
-            host.out(line);
+            environment.out(line);
         }
     }
 
@@ -187,7 +187,7 @@ final class Output {
             // ASCII passes every terminal and every code page.
             JsonMapper mapper =
                     JsonMapper.builder().enable(JsonWriteFeature.ESCAPE_NON_ASCII).build();
-            host.out(mapper.writerWithDefaultPrettyPrinter().writeValueAsString(whole));
+            environment.out(mapper.writerWithDefaultPrettyPrinter().writeValueAsString(whole));
         }
         return exitCode;
     }

@@ -121,7 +121,7 @@ final class RegisterCommand extends Subcommand {
     @Override
     int run(Invocation call) throws CommandFailure {
         Optional<PluginType> given = EnumOptions.pluginType(type);
-        String values = values(call.host().environment());
+        String values = values(call.environment().variables());
         Optional<String> lines = arguments();
         if (name.isBlank() || MountPath.leadsElsewhere(name)) {
             throw CommandFailure.usage("--name needs a plugin’s name.");
@@ -177,10 +177,10 @@ final class RegisterCommand extends Subcommand {
                 });
     }
 
-    private String values(Map<String, String> environment) throws CommandFailure {
+    private String values(Map<String, String> defined) throws CommandFailure {
         StringBuilder lines = new StringBuilder();
         for (String variable : variables) {
-            String value = environment.get(variable);
+            String value = defined.get(variable);
             if (variable.contains("=")) {
                 throw CommandFailure.usage(
                         "--env takes only a name, because other users can read arguments. Set the value in your environment.");
@@ -208,7 +208,7 @@ final class RegisterCommand extends Subcommand {
         List<String> names = List.of();
         try {
             Release release = Release.read(files);
-            release.unused().forEach(finding -> out.note(finding.text()));
+            release.unused().forEach(check -> out.note(check.text()));
             names = release.programs().stream().map(Program::name).toList();
             return program == null ? release.programOf(name) : release.named(program);
         } catch (ReleaseException e) {
@@ -265,14 +265,14 @@ final class RegisterCommand extends Subcommand {
                         .put("sha256", found.sha256())
                         .put("command", form.command())
                         .putArray("findings");
-        for (ProgramCheck finding : rules.findings(found)) {
+        for (ProgramCheck check : rules.findings(found)) {
             out.say(
-                    finding.warns() ? Tone.WARNING : Tone.PLAIN,
-                    "  " + finding.text() + " [" + finding.code() + "]");
+                    check.warns() ? Tone.WARNING : Tone.PLAIN,
+                    "  " + check.text() + " [" + check.code() + "]");
             findings.addObject()
-                    .put("code", finding.code().name())
-                    .put("warns", finding.warns())
-                    .put("text", finding.text());
+                    .put("code", check.code().name())
+                    .put("warns", check.warns())
+                    .put("text", check.text());
         }
         form.inheritance().lines().forEach(out::say);
     }

@@ -54,7 +54,7 @@ final class ReportSaver {
         String trouble;
         try {
             String report = call.runs().report(run, check(file));
-            trouble = call.host().save(file, report.getBytes(StandardCharsets.UTF_8));
+            trouble = call.environment().save(file, report.getBytes(StandardCharsets.UTF_8));
         } catch (CommandFailure e) {
             trouble = e.why();
         }

@@ -12,7 +12,7 @@ final class StopSignals {
     private static final String STAYS =
             "Ctrl+Z is ignored while Reseat reads the nodes’ logs, because a log that stays open blocks a failover. Ctrl+C stops after this step.";
 
-    private final CommandEnvironment host;
+    private final CommandEnvironment environment;
     private final Output output;
     private final Runnable abort;
     private int received;
@@ -20,8 +20,8 @@ final class StopSignals {
     private Optional<StartResult.Begun> run = Optional.empty();
 
     /// @param abort ends the process, while no change has begun
-    StopSignals(CommandEnvironment host, Output output, Runnable abort) {
-        this.host = host;
+    StopSignals(CommandEnvironment environment, Output output, Runnable abort) {
+        this.environment = environment;
         this.output = output;
         this.abort = abort;
     }
@@ -65,7 +65,7 @@ final class StopSignals {
     ///
     /// @return ends that
     Runnable whileReadingLogs() {
-        return host.onSuspend(() -> output.warn(STAYS));
+        return environment.onSuspend(() -> output.warn(STAYS));
     }
 
     synchronized void follow(StartResult.Begun begun) {

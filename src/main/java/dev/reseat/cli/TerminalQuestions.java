@@ -11,15 +11,15 @@ import java.util.stream.Collectors;
 
 /// Asks on the terminal what a sign-in or a tunnel needs. Without a terminal, every question is canceled.
 final class TerminalQuestions implements SignInQuestion.Asker, Prompts {
-    private final CommandEnvironment host;
+    private final CommandEnvironment environment;
     private final boolean allowHttp;
     private volatile CommandFailure unanswered =
             new CommandFailure(
                     CommandFailure.Code.NO_SECRET,
                     "The sign-in needs an answer on a terminal. A second factor can also come from VAULT_MFA.");
 
-    TerminalQuestions(CommandEnvironment host, boolean allowHttp) {
-        this.host = host;
+    TerminalQuestions(CommandEnvironment environment, boolean allowHttp) {
+        this.environment = environment;
         this.allowHttp = allowHttp;
     }
 
@@ -76,7 +76,7 @@ final class TerminalQuestions implements SignInQuestion.Asker, Prompts {
 
     /// Tells what to do in a browser or on a phone. The sign-in ends the question.
     private CompletableFuture<String> elsewhere(String instruction) {
-        host.err(Output.harmless(instruction));
+        environment.err(Output.harmless(instruction));
         return new CompletableFuture<>();
     }
 
@@ -89,11 +89,13 @@ final class TerminalQuestions implements SignInQuestion.Asker, Prompts {
     @Override
     public Optional<String> ask(String question, boolean secret) {
         String shown = HiddenCharacters.inText(question.strip()) + " ";
-        return host.keyboard().flatMap(keys -> secret ? keys.secret(shown) : keys.line(shown));
+        return environment
+                .keyboard()
+                .flatMap(keys -> secret ? keys.secret(shown) : keys.line(shown));
     }
 
     @Override
     public void tell(String program, String line) {
-        host.err(Output.harmless(line));
+        environment.err(Output.harmless(line));
     }
 }

@@ -89,7 +89,7 @@ public final class HttpCluster implements Cluster {
     private final AtomicReference<ServerTraits> traits;
     private final NodesReader nodes;
     private final RevivedMounts revived;
-    private final ConnectionLeases holders;
+    private final ConnectionLeases leases;
     private final LogStreams logs;
     private volatile Caches caches;
 
@@ -104,10 +104,10 @@ public final class HttpCluster implements Cluster {
                         connection.addresses(),
                         connection.namespace(),
                         connection.clusterName(),
-                        this::standbysPassOn);
+                        this::standbysForward);
         this.revived = new RevivedMounts(connection.client(), this.traits::get);
         this.logs = new LogStreams(connection.client(), connection.http(), LogStream.LONGEST);
-        this.holders = new ConnectionLeases(connection::close);
+        this.leases = new ConnectionLeases(connection::close);
         this.caches = new Caches(clock);
     }
 
@@ -119,12 +119,12 @@ public final class HttpCluster implements Cluster {
         this.nodes = signedIn.nodes;
         this.revived = signedIn.revived;
         this.logs = signedIn.logs;
-        this.holders = signedIn.holders;
+        this.leases = signedIn.leases;
         this.caches = new Caches(clock);
     }
 
-    /// Goes by the version alone, because a standby that only seems to forward may answer for itself a moment later.
-    private boolean standbysPassOn() {
+    /// Decides by the version alone, because a standby that only seems to forward may answer for itself a moment later.
+    private boolean standbysForward() {
         return !TraitsTable.of(traits().product(), traits().version()).othersRunPlugins();
     }
 
@@ -455,7 +455,7 @@ public final class HttpCluster implements Cluster {
 
     @Override
     public void shareToken(TokenHelper helper) throws IOException {
-        // At once, because the helper may take long, and the token must not be revoked meanwhile.
+        // Marked as shared first, so that the token isn't revoked while a slow helper runs.
         connection.renewal().share(true);
         try {
             helper.store(connection.addresses().typed(), connection.client().token().orElseThrow());
@@ -493,17 +493,17 @@ public final class HttpCluster implements Cluster {
 
     @Override
     public Optional<Hold> hold() {
-        return holders.hold();
+        return leases.hold();
     }
 
     @Override
     public void awaitClosed() {
-        holders.awaitClosed();
+        leases.awaitClosed();
     }
 
     @Override
     public void close() {
         logs.close();
-        holders.leave();
+        leases.leave();
     }
 }

@@ -28,7 +28,7 @@ final class EverydayInventory {
     /// The version that these two mounts run.
     static final PluginId OLDER_SSO = new PluginId("auth", "corp-sso", "v0.9.1");
 
-    /// type, name, version, and `shared` if one process serves all mounts.
+    /// Columns: type, name, version, and `shared` if one process serves all mounts.
     private static final String PLUGINS =
             """
             auth corp-sso v0.9.1 alone
@@ -39,7 +39,7 @@ final class EverydayInventory {
             database oracle-db v0.11.0 shared
             """;
 
-    /// path, type, version, description.
+    /// Columns: path, type, version, description.
     private static final String MOUNTS =
             """
             secret/ kv - team secrets
@@ -74,7 +74,7 @@ final class EverydayInventory {
             auth/kubernetes/ kubernetes - clusters
             """;
 
-    /// namespace, path, type, version, description. One of them runs another version than the configured one.
+    /// Columns: namespace, path, type, version, description. One mount runs another version than the configured one.
     private static final String BELOW =
             """
             team-payments cards/ kv - card programmes

@@ -26,9 +26,9 @@ public final class PracticeCluster implements AutoCloseable {
     private final List<Loopback> servers = new ArrayList<>();
     private final ExecutorService background = Executors.newVirtualThreadPerTaskExecutor();
 
-    private PracticeCluster(SimulatedServer flavour, Inventory inventory) {
+    private PracticeCluster(SimulatedServer simulated, Inventory inventory) {
         var root = Token.root("practice-root-" + UUID.randomUUID());
-        state = new ClusterState(flavour.behaviour(), inventory, root, background);
+        state = new ClusterState(simulated.behaviour(), inventory, root, background);
         for (var name : inventory.nodes()) {
             var server = new Loopback("practice-" + name + "-");
             servers.add(server);
@@ -39,8 +39,8 @@ public final class PracticeCluster implements AutoCloseable {
     /// Starts a cluster.
     ///
     /// @throws java.io.UncheckedIOException if the system has no free ports
-    public static PracticeCluster start(SimulatedServer flavour, BadDay badDay) {
-        return start(flavour, badDay, EverydayInventory.of(flavour.behaviour()));
+    public static PracticeCluster start(SimulatedServer simulated, BadDay badDay) {
+        return start(simulated, badDay, EverydayInventory.of(simulated.behaviour()));
     }
 
     /// Starts a cluster with the names, versions and mounts of another one.
@@ -49,12 +49,13 @@ public final class PracticeCluster implements AutoCloseable {
     /// @param planned sha256 of programs that count as new although a mount runs them
     /// @throws java.io.UncheckedIOException if the system has no free ports
     public static PracticeCluster start(
-            SimulatedServer flavour,
+            SimulatedServer simulated,
             ClusterCopy copy,
             Map<String, Fault> faults,
             Set<String> planned) {
         var cluster =
-                new PracticeCluster(flavour, CopiedInventory.of(copy, flavour.behaviour(), faults));
+                new PracticeCluster(
+                        simulated, CopiedInventory.of(copy, simulated.behaviour(), faults));
         CopiedInventory.pins(copy).forEach(cluster.state.pins()::set);
         cluster.state
                 .nodes()
@@ -96,8 +97,8 @@ public final class PracticeCluster implements AutoCloseable {
         }
     }
 
-    static PracticeCluster start(SimulatedServer flavour, BadDay badDay, Inventory inventory) {
-        var cluster = new PracticeCluster(flavour, inventory);
+    static PracticeCluster start(SimulatedServer simulated, BadDay badDay, Inventory inventory) {
+        var cluster = new PracticeCluster(simulated, inventory);
         badDay.applyTo(cluster.state);
         cluster.serve();
         return cluster;

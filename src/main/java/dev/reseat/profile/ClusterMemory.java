@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Stores what the user has said about one cluster. It follows the cluster to other addresses, and no other cluster gets it.
+/// Stores the user's choices for one cluster. They apply at all its addresses, and to no other cluster.
 ///
 /// Earlier releases stored by address, and so does this class without an identity. Those values belong to the first cluster that is
 /// met at that address.

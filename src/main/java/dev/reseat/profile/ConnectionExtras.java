@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// What only some connections need, as the user entered it; each may be empty. User names and passwords in URLs are removed.
+/// Optional settings of a connection, as the user entered them; each may be empty. User names and passwords in URLs are removed.
 ///
 /// @param addresses other addresses of the same cluster, separated by blanks
 /// @param proxy empty for the environment's choice

@@ -18,18 +18,18 @@ public final class ConnectionMerge {
     public static List<SavedConnection> missing(
             List<SavedConnection> saved, List<SavedConnection> imported) {
         Set<Object> known = new HashSet<>();
-        saved.forEach(s -> known.addAll(marks(s)));
+        saved.forEach(s -> known.addAll(matchKeys(s)));
         Set<String> names = names(saved);
         List<SavedConnection> missing = new ArrayList<>();
         Map<Object, SavedConnection> strictest = new LinkedHashMap<>();
         imported.forEach(
                 other -> strictest.merge(place(other), other, (a, b) -> a.readOnly() ? a : b));
         for (SavedConnection other : strictest.values()) {
-            if (Collections.disjoint(known, marks(other))) {
+            if (Collections.disjoint(known, matchKeys(other))) {
                 SavedConnection unique = other.named(unique(other.name(), names));
                 missing.add(unique);
                 names.add(unique.name());
-                known.addAll(marks(unique));
+                known.addAll(matchKeys(unique));
             }
         }
         return missing;
@@ -42,7 +42,7 @@ public final class ConnectionMerge {
     }
 
     /// Two connections have one of these in common if they are alike, or if one is a changed version of the other.
-    private static List<Object> marks(SavedConnection connection) {
+    private static List<Object> matchKeys(SavedConnection connection) {
         return List.of(connection.likeness(), place(connection));
     }
 

@@ -28,8 +28,8 @@ public record Directories(Path home, Path settings, Path state) {
             @Nullable Path given, String system, Map<String, String> environment, Path account) {
         Path home = ownHome(account.toString(), environment);
         String os = system.toLowerCase(Locale.ROOT);
-        // Java ignores HOME, the CLIs don't, not even on Windows. One that Java can't decode names
-        // no folder.
+        // Unlike Java, the CLIs use HOME, even on Windows.
+        // A value that Java can't decode is ignored.
         Path clis =
                 absolute(environment.getOrDefault("HOME", ""))
                         .filter(Files::isDirectory)
@@ -63,7 +63,7 @@ public record Directories(Path home, Path settings, Path state) {
     }
 
     /// Returns true if history and log have no place, because the user has no home.
-    public boolean homeless() {
+    public boolean lacksHome() {
         return state.startsWith(NO_HOME);
     }
 
@@ -120,11 +120,11 @@ public record Directories(Path home, Path settings, Path state) {
     }
 
     /// Mounts of rehearsals that may have to be removed.
-    public Path throwAwayFile() {
+    public Path temporaryMountsFile() {
         return state.resolve("rehearsals.json");
     }
 
-    /// What clusters looked like when the user was last connected.
+    /// The snapshots of clusters from when the user was last connected.
     public Path seenClusters() {
         return state.resolve("seen");
     }

@@ -31,13 +31,13 @@ public final class EnvironmentOffer {
     private final Map<String, String> environment;
     private final Path home;
     private final Defaults defaults;
-    private final Path kept;
+    private final Path certificateFolder;
     private volatile String trouble = "";
 
-    /// @param kept a folder for certificates that only a variable has
+    /// @param certificateFolder a folder for certificates that only a variable has
     public EnvironmentOffer(
-            Map<String, String> environment, Path home, Defaults defaults, Path kept) {
-        this.kept = kept;
+            Map<String, String> environment, Path home, Defaults defaults, Path certificateFolder) {
+        this.certificateFolder = certificateFolder;
         this.environment = environment;
         this.home = home;
         this.defaults = defaults;
@@ -107,16 +107,16 @@ public final class EnvironmentOffer {
         }
         try {
             String text = Trust.in(set.value(), set.from()).pem();
-            Path file = kept.resolve(sha256(text) + ".pem");
+            Path file = certificateFolder.resolve(sha256(text) + ".pem");
             if (!Files.exists(file) || !Files.readString(file).equals(text)) {
-                Files.createDirectories(kept);
+                Files.createDirectories(certificateFolder);
                 Files.writeString(file, text);
             }
             return new Sourced<>(file.toString(), set.from());
         } catch (FileSystemException e) {
             complain(
                     "%s isn’t used: %s can’t be written. Name another folder with --data DIR."
-                            .formatted(set.from(), kept));
+                            .formatted(set.from(), certificateFolder));
         } catch (IOException e) {
             complain(e.getMessage() + ".");
         }
@@ -133,7 +133,7 @@ public final class EnvironmentOffer {
         }
     }
 
-    /// A local agent goes before the server, as in the CLIs.
+    /// A local agent takes precedence over the server, as in the CLIs.
     public static @Nullable Sourced<String> address(Map<String, String> environment) {
         Sourced<String> agent = variable(environment, "AGENT_ADDR");
         return agent != null ? agent : variable(environment, "ADDR");
@@ -154,7 +154,7 @@ public final class EnvironmentOffer {
         return value == null ? null : new Sourced<>(value, "defaults: " + name);
     }
 
-    /// Why the last reading left out a token, as a sentence; empty if it didn't.
+    /// Returns why the last reading left out a token, as a sentence; empty if it didn't.
     public String trouble() {
         return trouble;
     }

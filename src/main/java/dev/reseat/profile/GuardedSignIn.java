@@ -135,8 +135,8 @@ public record GuardedSignIn(
     public Result signIn(ServerAddress server, Login login, SignInQuestion.Asker asker) {
         String id = connection.cluster().id();
         boolean settled = connection.cluster().known() && connection.cluster().equals(identity(id));
-        // The sign-in checks the ID before the login, but sends the headers at once. Asking first
-        // opens a tunnel twice.
+        // The sign-in sends the headers before it checks the ID.
+        // Asking first prevents that, but opens a tunnel twice.
         boolean asksFirst =
                 hasHeaders(server) ? anythingKnown() : !settled && !expected().isEmpty();
         if (asksFirst) {

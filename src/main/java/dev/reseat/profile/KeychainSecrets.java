@@ -70,7 +70,7 @@ public final class KeychainSecrets {
         return secrets;
     }
 
-    /// Adds the kept secret if the user entered none. Blocks.
+    /// Adds the stored secret if the user entered none. Blocks.
     ///
     /// @throws IOException [Missing], or the failure of the [Keychain]
     public Login complete(Login entered, SavedConnection used) throws IOException {
@@ -79,7 +79,7 @@ public final class KeychainSecrets {
                 : entered;
     }
 
-    /// Adds the kept values of headers that the user left empty. Blocks.
+    /// Adds the stored values of headers that the user left empty. Blocks.
     ///
     /// @throws IOException [Missing], or the failure of the [Keychain]
     public ServerAddress complete(ServerAddress entered, SavedConnection used) throws IOException {
@@ -93,10 +93,10 @@ public final class KeychainSecrets {
     }
 
     private String read(String entry) throws IOException {
-        String kept = keychain.read(entry);
-        if (kept.isEmpty()) {
+        String stored = keychain.read(entry);
+        if (stored.isEmpty()) {
             throw new Missing();
         }
-        return kept;
+        return stored;
     }
 }

@@ -4,7 +4,7 @@ import dev.reseat.vault.address.Tunnel;
 import java.util.Locale;
 import java.util.Optional;
 
-/// The way to a cluster, as the user entered it. It holds names, never a command. Names that the way doesn't use are empty.
+/// The route to a cluster, as the user entered it. It holds names, never a command. Names that the route doesn't use are empty.
 ///
 /// @param through [#KUBERNETES], [#SSH], or empty to connect directly; anything else is a mistake
 /// @param pod any pod of the cluster
@@ -44,7 +44,7 @@ public record SavedRoute(
                                         "This Reseat doesn’t know the way that this connection takes, so select one or update Reseat."));
     }
 
-    /// Returns empty for a direct connection, and for a way that only a newer version knows.
+    /// Returns empty for a direct connection, and for a route that only a newer version knows.
     public Optional<Tunnel> tunnel() {
         return switch (through) {
             case KUBERNETES -> Optional.of(new Tunnel.Kubernetes(context, namespace, pod));

@@ -4,7 +4,7 @@ import dev.reseat.text.TextFile;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 
-/// What the user has entered for TLS; empty for none.
+/// The TLS settings that the user has entered; each may be empty.
 ///
 /// @param ca the trusted authorities; empty for the system's
 /// @param certificate the client certificate

@@ -92,7 +92,7 @@ public final class SystemKeychain implements Keychain {
                 });
     }
 
-    /// Encodes what the library hands on wrongly: letters beyond ASCII, quotes and backslashes. Leaves addresses readable.
+    /// Encodes the characters that the library garbles: letters beyond ASCII, quotes and backslashes. Leaves addresses readable.
     private static String name(String entry) {
         return URLEncoder.encode(entry, UTF_8)
                 .replace("%3A", ":")
@@ -105,7 +105,7 @@ public final class SystemKeychain implements Keychain {
     /// @param secret text to redact, because errors on macOS quote the output of a program that got it
     private <T> T use(String secret, Use<T> use) throws IOException {
         try {
-            return inTime(use);
+            return withTimeLimit(use);
         } catch (IOException e) {
             StringJoiner causes = new StringJoiner(", caused by ", "the keychain failed: ", "");
             for (Throwable cause = e; cause != null; cause = cause.getCause()) {
@@ -118,7 +118,7 @@ public final class SystemKeychain implements Keychain {
     }
 
     /// Opens the keychain on a thread of its own, because its service can hang.
-    private <T> T inTime(Use<T> use) throws IOException {
+    private <T> T withTimeLimit(Use<T> use) throws IOException {
         FutureTask<T> task = new FutureTask<>(() -> use.in(open()));
         Thread.ofPlatform().daemon().name("keychain").start(task);
         try {

@@ -37,14 +37,14 @@ final class ChecksumList {
                     .map(form -> Pattern.compile(form, Pattern.CASE_INSENSITIVE))
                     .toList();
 
-    /// Names of the lists that count unasked, beside a file.
+    /// Names of the lists that Reseat uses automatically if they are beside a file.
     private static final Pattern USUAL_NAME =
             Pattern.compile("(?i)sha-?(?:256|512)|sha\\d*sum|checksum");
 
     private static final String WORD =
             "(?:sha-?\\d+|md5|b[23]|blake\\w*|sums?|hash(?:es)?|digests?)(?:sums?)?";
 
-    /// In the middle of a name, such a word is rather part of the plugin's: `secrets-b2_1.0.sbom.json`.
+    /// Such a word in the middle of a name usually belongs to the plugin's name: `secrets-b2_1.0.sbom.json`.
     private static final Pattern UNUSUAL_NAME =
             Pattern.compile("(?i)^" + WORD + "(?![a-z\\d])|(?<![a-z])" + WORD + "(?:\\.[a-z]+)?$");
 

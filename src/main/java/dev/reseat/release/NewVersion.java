@@ -110,7 +110,7 @@ public record NewVersion(PluginType type, String name, Assessment cluster) {
 
     /// A registration gets a warning for this in its plan. A block has no plan.
     private Optional<String> takenFile(VersionForm form) {
-        return rival(form)
+        return entryWithSameFile(form)
                 .filter(_ -> entry(form.version()).isEmpty())
                 .map(other ->
                         "%s uses the file %s, so give the new file another name."
@@ -118,7 +118,7 @@ public record NewVersion(PluginType type, String name, Assessment cluster) {
     }
 
     /// Finds another entry whose file a form's program would overwrite.
-    Optional<Plugin> rival(VersionForm form) {
+    Optional<Plugin> entryWithSameFile(VersionForm form) {
         return catalog().stream()
                 .flatMap(c ->
                         c.rivals(form.command().strip(), form.entry().build().sha256()).stream())
@@ -207,7 +207,7 @@ public record NewVersion(PluginType type, String name, Assessment cluster) {
         return following.isEmpty() ? "plugin" : following;
     }
 
-    /// Returns what speaks for and against a program, also in comparison with the old version.
+    /// Checks a program, also against the old version.
     public List<ProgramCheck> findings(Program program) {
         List<ProgramCheck> all = new ArrayList<>(program.findings());
         String processor = program.platform().processor();

@@ -17,8 +17,8 @@ public final class Program {
     private final String confirmedBy;
 
     /// @param number its place in the file
-    /// @param kind of the program; `TEXT` for a line of a list
-    record Source(ShippedFile file, int number, FileFormat kind) {}
+    /// @param format of the program; `TEXT` for a line of a list
+    record Source(ShippedFile file, int number, FileFormat format) {}
 
     /// @param dynamic true if it needs shared libraries
     /// @param builtVersion from Go's build information; may be empty
@@ -69,17 +69,17 @@ public final class Program {
     }
 
     public boolean packed() {
-        return source.file().kind().opens();
+        return source.file().format().opens();
     }
 
     /// Returns false if only its line in a checksum list is known. Then it can't be saved.
     public boolean present() {
-        return source.kind().executable();
+        return source.format().executable();
     }
 
     /// Says what it is: `Linux, arm64` or `script`. Empty if only its line in a list is known.
     public String description() {
-        return source.kind() == FileFormat.SCRIPT ? "script" : platform.label();
+        return source.format() == FileFormat.SCRIPT ? "script" : platform.label();
     }
 
     /// Returns the version by the names, or else by Go's build information, with `v`. Empty if nothing tells it.
@@ -95,7 +95,7 @@ public final class Program {
                 .orElse("");
     }
 
-    /// Returns what speaks for and against it.
+    /// Returns the checks that need no cluster.
     List<ProgramCheck> findings() {
         List<ProgramCheck> all = new ArrayList<>(List.of(sum()));
         if (!platform.system().isEmpty() && !platform.system().equals(Platform.LINUX)) {

@@ -60,7 +60,7 @@ record ProgramCopy(Program program, Path target) {
         ShippedFile.at(source.file().path())
                 .visit((number, _, content) -> {
                     if (number == source.number()) {
-                        // Otherwise a full disk would be told as a damaged archive.
+                        // Otherwise a full disk would be reported as a damaged archive.
                         try (OutputStream out = Files.newOutputStream(part)) {
                             content.transferTo(out);
                         } catch (IOException e) {

@@ -35,7 +35,7 @@ final class ProgramFinder implements ShippedFile.Visitor {
     }
 
     private String lack() {
-        if (!file.kind().opens()) {
+        if (!file.format().opens()) {
             return file.name() + " is an object file or a core dump, not a program.";
         }
         return others.isEmpty()
@@ -55,14 +55,14 @@ final class ProgramFinder implements ShippedFile.Visitor {
         in.mark(HEAD);
         byte[] head = in.readNBytes(HEAD);
         in.reset();
-        FileFormat kind = FileFormat.of(head);
+        FileFormat format = FileFormat.of(head);
         Optional<ElfHeader> elf =
-                kind == FileFormat.ELF ? Optional.of(ElfHeader.of(head)) : Optional.empty();
-        if (!kind.executable() || elf.filter(header -> !header.runs()).isPresent()) {
+                format == FileFormat.ELF ? Optional.of(ElfHeader.of(head)) : Optional.empty();
+        if (!format.executable() || elf.filter(header -> !header.runs()).isPresent()) {
             String other =
-                    "%s (%s)".formatted(name, elf.isPresent() ? "an object file" : kind.noun());
+                    "%s (%s)".formatted(name, elf.isPresent() ? "an object file" : format.noun());
             // An archive inside is the likeliest place of the program, so it is named first.
-            others.add(kind.opens() ? 0 : others.size(), other);
+            others.add(format.opens() ? 0 : others.size(), other);
             return;
         }
         GoBuildInfo go = new GoBuildInfo();
@@ -71,7 +71,7 @@ final class ProgramFinder implements ShippedFile.Visitor {
                 elf.map(header ->
                                 Platform.ofGo(
                                         go.system().orElse(header.system()), header.processor()))
-                        .orElse(platform(kind));
+                        .orElse(platform(format));
         if (elf.filter(header -> whole.size() < header.leastSize()).isPresent()) {
             throw new ReleaseException(
                     Code.DAMAGED,
@@ -87,12 +87,12 @@ final class ProgramFinder implements ShippedFile.Visitor {
                         platform,
                         elf.filter(ElfHeader::dynamic).isPresent(),
                         go.version(),
-                        new Program.Source(file, number, kind),
+                        new Program.Source(file, number, format),
                         ""));
     }
 
-    private static Platform platform(FileFormat kind) {
-        return switch (kind) {
+    private static Platform platform(FileFormat format) {
+        return switch (format) {
             case MACOS -> new Platform("macOS", "");
             case WINDOWS -> new Platform("Windows", "");
             default -> Platform.UNKNOWN;

@@ -20,7 +20,7 @@ public final class Release {
     private Release(List<Program> programs, List<ProgramCheck> unused) {
         this.programs =
                 programs.stream()
-                        .sorted(Comparator.comparing(p -> p.source().kind() != FileFormat.ELF))
+                        .sorted(Comparator.comparing(p -> p.source().format() != FileFormat.ELF))
                         .toList();
         this.unused = List.copyOf(unused);
     }
@@ -36,7 +36,7 @@ public final class Release {
         List<Program> listed = new ArrayList<>();
         for (Path path : files.stream().distinct().toList()) {
             ShippedFile file = ShippedFile.at(path);
-            if (file.kind().opens() || file.kind().executable()) {
+            if (file.format().opens() || file.format().executable()) {
                 shipped.add(file);
                 continue;
             }
@@ -92,13 +92,13 @@ public final class Release {
     private static boolean meantAsList(ShippedFile file) {
         return !signs(file)
                 && (ChecksumList.named(file.path())
-                        || (file.kind() == FileFormat.TEXT
+                        || (file.format() == FileFormat.TEXT
                                 && ChecksumList.mayHoldSums(file.path())));
     }
 
     /// Some signatures are plain Base64, so only their names tell.
     private static boolean signs(ShippedFile file) {
-        return file.kind() == FileFormat.SIGNATURE
+        return file.format() == FileFormat.SIGNATURE
                 || file.name()
                         .matches(
                                 "(?i).*\\.(?:sig|asc|pem|crt|cert|bundle|sigstore|p7s|att|intoto\\.jsonl)(?:\\.json)?");
@@ -114,14 +114,16 @@ public final class Release {
         if (meantAsList(file)) {
             return noSums(file);
         }
-        FileFormat kind =
-                file.kind() == FileFormat.TEXT && signs(file) ? FileFormat.SIGNATURE : file.kind();
-        return "%s is %s, not a program. %s".formatted(file.name(), kind.noun(), kind.advice());
+        FileFormat format =
+                file.format() == FileFormat.TEXT && signs(file)
+                        ? FileFormat.SIGNATURE
+                        : file.format();
+        return "%s is %s, not a program. %s".formatted(file.name(), format.noun(), format.advice());
     }
 
     private static String noSums(ShippedFile list) {
         return "%s is %s, and Reseat finds no list of SHA-256 or SHA-512 sums in it. Choose such a list, or the program or archive alone."
-                .formatted(list.name(), list.kind().noun());
+                .formatted(list.name(), list.format().noun());
     }
 
     private static ProgramCheck unused(ShippedFile file) {
@@ -130,7 +132,7 @@ public final class Release {
                 (signs(file)
                                 ? "%s isn’t used, because Reseat checks no signatures."
                                 : "%s isn’t used, because it’s %s.")
-                        .formatted(file.name(), file.kind().noun()));
+                        .formatted(file.name(), file.format().noun()));
     }
 
     /// Returns all that the user can choose from, at least one. Those for Unix come first.
@@ -143,11 +145,11 @@ public final class Release {
     ///
     /// @throws ReleaseException if the user has to choose one of [#programs]
     public Program programOf(String plugin) throws ReleaseException {
-        List<Program> compiled = where(p -> p.source().kind() == FileFormat.ELF);
+        List<Program> compiled = where(p -> p.source().format() == FileFormat.ELF);
         List<Program> foreign =
                 where(p ->
-                        p.source().kind() == FileFormat.MACOS
-                                || p.source().kind() == FileFormat.WINDOWS);
+                        p.source().format() == FileFormat.MACOS
+                                || p.source().format() == FileFormat.WINDOWS);
         List<Program> likely =
                 compiled.isEmpty() && foreign.isEmpty() ? where(Program::present) : compiled;
         List<Program> named = likely.stream().filter(p -> namedAfter(p, plugin)).toList();
@@ -184,7 +186,7 @@ public final class Release {
                 .formatted(
                         other.shippedAs(),
                         other.packed() ? "holds" : "is",
-                        other.source().kind().noun());
+                        other.source().format().noun());
     }
 
     /// Returns the program that the user names, with or without its folders.
@@ -204,7 +206,7 @@ public final class Release {
         return found.getFirst();
     }
 
-    /// Returns a finding for each given file that is neither a program, an archive nor a checksum list.
+    /// Returns a check for each given file that is neither a program, an archive nor a checksum list.
     public List<ProgramCheck> unused() {
         return unused;
     }

@@ -25,7 +25,7 @@ import java.util.zip.ZipFile;
 
 /// A file of a release on this computer. Passes on the files inside it as streams, so nothing is unpacked to disk and no
 /// name in an archive becomes a path.
-record ShippedFile(Path path, FileFormat kind) {
+record ShippedFile(Path path, FileFormat format) {
     /// In bytes, both packed and unpacked. Vault itself has half of this.
     static final long LARGEST = 1_000_000_000;
 
@@ -66,7 +66,7 @@ record ShippedFile(Path path, FileFormat kind) {
         }
         try (InputStream in = TextFile.open(path)) {
             ShippedFile file = new ShippedFile(path, FileFormat.of(in.readNBytes(FileFormat.HEAD)));
-            if ((file.kind.opens() || file.kind.executable()) && Files.size(path) > LARGEST) {
+            if ((file.format.opens() || file.format.executable()) && Files.size(path) > LARGEST) {
                 throw file.tooLarge("is larger than 1 GB");
             }
             return file;
@@ -102,7 +102,7 @@ record ShippedFile(Path path, FileFormat kind) {
 
     void visit(Visitor visitor) throws ReleaseException {
         try {
-            if (kind == FileFormat.ZIP) {
+            if (format == FileFormat.ZIP) {
                 zip(visitor);
             } else {
                 stream(visitor);
@@ -110,7 +110,7 @@ record ShippedFile(Path path, FileFormat kind) {
         } catch (Limit.Exceeded _) {
             throw tooLarge("unpacks to more than 1 GB");
         } catch (IOException | IllegalArgumentException e) {
-            if (!kind.opens() || !Files.isReadable(path)) {
+            if (!format.opens() || !Files.isReadable(path)) {
                 throw unreadable(path, String.valueOf(e.getMessage()));
             }
             Matcher method = UNKNOWN_METHOD.matcher(String.valueOf(e.getMessage()));
@@ -120,11 +120,11 @@ record ShippedFile(Path path, FileFormat kind) {
                         "%s is compressed with %s, which Reseat can’t unpack. Extract the program first."
                                 .formatted(name(), methodName(method.group(1))));
             }
-            String orElse = kind == FileFormat.ZIP ? ", damaged or encrypted" : " or damaged";
+            String orElse = format == FileFormat.ZIP ? ", damaged or encrypted" : " or damaged";
             throw new ReleaseException(
                     Code.DAMAGED,
                     "%s is %s, but it’s incomplete%s. Download it again."
-                            .formatted(name(), kind.noun(), orElse));
+                            .formatted(name(), format.noun(), orElse));
         }
     }
 
@@ -205,7 +205,7 @@ record ShippedFile(Path path, FileFormat kind) {
     private void stream(Visitor visitor) throws IOException, ReleaseException {
         try (InputStream packed = TextFile.open(path);
                 InputStream unpacked =
-                        kind == FileFormat.GZIP ? new GZIPInputStream(packed, 1 << 16) : packed) {
+                        format == FileFormat.GZIP ? new GZIPInputStream(packed, 1 << 16) : packed) {
             Limit limit = new Limit();
             InputStream in = new BufferedInputStream(limit.on(unpacked), 1 << 16);
             in.mark(FileFormat.HEAD);
@@ -216,7 +216,9 @@ record ShippedFile(Path path, FileFormat kind) {
             } else {
                 visitor.file(
                         0,
-                        kind.opens() ? name().replaceFirst("(?i)\\.(?:tar\\.|t)?gz$", "") : name(),
+                        format.opens()
+                                ? name().replaceFirst("(?i)\\.(?:tar\\.|t)?gz$", "")
+                                : name(),
                         in);
             }
             // gzip compares its CRC at the end.

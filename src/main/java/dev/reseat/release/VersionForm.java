@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/// What the user enters to register a version. Pure.
+/// The values that the user enters to register a version. Pure.
 ///
 /// @param command name of the program's file on the servers
 /// @param arguments one in each line

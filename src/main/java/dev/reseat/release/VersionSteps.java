@@ -72,12 +72,12 @@ public record VersionSteps(NewVersion rules, VersionForm form, boolean inPods) {
     private List<Step> withFile(Step register) {
         Optional<Plugin> replaced = rules.replaced(form);
         List<Step> all = new ArrayList<>();
-        rules.rival(form).map(this::chooseAnotherFile).ifPresent(all::add);
+        rules.entryWithSameFile(form).map(this::chooseAnotherFile).ifPresent(all::add);
         boolean overwrites = replaced.flatMap(rules::file).equals(Optional.of(file()));
         all.add(new Step(overwrites ? overwrite() : place()));
         if (inPods && overwrites) {
-            // A new pod can start the plugin only with the new entry. The old pods keep their
-            // processes.
+            // A new pod can start the plugin only with the new entry.
+            // The old pods keep their processes.
             all.addAll(List.of(register, new Step(REPLACE_PODS)));
             return all;
         }
@@ -92,10 +92,10 @@ public record VersionSteps(NewVersion rules, VersionForm form, boolean inPods) {
         return all;
     }
 
-    private Step chooseAnotherFile(Plugin rival) {
+    private Step chooseAnotherFile(Plugin entryWithSameFile) {
         return new Step(
                 "Choose another file name, unless %s may stop working: it uses %s too."
-                        .formatted(rival.fullName(), file()));
+                        .formatted(entryWithSameFile.fullName(), file()));
     }
 
     private String file() {

@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
 /// server only those named by an option.
 public final class Tour {
     private static final System.Logger LOG = System.getLogger(Tour.class.getName());
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration WAIT_LIMIT = Duration.ofSeconds(60);
 
     private static final int NAMED = 20;
 
@@ -202,7 +202,7 @@ public final class Tour {
 
     private void awaitCluster() throws Stuck {
         models.await(
-                "the sign-in has ended", PATIENCE, model.connect().busyProperty(), busy -> !busy);
+                "the sign-in has ended", WAIT_LIMIT, model.connect().busyProperty(), busy -> !busy);
         Optional<String> trouble =
                 models.call(() ->
                         model.connect()
@@ -215,7 +215,7 @@ public final class Tour {
         }
         models.await(
                 "everything has been read",
-                PATIENCE,
+                WAIT_LIMIT,
                 model.snapshots().shownProperty(),
                 shown -> shown.filter(a -> isRead(a.snapshot())).isPresent());
     }
@@ -329,7 +329,7 @@ public final class Tour {
     }
 
     private ReloadState awaitState(String what, Predicate<ReloadState> condition) throws Stuck {
-        return models.await(what, PATIENCE, program.reload().stateProperty(), condition);
+        return models.await(what, WAIT_LIMIT, program.reload().stateProperty(), condition);
     }
 
     /// Reloads the chosen mounts. Empty if the session refuses that, for example because a node can't start the new version.
@@ -357,7 +357,7 @@ public final class Tour {
         return Optional.of(run);
     }
 
-    /// Approves the choice of a plan. Who names the mounts on the command line has typed the connection's name.
+    /// Approves the choice of a plan. Naming the mounts on the command line counts as typing the connection's name.
     ///
     /// @return false if a rule of safety refuses it
     private boolean send(ReloadPlan plan, Set<Check.Code> accepted) throws Stuck {

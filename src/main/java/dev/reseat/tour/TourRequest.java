@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What the command line asks of a tour.
+/// The options of a tour from the command line.
 ///
 /// @param realServer true for the server that the environment names, false for a practice cluster
 /// @param mounts what may be reloaded on a real server

@@ -25,9 +25,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Controls the window for a tour from another thread: presses buttons, waits for conditions, takes screenshots.
 public final class TourStage extends ModelThread {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration WAIT_LIMIT = Duration.ofSeconds(60);
 
-    /// One smoothed letter has more.
+    /// Even one antialiased letter has more colors.
     private static final int FEWEST_COLORS = 16;
 
     private final Stage window;
@@ -56,7 +56,7 @@ public final class TourStage extends ModelThread {
                     }
                 }.start());
         try {
-            result(holds, PATIENCE, what);
+            result(holds, WAIT_LIMIT, what);
         } finally {
             holds.complete(false);
         }

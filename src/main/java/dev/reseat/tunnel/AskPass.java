@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Receives the questions of one ssh while it logs in. ssh starts [AskPassProgram], which calls this loopback port.
 ///
-/// Only a caller with the key is heard. The key is in ssh's environment, which other users can't read.
+/// Only a caller with the key gets an answer. The key is in ssh's environment, which other users can't read.
 final class AskPass implements AutoCloseable {
     private static final int CALLER_LIMIT_MILLIS = 10_000;
 
@@ -132,8 +132,7 @@ final class AskPass implements AutoCloseable {
                 prompts.tell("ssh", question);
                 return;
             }
-            // ssh gives no hint for a host key, so only the offered answers tell it from a
-            // password.
+            // Only the offered answers tell a question about a host key from a password.
             boolean secret =
                     !hint.equals("confirm") && !question.matches("(?s).*(\\(yes/no|'yes').*");
             Optional<String> answer = prompts.ask(question, secret);

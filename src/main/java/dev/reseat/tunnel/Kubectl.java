@@ -143,14 +143,14 @@ final class Kubectl {
                         "pod/" + to.pod(),
                         ":" + port);
         Process process = programs.start("kubectl", arguments, Map.of(), true);
-        TunnelProcess child = new TunnelProcess(process);
+        TunnelProcess kubectl = new TunnelProcess(process);
         CompletableFuture<Integer> listening = new CompletableFuture<>();
-        child.drain(
+        kubectl.drain(
                 process.getInputStream(),
                 line -> {
                     if (listening.isDone()) {
                         if (shared && BROKEN.matcher(line).find()) {
-                            child.close();
+                            kubectl.close();
                         }
                         return;
                     }
@@ -159,17 +159,17 @@ final class Kubectl {
                         prompts.connected();
                         listening.complete(Integer.valueOf(forwarding.group(1)));
                     } else {
-                        tell(child, line);
+                        tell(kubectl, line);
                     }
                 });
         try {
             int local =
-                    child.await(listening, LIMIT, errors.late())
-                            .orElseThrow(() -> errors.explain(child.messages()));
+                    kubectl.await(listening, LIMIT, errors.late())
+                            .orElseThrow(() -> errors.explain(kubectl.messages()));
             Programs.endWithJvm(process);
-            return new ProcessForward(child, local);
+            return new ProcessForward(kubectl, local);
         } catch (TunnelFailure e) {
-            child.close();
+            kubectl.close();
             throw e;
         }
     }
@@ -186,12 +186,12 @@ final class Kubectl {
 
     private JsonNode json(List<String> arguments, KubectlErrors errors) throws TunnelFailure {
         Process process = programs.start("kubectl", arguments, Map.of(), false);
-        try (TunnelProcess child = new TunnelProcess(process)) {
-            child.drain(process.getErrorStream(), line -> tell(child, line));
+        try (TunnelProcess kubectl = new TunnelProcess(process)) {
+            kubectl.drain(process.getErrorStream(), line -> tell(kubectl, line));
             CompletableFuture<String> output = output(process);
-            Optional<Object> _ = child.await(new CompletableFuture<>(), LIMIT, errors.late());
+            Optional<Object> _ = kubectl.await(new CompletableFuture<>(), LIMIT, errors.late());
             if (process.exitValue() != 0 || !TunnelProcess.within(output, LIMIT)) {
-                throw errors.explain(child.messages());
+                throw errors.explain(kubectl.messages());
             }
             return JsonMapper.shared().readTree(output.resultNow());
         } catch (JacksonException _) {
@@ -215,9 +215,9 @@ final class Kubectl {
         return output;
     }
 
-    private void tell(TunnelProcess child, String line) {
+    private void tell(TunnelProcess kubectl, String line) {
         if (!OWN_MESSAGE.matcher(line).lookingAt()) {
-            child.involveUser();
+            kubectl.involveUser();
             prompts.tell("kubectl", line);
         }
     }

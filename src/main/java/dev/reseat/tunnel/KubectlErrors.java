@@ -25,8 +25,8 @@ record KubectlErrors(String context, String namespace, String right) {
             Pattern.compile("exec: fork/exec (.+?): (permission denied|exec format error)");
 
     TunnelFailure explain(String output) {
-        // The API server reports this of a kubelet, in words that otherwise mean itself or the
-        // login.
+        // This is about a kubelet, but its text would also match the
+        // API server's or a login's errors.
         if (has(output, "error dialing backend")) {
             return new TunnelFailure(
                     Kind.NO_POD,

@@ -33,7 +33,7 @@ final class KubectlForwards implements PodForwards {
         forwards.gate.loggedIn();
         for (Pod pod : forwards.pods) {
             if (pod.running()) {
-                var _ = forwards.line(pod.name()).begin();
+                var _ = forwards.sharedForward(pod.name()).begin();
             }
         }
         return forwards;
@@ -59,7 +59,7 @@ final class KubectlForwards implements PodForwards {
     @Override
     public InetSocketAddress shared(String pod) throws TunnelFailure {
         TunnelFailure.refuse(Tunnel.Kubernetes.podProblem(pod));
-        return line(pod).local();
+        return sharedForward(pod).local();
     }
 
     @Override
@@ -67,7 +67,7 @@ final class KubectlForwards implements PodForwards {
         return gate.forChange(() -> forward(pod, false));
     }
 
-    private synchronized SharedForward line(String pod) throws TunnelFailure {
+    private synchronized SharedForward sharedForward(String pod) throws TunnelFailure {
         if (closed) {
             throw TunnelFailure.canceled();
         }
@@ -83,7 +83,7 @@ final class KubectlForwards implements PodForwards {
     /// Lists pods with host networking again when a forward restarts, because a replaced pod can be on another machine.
     private LocalForward forReads(String pod) throws TunnelFailure {
         boolean again = !tried.add(pod);
-        LocalForward line = forward(pod, true);
+        LocalForward forward = forward(pod, true);
         if (again && pods.stream().anyMatch(each -> !each.hosts().isEmpty())) {
             try {
                 pods = kubectl.installation(tunnel).pods();
@@ -91,7 +91,7 @@ final class KubectlForwards implements PodForwards {
                 // The forward works, and most pods return to their machine.
             }
         }
-        return line;
+        return forward;
     }
 
     /// A pod that wasn't listed is taken to have the port of its siblings.
@@ -109,11 +109,11 @@ final class KubectlForwards implements PodForwards {
 
     @Override
     public void close() {
-        List<SharedForward> lines;
+        List<SharedForward> forwards;
         synchronized (this) {
             closed = true;
-            lines = List.copyOf(shared.values());
+            forwards = List.copyOf(shared.values());
         }
-        lines.forEach(SharedForward::close);
+        forwards.forEach(SharedForward::close);
     }
 }

@@ -5,7 +5,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// Keeps starts from asking the user twice at once, or again and again. Each kubectl and ssh logs in by itself.
+/// Keeps forwards that start from prompting the user twice at once, or repeatedly. Each kubectl and ssh logs in by itself.
 ///
 /// Starts run one at a time, and in parallel only just after one has succeeded. After a failed login, starts for reads pause
 /// for a minute. After three they stop, until a start for a change succeeds or the user asks for another try.
@@ -67,15 +67,14 @@ final class LoginGate {
 
     private LocalForward noted(SharedForward.Start start) throws TunnelFailure {
         try {
-            LocalForward line = start.start();
+            LocalForward forward = start.start();
             loggedIn();
-            return line;
+            return forward;
         } catch (TunnelFailure e) {
             if (e.needsUser() && !Thread.currentThread().isInterrupted()) {
                 refused(e);
             } else if (e.kind() == TunnelFailure.Kind.NO_POD) {
-                // The API server has taken the login. Other starts needn't wait for this pod's next
-                // try.
+                // The login has worked, so other starts needn't wait for this pod's next try.
                 loggedIn();
             }
             throw e;

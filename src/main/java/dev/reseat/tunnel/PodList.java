@@ -126,8 +126,8 @@ final class PodList {
 
     /// The charts tell scheme and port in the CLI's variable, the operator in its probes.
     private static Listener listener(JsonNode container) {
-        // Of a variable that a container has twice, the last counts. Users of the charts switch TLS
-        // on that way.
+        // If a container has a variable twice, the last counts.
+        // Users of the charts enable TLS that way.
         Map<String, String> variables = new HashMap<>();
         for (JsonNode variable : container.path("env")) {
             variables.put(variable.path("name").asString(""), variable.path("value").asString(""));

@@ -21,8 +21,8 @@ import java.util.stream.Stream;
 final class Programs {
     static final boolean WINDOWS = File.separatorChar == '\\';
 
-    /// Becomes the program, and leaves a watcher on the JVM's pipe. The pipe closes however the JVM ends, also by `kill -9`.
-    /// The watcher spares the rest of the process group, which may hold a browser that a login has opened.
+    /// A script that executes the program, and leaves a watcher on the JVM's pipe. The pipe closes however the JVM ends, also by
+    /// `kill -9`. The watcher spares the rest of the process group, which may hold a browser that a login has opened.
     private static final String WATCHED =
             """
             exec 3<&0 </dev/null

@@ -29,6 +29,6 @@ public interface Prompts {
     /// @param program `kubectl` or `ssh`
     void tell(String program, String line);
 
-    /// Reports that a program has got through, so that the lines told so far are out of date. Must not block.
+    /// Reports that a program has connected, so that the lines shown so far are out of date. Must not block.
     default void connected() {}
 }

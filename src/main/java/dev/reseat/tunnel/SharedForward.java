@@ -10,7 +10,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// A line for reads, which is restarted on demand: three times at once, then once in five seconds.
+/// A forward for reads, which is restarted on demand: three times at once, then once in five seconds.
 ///
 /// A start has its own thread, so that a canceled read doesn't cancel it for the others.
 final class SharedForward implements AutoCloseable {
@@ -48,13 +48,13 @@ final class SharedForward implements AutoCloseable {
 
     InetSocketAddress local(Duration restartLimit) throws TunnelFailure {
         try {
-            CompletableFuture<LocalForward> line = begin();
+            CompletableFuture<LocalForward> forward = begin();
             return (restarted
-                            ? line.get(restartLimit.toMillis(), TimeUnit.MILLISECONDS)
-                            : line.get())
+                            ? forward.get(restartLimit.toMillis(), TimeUnit.MILLISECONDS)
+                            : forward.get())
                     .local();
         } catch (TimeoutException _) {
-            // A start that fails slowly tells its cause to no read, so the next ones repeat it.
+            // A slow start fails after its read has timed out, so later reads report the cause.
             TunnelFailure cause = lastCause;
             throw cause == null
                     ? new TunnelFailure(
@@ -74,12 +74,12 @@ final class SharedForward implements AutoCloseable {
         return new TunnelFailure(failure.kind(), failure.sentence(), failure.output());
     }
 
-    /// Ends the pause, so that the next read may start the line.
+    /// Ends the pause, so that the next read may start the forward.
     synchronized void retry() {
         nextStart = Math.min(nextStart, nanos.getAsLong());
     }
 
-    /// Starts the line unless it runs, is starting or must pause. Doesn't wait.
+    /// Starts the forward unless it runs, is starting or must pause. Doesn't wait.
     synchronized CompletableFuture<LocalForward> begin() {
         if (closed) {
             return CompletableFuture.failedFuture(TunnelFailure.canceled());
@@ -112,9 +112,9 @@ final class SharedForward implements AutoCloseable {
 
     private void run(CompletableFuture<LocalForward> result) {
         try {
-            LocalForward line = start.start();
+            LocalForward forward = start.start();
             lastCause = null;
-            result.complete(line);
+            result.complete(forward);
         } catch (TunnelFailure e) {
             lastCause = e;
             result.completeExceptionally(e);
@@ -123,7 +123,7 @@ final class SharedForward implements AutoCloseable {
         }
     }
 
-    /// Ends the line, also one that is starting, and waits for that.
+    /// Ends the forward, also one that is starting, and waits for that.
     @Override
     public void close() {
         CompletableFuture<LocalForward> last;

@@ -30,8 +30,7 @@ final class Ssh {
                     "RemoteCommand=none",
                     "LogLevel=INFO",
                     "PermitLocalCommand=yes",
-                    // Gives up after two minutes of silence, which is longer than a server works on
-                    // a request.
+                    // Two minutes of silence are longer than a server works on a request.
                     "ServerAliveInterval=15",
                     "ServerAliveCountMax=8");
 
@@ -81,9 +80,9 @@ final class Ssh {
                 new ArrayList<>(List.of("-N", "-T", "-D", ProcessForward.HOST + ":" + port));
         options.forEach(option -> arguments.addAll(List.of("-o", option)));
         Process process = programs.start("ssh", to(arguments), askPass.variables(), true);
-        TunnelProcess child = new TunnelProcess(process);
+        TunnelProcess ssh = new TunnelProcess(process);
         CompletableFuture<Boolean> listening = new CompletableFuture<>();
-        child.drain(
+        ssh.drain(
                 process.getInputStream(),
                 line -> {
                     if (line.endsWith(ready)) {
@@ -94,25 +93,25 @@ final class Ssh {
                         listening.complete(false);
                     } else if (!listening.isDone() && !HARMLESS.matcher(line).lookingAt()) {
                         // A ProxyCommand or the bastion may ask for a login in the browser.
-                        child.involveUser();
+                        ssh.involveUser();
                         prompts.tell("ssh", line);
                     } else if (line.contains("administratively prohibited")
                             && !prohibited.getAndSet(true)) {
                         prompts.tell("ssh", errors.prohibited());
                     }
                 });
-        SshAnswers.Login login = answers.login(child::involveUser, child::close);
+        SshAnswers.Login login = answers.login(ssh::involveUser, ssh::close);
         askPass.serve(login);
 
         try {
-            if (!child.await(listening, LIMIT, errors.late()).orElse(false)) {
-                throw login.canceled().orElseGet(() -> errors.explain(child.messages()));
+            if (!ssh.await(listening, LIMIT, errors.late()).orElse(false)) {
+                throw login.canceled().orElseGet(() -> errors.explain(ssh.messages()));
             }
             login.succeeded();
             Programs.endWithJvm(process);
-            return new ProcessForward(child, port);
+            return new ProcessForward(ssh, port);
         } catch (TunnelFailure e) {
-            child.close();
+            ssh.close();
             throw e;
         }
     }
@@ -121,13 +120,13 @@ final class Ssh {
     private boolean wouldDetach() throws TunnelFailure {
         Process process = programs.start("ssh", to(List.of("-G")), Map.of(), true);
         AtomicBoolean detaches = new AtomicBoolean();
-        try (TunnelProcess child = new TunnelProcess(process)) {
-            child.drain(
+        try (TunnelProcess ssh = new TunnelProcess(process)) {
+            ssh.drain(
                     process.getInputStream(),
                     line ->
                             detaches.compareAndSet(
                                     false, line.equals("forkafterauthentication yes")));
-            var _ = child.await(new CompletableFuture<>(), LIMIT, errors.late());
+            var _ = ssh.await(new CompletableFuture<>(), LIMIT, errors.late());
         }
         return detaches.get();
     }

@@ -8,12 +8,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// Answers ssh's questions for one tunnel. Each change logs in again, so secrets that have worked are kept in memory.
+/// Answers ssh's questions for one tunnel. Each change logs in again, so secrets that have worked are cached in memory.
 ///
-/// If ssh repeats a question after a kept answer, that was a one-time code. The user is then asked each time.
+/// If ssh repeats a question after a cached answer, that was a one-time code. The user is then asked each time.
 final class SshAnswers {
     private final Prompts prompts;
-    private final Map<String, String> kept = new ConcurrentHashMap<>();
+    private final Map<String, String> cached = new ConcurrentHashMap<>();
     private final Set<String> oneTime = ConcurrentHashMap.newKeySet();
 
     SshAnswers(Prompts prompts) {
@@ -72,7 +72,7 @@ final class SshAnswers {
             if (repeated.contains(question)) {
                 oneTime.add(question);
             }
-            Optional<String> known = Optional.ofNullable(kept.remove(question));
+            Optional<String> known = Optional.ofNullable(cached.remove(question));
             known.ifPresent(answer -> {
                 repeated.add(question);
                 typed.put(question, answer);
@@ -92,7 +92,7 @@ final class SshAnswers {
 
         synchronized void succeeded() {
             typed.keySet().removeAll(oneTime);
-            kept.putAll(typed);
+            cached.putAll(typed);
         }
 
         Optional<TunnelFailure> canceled() {

@@ -5,13 +5,13 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /// Keeps one ssh for reads, and starts one for each change.
 ///
-/// The shared ssh outlives every open line. Its `ProxyJump` may be the `ControlMaster` through which the others jump.
+/// The shared ssh outlives every open forward. Its `ProxyJump` may be the `ControlMaster` through which the others jump.
 final class SshForwards implements SshProxy {
     private final SharedForward.Start ssh;
     private final String bastion;
     private final LoginGate gate = new LoginGate(System::nanoTime);
     private final SharedForward shared;
-    private int openLines;
+    private int openForwards;
     private boolean closed;
 
     private SshForwards(SharedForward.Start ssh, String bastion) {
@@ -25,12 +25,12 @@ final class SshForwards implements SshProxy {
     }
 
     static SshForwards open(SharedForward.Start ssh, String bastion) throws TunnelFailure {
-        SshForwards lines = new SshForwards(ssh, bastion);
+        SshForwards forwards = new SshForwards(ssh, bastion);
         try {
-            var _ = lines.shared();
-            return lines;
+            var _ = forwards.shared();
+            return forwards;
         } catch (TunnelFailure e) {
-            lines.close();
+            forwards.close();
             throw e;
         }
     }
@@ -78,8 +78,8 @@ final class SshForwards implements SshProxy {
     private void count(int change) {
         boolean unused;
         synchronized (this) {
-            openLines += change;
-            unused = closed && openLines == 0;
+            openForwards += change;
+            unused = closed && openForwards == 0;
         }
         if (unused) {
             shared.close();
@@ -87,27 +87,27 @@ final class SshForwards implements SshProxy {
     }
 
     private final class Counted implements LocalForward {
-        private final LocalForward line;
+        private final LocalForward forward;
         private final AtomicBoolean open = new AtomicBoolean(true);
 
-        Counted(LocalForward line) {
-            this.line = line;
+        Counted(LocalForward forward) {
+            this.forward = forward;
         }
 
         @Override
         public InetSocketAddress local() {
-            return line.local();
+            return forward.local();
         }
 
         @Override
         public boolean alive() {
-            return line.alive();
+            return forward.alive();
         }
 
         @Override
         public void close() {
             if (open.getAndSet(false)) {
-                line.close();
+                forward.close();
                 count(-1);
             }
         }

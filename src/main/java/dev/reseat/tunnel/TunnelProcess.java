@@ -108,8 +108,8 @@ final class TunnelProcess implements AutoCloseable {
             throw new TunnelFailure(userInvolved ? Kind.LOGIN : Kind.UNREACHABLE, late, messages());
         }
         if (!result.isDone()) {
-            // The last output may still be on its way. A descendant can keep the pipe open for
-            // longer.
+            // Output may still arrive.
+            // The wait is limited, because a descendant can keep the pipe open.
             var _ = within(drained, GRACE);
         }
         return Optional.ofNullable(result.getNow(null));

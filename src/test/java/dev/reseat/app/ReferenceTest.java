@@ -132,7 +132,7 @@ class ReferenceTest {
                         folders.looksFile(),
                         folders.connectionsFile(),
                         folders.journalFile(),
-                        folders.throwAwayFile(),
+                        folders.temporaryMountsFile(),
                         folders.logFile())) {
             String name = file.getFileName().toString();
             assertTrue(firstCells(below("## Files", page)).contains(name), name);

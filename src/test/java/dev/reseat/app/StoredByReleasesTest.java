@@ -279,7 +279,9 @@ class StoredByReleasesTest {
     void whatARehearsalLeftBehindIsKnown(String commit) {
         Directories folders = written(commit);
         TemporaryMount left =
-                new TemporaryMountsFile(folders.throwAwayFile(), troubles::add).all().getFirst();
+                new TemporaryMountsFile(folders.temporaryMountsFile(), troubles::add)
+                        .all()
+                        .getFirst();
         assertEquals("v0.9.1", left.first());
         assertEquals("v0.9.2", left.tried());
         assertTrue(left.address().value().startsWith("http://127.0.0.1:"));

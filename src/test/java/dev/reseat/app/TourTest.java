@@ -63,7 +63,7 @@ class TourTest {
     private static Tour tour(App app, Window window, Path folder, Consumer<String> out) {
         return new Tour(
                 new Options().tourInto(folder),
-                app.toured(),
+                app.tourProgram(),
                 new TourStage(window.stage(), Platform::runLater, app.model(), folder),
                 out);
     }

@@ -35,7 +35,8 @@ class UnattendedReloadTest {
         try (ExecutorService thread = Executors.newSingleThreadExecutor()) {
             ModelThread models = new ModelThread(thread);
             try (App app = models.call(() -> OpenProgram.app(folder, Map.of(), thread))) {
-                return new Tour(options.tourInto(folder), app.toured(), models, lines::add).walk();
+                return new Tour(options.tourInto(folder), app.tourProgram(), models, lines::add)
+                        .walk();
             }
         }
     }

@@ -9,26 +9,26 @@ import org.junit.jupiter.api.Test;
 
 class ConnectionLeasesTest {
     private int closed;
-    private final ConnectionLeases holders = new ConnectionLeases(() -> closed++);
+    private final ConnectionLeases leases = new ConnectionLeases(() -> closed++);
 
     @Test
     void theConnectionClosesOnceTheUserHasLeftAndTheLastRunHasEnded() {
-        Cluster.Hold first = holders.hold().orElseThrow();
-        Cluster.Hold second = holders.hold().orElseThrow();
+        Cluster.Hold first = leases.hold().orElseThrow();
+        Cluster.Hold second = leases.hold().orElseThrow();
         first.close();
         first.close();
-        holders.leave();
+        leases.leave();
         assertEquals(0, closed, "a run still uses it");
         second.close();
-        holders.leave();
+        leases.leave();
         assertEquals(1, closed);
-        holders.awaitClosed();
+        leases.awaitClosed();
     }
 
     @Test
     void nothingBeginsOnAConnectionThatTheUserHasLeft() {
-        assertTrue(holders.hold().isPresent());
-        holders.leave();
-        assertEquals(Optional.empty(), holders.hold());
+        assertTrue(leases.hold().isPresent());
+        leases.leave();
+        assertEquals(Optional.empty(), leases.hold());
     }
 }

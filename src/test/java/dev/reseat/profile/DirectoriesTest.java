@@ -88,7 +88,7 @@ class DirectoriesTest {
         assertEquals(HOME.resolve(".local/state/reseat"), set.state());
 
         Directories none = Directories.of(null, "Linux", Map.of(), unknown);
-        assertTrue(none.homeless());
+        assertTrue(none.lacksHome());
         assertThrows(IOException.class, none::makeState);
     }
 

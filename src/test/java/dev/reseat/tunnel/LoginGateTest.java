@@ -32,8 +32,8 @@ class LoginGateTest {
             now.addAndGet(LoginGate.PAUSE.toNanos());
         }
 
-        assertTrue(gate.forChange(() -> new FakeLine(1)).alive());
-        assertTrue(gate.forReads(() -> new FakeLine(2)).alive());
+        assertTrue(gate.forChange(() -> new FakeForward(1)).alive());
+        assertTrue(gate.forReads(() -> new FakeForward(2)).alive());
     }
 
     @Test
@@ -51,10 +51,10 @@ class LoginGateTest {
                                                 thread.getState() == Thread.State.WAITING));
         assertEquals(1, starts.get());
 
-        login.complete(new FakeLine(1));
+        login.complete(new FakeForward(1));
 
         Await.until("both others have begun", () -> starts.get() == 3);
-        later.complete(new FakeLine(2));
+        later.complete(new FakeForward(2));
     }
 
     private Thread reading(SharedForward.Start start) {
@@ -71,6 +71,6 @@ class LoginGateTest {
         assertEquals(2, starts.get());
 
         gate.retry();
-        assertTrue(gate.forReads(() -> new FakeLine(1)).alive());
+        assertTrue(gate.forReads(() -> new FakeForward(1)).alive());
     }
 }

@@ -20,7 +20,7 @@ class SharedForwardTest {
     private final List<LocalForward> started = new CopyOnWriteArrayList<>();
 
     private LocalForward start() {
-        started.add(new FakeLine(started.size() + 1));
+        started.add(new FakeForward(started.size() + 1));
         return started.getLast();
     }
 
@@ -81,7 +81,7 @@ class SharedForwardTest {
 
         assertFails(Kind.NO_POD, "No kubelet.", shared::local);
         assertFails(Kind.NO_POD, "No kubelet.", () -> shared.local(Duration.ZERO));
-        slow.complete(new FakeLine(1));
+        slow.complete(new FakeForward(1));
     }
 
     @Test

@@ -73,8 +73,8 @@ class SshRealTest {
                         .formatted(sockets, node.port()));
         SshProxy proxy = open(Prompts.NONE);
         ProcessHandle shared = bastion.user().running("ssh", "-D").getFirst();
-        try (LocalForward line = proxy.own();
-                Socket request = node.through(line.local())) {
+        try (LocalForward forward = proxy.own();
+                Socket request = node.through(forward.local())) {
             assertEquals(2, bastion.logins());
 
             shared.destroyForcibly();
@@ -97,8 +97,8 @@ class SshRealTest {
                 """
                         .formatted(bastion.port(), sockets));
         SshProxy proxy = open(Prompts.NONE);
-        try (LocalForward line = proxy.own();
-                Socket request = node.through(line.local())) {
+        try (LocalForward forward = proxy.own();
+                Socket request = node.through(forward.local())) {
             proxy.close();
 
             assertEquals("node answered", Echo.ask(request, "answered"));
@@ -120,8 +120,8 @@ class SshRealTest {
 
         Answers user = new Answers("yes");
         try (SshProxy proxy = open(user);
-                LocalForward line = proxy.own()) {
-            assertCarries(line.local());
+                LocalForward forward = proxy.own()) {
+            assertCarries(forward.local());
         }
         assertEquals(1, user.asked.size());
         assertFalse(user.asked.getFirst().secret());
@@ -147,8 +147,8 @@ class SshRealTest {
 
         Answers user = new Answers("wrong", passphrase);
         try (SshProxy proxy = open(user);
-                LocalForward line = proxy.own()) {
-            assertCarries(line.local());
+                LocalForward forward = proxy.own()) {
+            assertCarries(forward.local());
             assertFalse(bastion.user().visible().contains("it's"));
         }
         assertEquals(

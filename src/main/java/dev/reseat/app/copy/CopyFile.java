@@ -183,21 +183,21 @@ public record CopyFile(
     /// Numbers names in the order in which they come.
     private static final class Names {
         private final String prefix;
-        private final Predicate<String> kept;
+        private final Predicate<String> unchanged;
         private final Map<String, String> numbered = new HashMap<>();
 
         Names(String prefix) {
             this(prefix, _ -> false);
         }
 
-        Names(String prefix, Predicate<String> kept) {
+        Names(String prefix, Predicate<String> unchanged) {
             this.prefix = prefix;
-            this.kept = kept;
+            this.unchanged = unchanged;
         }
 
         String of(String name) {
             return numbered.computeIfAbsent(
-                    name, n -> kept.test(n) ? n : prefix + (numbered.size() + 1));
+                    name, n -> unchanged.test(n) ? n : prefix + (numbered.size() + 1));
         }
     }
 }

@@ -11,7 +11,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Tells the processes of one user apart, because a command can run beside the window. Each throw-away mount has a byte of one
+/// Tells the processes of one user apart, because a command can run beside the window. Each temporary mount has a byte of one
 /// file, which its process locks. The system releases the locks when that process ends. Not thread-safe.
 final class RehearsalLocks {
     /// The byte that a process locks while it changes the list of mounts.

@@ -112,7 +112,7 @@ record SeenCluster(
     }
 
     /// Returns true if the facts are the same, whenever they were read.
-    boolean says(SeenCluster other) {
+    boolean hasSameFacts(SeenCluster other) {
         return new SeenCluster(
                         format, other.at, auths, secrets, plugins, pins, pinsUnread, troubled)
                 .equals(other);

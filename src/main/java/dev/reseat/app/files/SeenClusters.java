@@ -80,7 +80,7 @@ public final class SeenClusters implements LastSeen, AutoCloseable {
                     .filter(seen -> seen.format() == SeenCluster.FORMAT && seen.is(now))
                     .map(seen -> seen.snapshot(now));
         } catch (IOException | RuntimeException e) {
-            // any exception, because records check their values
+            // Records validate their values, so any exception is possible.
             LOG.log(Level.WARNING, file + " will be replaced: " + e.getMessage());
             return Optional.empty();
         }
@@ -99,7 +99,9 @@ public final class SeenClusters implements LastSeen, AutoCloseable {
     private synchronized void write(Path file, ClusterSnapshot now) {
         SeenCluster facts = SeenCluster.of(now);
         SeenCluster before = written.get(file);
-        if (before != null && before.says(facts) && facts.at().isBefore(before.at().plus(EVERY))) {
+        if (before != null
+                && before.hasSameFacts(facts)
+                && facts.at().isBefore(before.at().plus(EVERY))) {
             return;
         }
         try {

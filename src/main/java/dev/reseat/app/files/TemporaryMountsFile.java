@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/// Remembers throw-away mounts in a small file, because Reseat may end before it has removed them. Hides those that another
-/// process is rehearsing with.
+/// Stores temporary mounts in a small file, because Reseat may end before it has removed them.
+/// Hides those that another process is rehearsing with.
 public final class TemporaryMountsFile implements TemporaryMounts {
     /// Fields of an entry. The first versions stored none for the cluster, which is the second.
     private static final int FIELDS = 6;

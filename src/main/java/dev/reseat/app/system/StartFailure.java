@@ -49,8 +49,7 @@ public final class StartFailure {
 
     /// Returns commands that show a text, the best first.
     private static List<List<String>> dialogs(String system, String why) {
-        // With the title first, no program takes the text for an option, and KDE doesn't take it
-        // for HTML.
+        // The title comes first, so that no program parses the text as an option or as HTML.
         String text = TITLE + ".\n\n" + why;
         if (system.startsWith("Mac")) {
             return List.of(

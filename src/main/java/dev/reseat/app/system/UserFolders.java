@@ -39,7 +39,7 @@ public final class UserFolders {
 
     /// Returns why the folder takes no files, as a clause.
     private static Optional<String> trouble(Directories folders) {
-        if (folders.homeless()) {
+        if (folders.lacksHome()) {
             return Optional.of("This user has no home folder");
         }
         try {

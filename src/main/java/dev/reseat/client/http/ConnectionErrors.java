@@ -32,14 +32,14 @@ public final class ConnectionErrors {
             Duration limit,
             TokenRedactor redactor,
             NetworkSetup network) {
-        IOException trouble = furthest(thrown);
-        if (trouble instanceof TunnelFailure tunnel && !leavesGone(tunnel)) {
+        IOException trouble = mostInformative(thrown);
+        if (trouble instanceof TunnelFailure tunnel && !affectsOnlyThisNode(tunnel)) {
             return of(tried, tunnel);
         }
         if (trouble instanceof CountedStream.TooLargeException large) {
             return new VaultFailure.TooLarge(tried, large.limit());
         }
-        if (trouble instanceof SSLException && !brokeOff(trouble)) {
+        if (trouble instanceof SSLException && !closedDuringHandshake(trouble)) {
             return TlsErrors.of(tried, trouble, words(trouble, redactor), network);
         }
         if (trouble instanceof InterruptedIOException) {
@@ -53,8 +53,8 @@ public final class ConnectionErrors {
         return new VaultFailure.RouteFailed(tried, clause(why), "", why.output());
     }
 
-    /// Returns true if only this node is gone. Without the API server or the bastion, no other one answers either.
-    private static boolean leavesGone(TunnelFailure why) {
+    /// Returns false if the API server or the bastion is gone, because no other node answers then either.
+    private static boolean affectsOnlyThisNode(TunnelFailure why) {
         return switch (why.kind()) {
             case NO_POD, OTHER -> true;
             default -> false;
@@ -65,9 +65,9 @@ public final class ConnectionErrors {
         return why.sentence().replaceFirst("\\.$", "");
     }
 
-    /// Finds the exception that tells most. OkHttp tries all addresses of a host and throws the exception of the first one,
-    /// so a refused connection at `::1` would hide an untrusted certificate at `127.0.0.1`.
-    private static IOException furthest(IOException thrown) {
+    /// OkHttp tries all addresses of a host and throws the exception of the first one. So a refused connection at `::1` would
+    /// hide an untrusted certificate at `127.0.0.1`.
+    private static IOException mostInformative(IOException thrown) {
         return Stream.concat(Stream.of(thrown), Stream.of(thrown.getSuppressed()))
                 .filter(SSLException.class::isInstance)
                 .map(IOException.class::cast)
@@ -94,9 +94,8 @@ public final class ConnectionErrors {
         };
     }
 
-    /// Returns true if the other side ended the connection during the handshake, as load balancers without a healthy server
-    /// do. That says nothing about the certificate.
-    private static boolean brokeOff(IOException trouble) {
+    /// Load balancers without a healthy server do this. It says nothing about the certificate.
+    private static boolean closedDuringHandshake(IOException trouble) {
         return causes(trouble)
                 .anyMatch(t -> t instanceof EOFException || t instanceof SocketException);
     }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// Converts error answers to failures. Checks the text before the status, because one status has several meanings: 403 can
 /// be a bad token, a policy, or a plugin that isn't executable.
 public final class FailureParser {
-    /// What each node answers itself, whatever its role.
+    /// Paths that each node answers itself, whatever its role.
     private static final Set<String> OWN_STATUS =
             Set.of("/v1/sys/seal-status", "/v1/sys/health", "/v1/sys/leader");
 
@@ -47,8 +47,8 @@ public final class FailureParser {
         };
     }
 
-    /// Tells apart who redirects. Servers use 307, to send clients of a standby elsewhere, but each answers for its own status. Every
-    /// other redirect comes from a proxy.
+    /// Tells a server's redirect from a proxy's. A standby redirects with 307, except for its own
+    /// status. Every other redirect comes from a proxy.
     private static VaultFailure redirected(ReadResponse reply, FailedRequest tried) {
         String location = reply.headers().get("Location");
         if (reply.status() == 307 && !OWN_STATUS.contains(tried.path())) {

@@ -16,8 +16,7 @@ final class HeldReads {
 
     private final Set<List<String>> held = ConcurrentHashMap.newKeySet();
 
-    /// Fails if this read was held before.
-    void requireFree(ReadRequest question) throws RequestFailedException {
+    void requireNotHeldBefore(ReadRequest question) throws RequestFailedException {
         if (held.contains(key(question))) {
             throw failure(question);
         }

@@ -45,8 +45,7 @@ public record HttpClients(
 
     private static final int IDLE_LINES = 8;
 
-    /// How long a connection waits for the next probe, in seconds. Proxies close idle ones after five, which only a repetition would
-    /// mend.
+    /// Idle time of a probe's connection, in seconds. Proxies close idle connections after five, and a probe is never repeated.
     private static final int BURST = 2;
 
     /// Creates the clients of a connection.
@@ -55,7 +54,7 @@ public record HttpClients(
     public static HttpClients of(OkHttpClient trusting, NetworkSetup network) {
         OkHttpClient quiet =
                 network.carrier()
-                        .carry(trusting)
+                        .throughTunnel(trusting)
                         .newBuilder()
                         .followRedirects(false)
                         .followSslRedirects(false)
@@ -110,8 +109,8 @@ public record HttpClients(
                 .build();
     }
 
-    /// Returns these clients with single reads that wait as long as a login takes. They are never repeated, because some codes count
-    /// only once, and each has a connection of its own, because the user may take long to answer in between.
+    /// Returns these clients with single reads that wait as long as a login takes. They are never repeated, because some codes
+    /// count only once. Each has its own connection, because the user may take long to answer in between.
     public HttpClients forLogin() {
         OkHttpClient patient =
                 single.newBuilder()
@@ -147,7 +146,7 @@ public record HttpClients(
     }
 
     /// Reports the single reads to a listener.
-    public HttpClients heardBy(EventListener listener) {
+    public HttpClients withListener(EventListener listener) {
         OkHttpClient heard = single.newBuilder().eventListener(listener).build();
         return new HttpClients(network, heard, list, probe, reload);
     }

@@ -26,17 +26,16 @@ public final class KeepAlive implements Interceptor {
 
     @Override
     public Response intercept(Chain chain) throws IOException {
-        Connection line = chain.connection();
-        if (line != null) {
-            enable(line.socket());
+        Connection connection = chain.connection();
+        if (connection != null) {
+            enable(connection.socket());
         }
         return chain.proceed(chain.request());
     }
 
     public static void enable(Socket socket) throws IOException {
         socket.setKeepAlive(true);
-        // Set all options or none: a system that supports only the first would use its own
-        // interval.
+        // Set all or none. With only the first, the system would use its own interval.
         if (socket.supportedOptions().containsAll(PACE.keySet())) {
             for (Map.Entry<SocketOption<Integer>, Integer> option : PACE.entrySet()) {
                 socket.setOption(option.getKey(), option.getValue());

@@ -87,8 +87,8 @@ public final class ReadClient {
         return clients.network().handshakes();
     }
 
-    /// Sends one request without the token, for data that a server shows to everyone.
-    public ReadResponse askOpenly(ReadRequest question) throws RequestFailedException {
+    /// Sends one request for data that a server shows to everyone.
+    public ReadResponse askWithoutToken(ReadRequest question) throws RequestFailedException {
         return whole(question, clients.single(), question.request().build());
     }
 
@@ -257,7 +257,7 @@ public final class ReadClient {
         }
     }
 
-    /// Names the limit that ended the call: the one for the whole, or the one for a pause.
+    /// Names the time limit that ended the call: the total one, or the one for a pause.
     private VaultFailure trouble(
             FailedRequest tried, IOException trouble, OkHttpClient client, long begun) {
         Duration whole = Duration.ofMillis(client.callTimeoutMillis());
@@ -267,7 +267,7 @@ public final class ReadClient {
     }
 
     public Request.Builder signed(ReadRequest question) throws RequestFailedException {
-        held.requireFree(question);
+        held.requireNotHeldBefore(question);
         Request.Builder request = question.request();
         if (addresses.relays(question.at())) {
             // Only the active node runs plugins there, so a forwarded answer is its own.
@@ -360,7 +360,7 @@ public final class ReadClient {
         for (String state : STATES) {
             question = question.query(state + "code", "299");
         }
-        ReadResponse reply = askOpenly(question);
+        ReadResponse reply = askWithoutToken(question);
         JsonNode health = reply.json();
         if (health.has("initialized") && health.has("sealed")) {
             Optional<VaultFailure> other =
@@ -386,7 +386,7 @@ public final class ReadClient {
         }
     }
 
-    /// Takes a lasting refusal, such as a proxy's, for a node without an index.
+    /// Reads a node's raft index. A lasting refusal, such as a proxy's, counts as a node without an index.
     public RaftPosition raftPosition(NodeAddress node) throws RequestFailedException {
         ReadResponse reply = leader(node);
         if (reply.status() == 429 || reply.status() >= 500) {
@@ -400,7 +400,7 @@ public final class ReadClient {
 
     /// Asks the server for its leader, which every client may see.
     public ReadResponse leader(NodeAddress at) throws RequestFailedException {
-        ReadResponse reply = askOpenly(ReadRequest.get(at, "sys/leader"));
+        ReadResponse reply = askWithoutToken(ReadRequest.get(at, "sys/leader"));
         JsonNode leader = reply.json();
         addresses.mention(new NodeAddress(leader.path("leader_address").asString("")));
         addresses.mention(new NodeAddress(leader.path("leader_cluster_address").asString("")));

@@ -2,7 +2,7 @@ package dev.reseat.client.http;
 
 import dev.reseat.vault.answer.VaultFailure;
 
-/// Carries a failure to the port, which returns it as a value.
+/// Wraps a failure inside the client. The implementations of `Cluster` and `SignIn` return it as a value.
 public final class RequestFailedException extends Exception {
     private static final long serialVersionUID = 1;
 

@@ -16,7 +16,7 @@ public final class SendOnceInterceptor implements Interceptor {
 
     /// Maximum size of a stored answer, in bytes. The rest is read and discarded, because closing the connection would
     /// abort the reload.
-    public static final int KEPT = 8 * 1024 * 1024;
+    public static final int LARGEST_STORED = 8 * 1024 * 1024;
 
     @Override
     public Response intercept(Chain chain) throws IOException {
@@ -30,18 +30,18 @@ public final class SendOnceInterceptor implements Interceptor {
         Response response = chain.proceed(chain.request());
         sent.sign();
         try (InputStream in = response.body().byteStream()) {
-            ByteArrayOutputStream kept = new ByteArrayOutputStream();
+            ByteArrayOutputStream stored = new ByteArrayOutputStream();
             byte[] chunk = new byte[CHUNK];
             for (int n = in.read(chunk); n >= 0; n = in.read(chunk)) {
-                int room = KEPT - kept.size();
-                kept.write(chunk, 0, Math.min(n, room));
+                int room = LARGEST_STORED - stored.size();
+                stored.write(chunk, 0, Math.min(n, room));
                 if (n > room) {
                     sent.overflows();
                 } else {
                     sent.sign();
                 }
             }
-            sent.answered(response.code(), response.headers(), ByteString.of(kept.toByteArray()));
+            sent.answered(response.code(), response.headers(), ByteString.of(stored.toByteArray()));
         }
         // The answer is stored. The replacement gives OkHttp no reason for a second attempt.
         return response.newBuilder()

@@ -17,8 +17,8 @@ import tools.jackson.core.util.JsonParserDelegate;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Reads a server's JSON. Its texts come without tokens and hidden characters, and are cut where no honest server's name
-/// ends. So no view, journal or report needs to care.
+/// Reads a server's JSON. Redacts tokens, makes hidden characters visible, and shortens overlong
+/// texts. So no view, journal or report needs to.
 public record ServerJson(TokenRedactor redactor) {
     /// Maximum size of the answer to a single read, in bytes.
     public static final long LARGEST_SINGLE = 4L * 1024 * 1024;
@@ -29,7 +29,7 @@ public record ServerJson(TokenRedactor redactor) {
     private static final System.Logger LOG = System.getLogger(ServerJson.class.getName());
     private static final AtomicBoolean LOGGED = new AtomicBoolean();
 
-    /// Limits what many tiny entries can become in memory: those of a list, and the names and values of one entry.
+    /// Limits the entries of a list, and the names and values of one entry, because many tiny ones would fill the memory.
     public static final int MOST_ENTRIES = 250_000;
 
     private static final StreamReadConstraints LIMITS =
@@ -92,10 +92,10 @@ public record ServerJson(TokenRedactor redactor) {
     }
 
     private String named(String text) {
-        return HiddenCharacters.inName(redactor.outOfName(text));
+        return HiddenCharacters.inName(redactor.redactName(text));
     }
 
-    /// Changes the texts on their way. Keys aren't cut, so that two long ones stay two.
+    /// Redacts and shortens texts while they are parsed. Keys aren't shortened, so that two long ones stay distinct.
     private class Shown extends JsonParserDelegate {
         Shown(JsonParser exact) {
             super(exact);

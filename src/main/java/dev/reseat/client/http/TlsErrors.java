@@ -22,7 +22,7 @@ public final class TlsErrors {
 
     private TlsErrors() {}
 
-    /// What is wrong with a certificate, and what to do.
+    /// A certificate's defect, with advice for the user.
     private enum Flaw {
         EXPIRED("has expired", RENEW),
         AUTHORITY_EXPIRED("is signed by an authority whose certificate has expired", RENEW),
@@ -181,8 +181,7 @@ public final class TlsErrors {
             return Flaw.NOT_YET_VALID;
         }
         if (ConnectionErrors.has(trouble, "unable to find valid certification path")
-                // An authority with the same name is trusted but has another key, for example
-                // after a cluster was rebuilt.
+                // A trusted authority has the same name but another key, as after a rebuild.
                 || ConnectionErrors.has(trouble, "signature check failed")) {
             return shown != null
                             && shown.getSubjectX500Principal()

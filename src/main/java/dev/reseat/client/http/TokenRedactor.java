@@ -73,8 +73,8 @@ public final class TokenRedactor {
         return HiddenCharacters.inText(PASSWORD.matcher(safe).replaceAll("$1" + STARS));
     }
 
-    /// Redacts tokens in a name. A secret that is as short as a word stays, because names need their words.
-    String outOfName(String name) {
+    /// Skips secrets as short as a word, because they can be a legitimate part of a name.
+    String redactName(String name) {
         if (name.length() < SHORTEST) {
             return name;
         }

@@ -15,8 +15,8 @@ import javax.net.ssl.HostnameVerifier;
 import okhttp3.OkHttpClient;
 import org.jspecify.annotations.Nullable;
 
-/// Carries the requests of one connection: directly, or through the user's `kubectl` or `ssh`. Reads share their helper processes.
-/// A change gets one of its own, because one refused connection ends a forward with all its other connections. Thread-safe.
+/// Routes the requests of one connection: directly, or through the user's `kubectl` or `ssh`. Reads share their tunnel processes.
+/// A change gets its own, because one refused connection ends a forward with all its other connections. Thread-safe.
 public final class Transport implements AutoCloseable {
     public static final Transport DIRECT =
             new Transport(
@@ -48,12 +48,13 @@ public final class Transport implements AutoCloseable {
             @Nullable PodAddresses pods,
             @Nullable Opener again) {}
 
-    /// The client for one change. Closing it ends its helper process.
-    public record Lane(OkHttpClient client, @Nullable LocalForward line) implements AutoCloseable {
+    /// The client for one change. Closing it ends its tunnel process.
+    public record Lane(OkHttpClient client, @Nullable LocalForward forward)
+            implements AutoCloseable {
         @Override
         public void close() {
-            if (line != null) {
-                line.close();
+            if (forward != null) {
+                forward.close();
             }
         }
     }
@@ -117,7 +118,7 @@ public final class Transport implements AutoCloseable {
         return open;
     }
 
-    /// Lets the next read start a helper process whose login has failed. Doesn't block.
+    /// Lets the next read start a tunnel process whose login has failed. Doesn't block.
     public void retry() {
         Optional.ofNullable(open).map(Open::retry).ifPresent(Runnable::run);
     }
@@ -132,14 +133,14 @@ public final class Transport implements AutoCloseable {
     }
 
     /// Makes a client, which has its certificate checks already, connect through the tunnel.
-    OkHttpClient carry(OkHttpClient client) {
+    OkHttpClient throughTunnel(OkHttpClient client) {
         if (tunnel == null) {
             return client;
         }
-        OkHttpClient carried = sockets(host -> opened().shared().to(host)).carry(client);
+        OkHttpClient tunneled = sockets(host -> opened().shared().to(host)).throughTunnel(client);
         var certified = pods().map(PodAddresses::certified);
         if (certified.isEmpty()) {
-            return carried;
+            return tunneled;
         }
         // All hosts have one IP address here. With a custom verifier, OkHttp still shares no
         // connection between them.
@@ -147,23 +148,23 @@ public final class Transport implements AutoCloseable {
         HostnameVerifier anyCertified =
                 (_, session) ->
                         certified.get().stream().anyMatch(name -> names.verify(name, session));
-        return carried.newBuilder().hostnameVerifier(anyCertified).build();
+        return tunneled.newBuilder().hostnameVerifier(anyCertified).build();
     }
 
-    /// Starts the helper process for one change. Blocks.
+    /// Starts the tunnel process for one change. Blocks.
     public Lane own(OkHttpClient client, NodeAddress node) throws TunnelFailure {
         if (tunnel == null) {
             return new Lane(client, null);
         }
-        LocalForward line = opened().own().to(node.host());
-        return new Lane(sockets(_ -> line.local()).carry(client), line);
+        LocalForward forward = opened().own().to(node.host());
+        return new Lane(sockets(_ -> forward.local()).throughTunnel(client), forward);
     }
 
-    private TunnelSockets sockets(TunnelSockets.LocalPort entrance) {
-        return new TunnelSockets(entrance, tunnel instanceof Tunnel.Ssh);
+    private TunnelSockets sockets(TunnelSockets.LocalPort localPorts) {
+        return new TunnelSockets(localPorts, tunnel instanceof Tunnel.Ssh);
     }
 
-    /// Ends the shared helper processes once nobody holds them. Never ends a [Lane].
+    /// Ends the shared tunnel processes once nobody holds them. Never ends that of a change.
     @Override
     public synchronized void close() {
         if (open != null && --users == 0) {

@@ -131,7 +131,7 @@ public final class TrustedAddresses {
         return others;
     }
 
-    /// Allows requests only to entered addresses from now on, because elsewhere nobody adds the token.
+    /// Allows requests only to entered addresses from now on, because only there an agent adds the token.
     public void useAgent() {
         agent = true;
     }

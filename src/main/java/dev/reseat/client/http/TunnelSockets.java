@@ -24,7 +24,7 @@ final class TunnelSockets extends SocketFactory {
     private static final int IPV4 = 1;
     private static final int NAME = 3;
 
-    private final LocalPort entrance;
+    private final LocalPort localPorts;
     private final boolean socks;
 
     /// Finds the local port that leads to a host.
@@ -34,12 +34,12 @@ final class TunnelSockets extends SocketFactory {
     }
 
     /// @param socks true if the port is a SOCKS proxy, which has to be told the host
-    TunnelSockets(LocalPort entrance, boolean socks) {
-        this.entrance = entrance;
+    TunnelSockets(LocalPort localPorts, boolean socks) {
+        this.localPorts = localPorts;
         this.socks = socks;
     }
 
-    OkHttpClient carry(OkHttpClient client) {
+    OkHttpClient throughTunnel(OkHttpClient client) {
         return client.newBuilder()
                 .proxy(Proxy.NO_PROXY)
                 .dns(host -> List.of(InetAddress.getByAddress(host, LOOPBACK)))
@@ -52,7 +52,7 @@ final class TunnelSockets extends SocketFactory {
         return new Socket(Proxy.NO_PROXY) {
             private volatile int port;
 
-            // TLS files the certificate under this port, so it must be the server's.
+            // TLS caches the certificate by this port, so it must be the server's.
             @Override
             public int getPort() {
                 return port;
@@ -62,7 +62,7 @@ final class TunnelSockets extends SocketFactory {
             public void connect(SocketAddress wanted, int timeout) throws IOException {
                 InetSocketAddress target = (InetSocketAddress) wanted;
                 port = target.getPort();
-                super.connect(entrance.to(target.getHostString()), timeout);
+                super.connect(localPorts.to(target.getHostString()), timeout);
                 if (socks) {
                     int usual = getSoTimeout();
                     setSoTimeout(timeout);

@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/// Greets the addresses that the user entered, one after the other, until one answers. Sends no token.
+/// Contacts the addresses that the user entered, one after the other, until one answers. Sends no token.
 public record AddressFallback(HttpClients clients, Consumer<ConnectionStep.Stage> begun) {
     /// The result at one address.
     ///
@@ -55,7 +55,7 @@ public record AddressFallback(HttpClients clients, Consumer<ConnectionStep.Stage
                 .orElseGet(() -> none(gone));
     }
 
-    /// In Kubernetes, lets the address lead to one pod after the other. A sealed pod tells more than one that is gone.
+    /// In Kubernetes, tries one pod after the other. Prefers the answer of a sealed pod to that of an unreachable one.
     private Found greetPods(NodeAddress at, List<NodeAddress> entered) {
         Found best = greet(at, entered);
         Optional<PodAddresses> pods = clients.network().carrier().pods();
@@ -86,7 +86,7 @@ public record AddressFallback(HttpClients clients, Consumer<ConnectionStep.Stage
                 new TrustedAddresses(
                         at, entered.stream().filter(other -> !other.equals(at)).toList());
         ConnectionAttempt attempt = new ConnectionAttempt(begun);
-        ReadClient client = new ReadClient(clients.heardBy(attempt), addresses, null);
+        ReadClient client = new ReadClient(clients.withListener(attempt), addresses, null);
         return new Found(addresses, new ServerProbe(client, attempt).greet(at));
     }
 

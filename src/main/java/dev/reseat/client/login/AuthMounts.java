@@ -27,7 +27,7 @@ public final class AuthMounts {
         ReadRequest question =
                 ReadRequest.get(server.address(), "sys/internal/ui/mounts").in(server.namespace());
         List<AuthMount> found = new ArrayList<>();
-        client.askOpenly(question)
+        client.askWithoutToken(question)
                 .data()
                 .path("auth")
                 .forEachEntry((path, mount) -> {
@@ -68,7 +68,7 @@ public final class AuthMounts {
         try {
             String address = BrowserCallback.address(BrowserCallback.USUAL);
             ReadResponse reply =
-                    client.askOpenly(
+                    client.askWithoutToken(
                             ReadRequest.get(server.address(), "auth/" + mount + "/oidc/auth_url")
                                     .in(server.namespace())
                                     .body("{\"redirect_uri\":\"" + address + "\"}"));

@@ -15,7 +15,7 @@ import okhttp3.HttpUrl;
 
 /// Receives the browser when it comes back from the identity provider.
 final class BrowserCallback implements AutoCloseable {
-    /// The port of the command lines, which most roles allow.
+    /// The port of the servers' CLIs, which most roles allow.
     static final int USUAL = 8250;
 
     private static final String PATH = "/oidc/callback";
@@ -41,8 +41,7 @@ final class BrowserCallback implements AutoCloseable {
         }
     }
 
-    /// Listens on both addresses of `localhost`, because browsers prefer the second. If only that were another program's, the answer
-    /// would go there.
+    /// Listens on IPv4 and IPv6, because browsers prefer IPv6. If another program had the port there, it would get the answer.
     private static BrowserCallback listen(Consumer<String> returned, int port) throws IOException {
         BrowserCallback callback = new BrowserCallback(returned);
         try {

@@ -41,8 +41,8 @@ public record LoginClient(
         TokenRedactor redactor) {
     private static final JsonMapper JSON = new JsonMapper();
 
-    /// How long servers keep a sign-in that waits for a code.
-    private static final Duration KEPT = Duration.ofMinutes(5);
+    /// Servers discard a sign-in that waits for a code after this time.
+    private static final Duration SERVER_EXPIRY = Duration.ofMinutes(5);
 
     /// The requests whose answer contains a token. Servers name them without the namespace.
     private static final Pattern ISSUES_TOKENS =
@@ -120,7 +120,7 @@ public record LoginClient(
         };
     }
 
-    /// Never opens a wrapped secret ID: if the server then refused the role ID, the only copy would be lost.
+    /// Never unwraps a secret ID: if the server then refused the role ID, the only copy would be lost.
     private JsonNode appRole(String path, String role, String secret)
             throws RequestFailedException {
         ReadResponse reply = post(path, Map.of("role_id", role, "secret_id", secret));
@@ -134,7 +134,7 @@ public record LoginClient(
         return auth(reply);
     }
 
-    /// Opens a wrapped token. Looks first what is in it, because it can be opened only once.
+    /// Unwraps a token. Checks the wrapping's content first, because it can be unwrapped only once.
     private JsonNode unwrapped(String wrapping) throws RequestFailedException {
         ReadResponse reply = post("sys/wrapping/lookup", Map.of("token", wrapping));
         if (!reply.ok()) {
@@ -172,7 +172,7 @@ public record LoginClient(
     }
 
     ReadResponse ask(ReadRequest question) throws RequestFailedException {
-        return client(null).askOpenly(question);
+        return client(null).askWithoutToken(question);
     }
 
     /// Sends one request and waits as long as the server does, unless the user cancels the question. Completes it.
@@ -215,7 +215,7 @@ public record LoginClient(
         return ask(question);
     }
 
-    /// What else a server means by a plain "permission denied".
+    /// Lists the other causes of a plain "permission denied".
     private static String causes(AuthMethod method) {
         String locked = " After several wrong passwords, an account is locked for a while.";
         String plugin = " OpenBao 2.7 and later need a plugin for " + method.label() + ".";
@@ -275,7 +275,7 @@ public record LoginClient(
     }
 
     String answer(CompletableFuture<String> asked) throws RequestFailedException {
-        return answer(asked, KEPT);
+        return answer(asked, SERVER_EXPIRY);
     }
 
     String answer(CompletableFuture<String> asked, Duration limit) throws RequestFailedException {

@@ -12,16 +12,16 @@ import java.util.concurrent.CompletableFuture;
 import okhttp3.HttpUrl;
 import tools.jackson.databind.JsonNode;
 
-/// Signs in through an identity provider as the command lines do, so that roles made for them work.
+/// Signs in through an identity provider as the servers' CLIs do, so that roles made for them work.
 record OidcLogin(LoginClient client, String mount, String nonce) {
     /// Longest address that common web servers accept, in characters.
     private static final int LONGEST = 16_384;
 
-    /// As long as the command lines wait. The port is then free for them again.
+    /// The time limit of the servers' CLIs. The port is then free for them again.
     private static final Duration BROWSER = Duration.ofMinutes(2);
 
-    /// How long servers keep a sign-in that they are asked about.
-    private static final Duration KEPT = Duration.ofMinutes(10);
+    /// Servers discard a sign-in that Reseat polls after this time.
+    private static final Duration SERVER_EXPIRY = Duration.ofMinutes(10);
 
     OidcLogin(LoginClient client, String mount) {
         this(client, mount, UUID.randomUUID().toString());
@@ -58,7 +58,10 @@ record OidcLogin(LoginClient client, String mount, String nonce) {
                         client.shown(page.path("user_code").asString("")));
         Duration pause = Duration.ofSeconds(Math.max(1, page.path("poll_interval").asInt(1)));
         return new OidcPoll(
-                        client, path("poll"), Map.of("state", state, "client_nonce", nonce), KEPT)
+                        client,
+                        path("poll"),
+                        Map.of("state", state, "client_nonce", nonce),
+                        SERVER_EXPIRY)
                 .auth(client.asker().apply(there), pause);
     }
 

@@ -24,7 +24,7 @@ public record ServerProbe(ReadClient client, ConnectionAttempt attempt) {
     /// Reads seal status and health. Every server answers the request for its seal status in every state.
     public Greeting greet(NodeAddress at) {
         try {
-            ReadResponse reply = client.askOpenly(ReadRequest.get(at, "sys/seal-status"));
+            ReadResponse reply = client.askWithoutToken(ReadRequest.get(at, "sys/seal-status"));
             JsonNode seal = reply.json();
             if (TlsErrors.wantsHttps(reply.body().utf8())) {
                 return notMet(TlsErrors.plain(reply.question().tried()));

@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import tools.jackson.databind.JsonNode;
 
-/// Decides when to renew or replace a token. One that Reseat has obtained is renewed once two thirds of its life are over. One from
-/// the user's environment is replaced at its end by the one that an agent has written there for the same user. Until then, that
+/// Decides when to renew or replace a token. Reseat renews its own token after two thirds of its life. A token from the
+/// environment is replaced when it ends, by the one that an agent has written for the same user. Before that, a new token there
 /// may be another cluster's.
 public final class TokenRenewal {
     private static final int PARTS = 3;
@@ -44,8 +44,7 @@ public final class TokenRenewal {
                         && left * PARTS < token.path("creation_ttl").asLong(0)
                         && !clock.instant().isBefore(next);
         if (due) {
-            // A token at its maximum life stays short, and would otherwise be renewed with each
-            // refresh.
+            // Otherwise each refresh would renew a token that has reached its maximum life.
             next = clock.instant().plusSeconds(left / 2);
         }
         return due;

@@ -30,8 +30,8 @@ import okhttp3.Response;
 import okio.BufferedSource;
 import org.jspecify.annotations.Nullable;
 
-/// Opens and closes the log streams of one connection. An open stream delays a handover of its node by up to 90 s, so every doubt
-/// closes it. Thread-safe.
+/// Opens and closes the log streams of one connection. An open stream delays a handover of its node by up to 90 s, so any sign of
+/// one closes it. Thread-safe.
 public final class LogStreams {
     /// Time limit for the server's first answer. The reload waits that long.
     private static final Duration OPENING = Duration.ofSeconds(3);
@@ -95,7 +95,7 @@ public final class LogStreams {
         // A compressed stream would arrive in blocks.
         Request request = client.signed(question).header("Accept-Encoding", "identity").build();
         Stream stream = new Stream(http.newCall(request), question, listener);
-        // Before the check, so that whoever closes all streams either finds it or is seen.
+        // Added before the check, so that a concurrent close of all streams can't miss this one.
         OPEN.add(stream);
         if (!allowed()) {
             stream.close();

@@ -17,7 +17,7 @@ import tools.jackson.databind.JsonNode;
 /// request waits for such a node. Later ones fail at once, while a request in the background finds out when it is back.
 /// Thread-safe.
 public final class NodeHealth {
-    /// A request that takes longer raises doubts about its node.
+    /// A request that takes longer triggers a health check of its node.
     public static final Duration SLOW = Duration.ofSeconds(2);
 
     /// Time that a node which hung gets to show that it is back.

@@ -28,7 +28,7 @@ final class NodeIdentifier {
     private final Set<NodeAddress> balancers = ConcurrentHashMap.newKeySet();
     private volatile boolean namesDenied;
 
-    /// A node's word about itself.
+    /// A node's report about itself.
     ///
     /// @param leader the active node's cluster address; empty during an election
     /// @param hostname empty unless it is a standby that tells
@@ -56,7 +56,7 @@ final class NodeIdentifier {
             return !named || (!leader.isEmpty() && active != leader.equals(node.clusterAddress()));
         }
 
-        /// Returns a later word, with this one's name if the standby hasn't told it again.
+        /// Returns a later report, with this one's host name if the standby has left it out.
         Identity after(Identity later) {
             return later.active || !later.hostname.isEmpty()
                     ? later
@@ -80,8 +80,8 @@ final class NodeIdentifier {
         return ask(client, address);
     }
 
-    /// Asks, and over several connections if the answer is new. Empty if different nodes answer, or if that isn't known.
-    Optional<Identity> steadily(NodeAddress address) {
+    /// Asks, and verifies a new answer over several connections. Empty if different nodes answer, or if that isn't known.
+    Optional<Identity> stableAt(NodeAddress address) {
         Optional<Identity> told = balances(address) ? Optional.empty() : at(address);
         if (told.isEmpty() || told.get().equals(steady.get(address))) {
             return told;

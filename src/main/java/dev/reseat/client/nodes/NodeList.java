@@ -97,7 +97,7 @@ public final class NodeList {
                         && one.clusterAddress().equals(other.clusterAddress()));
     }
 
-    /// A node that is no longer listed doesn't lead, and nobody hears from it.
+    /// Turns a node that is no longer listed into a standby without a heartbeat.
     private static Node standby(Node n) {
         return Node.listed(
                 n.name(), n.apiAddress(), NodeRole.STANDBY, n.version(), null, n.clusterAddress());
@@ -112,7 +112,7 @@ public final class NodeList {
                 || why instanceof VaultFailure.Rejected;
     }
 
-    /// A server without the list has no more to tell. A passing failure leaves none out if an earlier list is remembered.
+    /// Returns false for a server that has no such list, and for a transient failure while an earlier list is remembered.
     private boolean leavesNodesOut(VaultFailure why) {
         return why.byPolicy()
                 || (remembered.isEmpty() && !(why instanceof VaultFailure.NotOffered));

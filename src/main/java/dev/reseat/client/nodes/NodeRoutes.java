@@ -33,35 +33,35 @@ import tools.jackson.databind.JsonNode;
 final class NodeRoutes {
     private final TrustedAddresses addresses;
     private final NodeHealth health;
-    private final NodeIdentifier answerers;
+    private final NodeIdentifier identifier;
     private final boolean inPods;
-    private final BooleanSupplier standbysPassOn;
+    private final BooleanSupplier standbysForward;
 
-    /// Nodes that have answered at the first or second kind of address. If they no longer do, they have a problem.
+    /// Nodes that have answered at a given or published address, or in their pod. If they no longer do, they have a problem.
     private final Set<NodeAddress> routed = ConcurrentHashMap.newKeySet();
 
     /// The node that answered last at each entered address.
     private final Map<NodeAddress, NodeAddress> owners = new ConcurrentHashMap<>();
 
-    /// The last word of the server at each address that was chosen for a node.
-    private final Map<NodeAddress, Identity> lastWords = new ConcurrentHashMap<>();
+    /// The last identity reported at each address that was chosen for a node.
+    private final Map<NodeAddress, Identity> lastIdentities = new ConcurrentHashMap<>();
 
     private final Set<NodeAddress> checkedPods = ConcurrentHashMap.newKeySet();
 
-    /// @param standbysPassOn true if no standby of this server version ever answers about a mount itself
+    /// @param standbysForward true if no standby of this server version ever answers about a mount itself
     NodeRoutes(
             ReadClient client,
             TrustedAddresses addresses,
             NodeHealth health,
-            BooleanSupplier standbysPassOn) {
+            BooleanSupplier standbysForward) {
         this.addresses = addresses;
         this.health = health;
-        this.answerers = new NodeIdentifier(client);
+        this.identifier = new NodeIdentifier(client);
         this.inPods = client.pods().isPresent();
-        this.standbysPassOn = standbysPassOn;
+        this.standbysForward = standbysForward;
     }
 
-    /// Returns the listed nodes with their routes and their own word about their health.
+    /// Returns the listed nodes with their routes and the health that each reports.
     List<Node> reach(List<Node> listed) {
         List<Node> nodes = new ArrayList<>(Parallel.each(listed, this::ask));
         if (!inPods) {
@@ -114,7 +114,7 @@ final class NodeRoutes {
         Node checked = checkedPods.contains(asked.asked()) ? asked : identified(asked);
         if (checked.trouble() == null
                 && checked.seal() == SealStatus.UNSEALED
-                && lastWords.containsKey(asked.asked())) {
+                && lastIdentities.containsKey(asked.asked())) {
             checkedPods.add(asked.asked());
         } else {
             checkedPods.remove(asked.asked());
@@ -144,8 +144,7 @@ final class NodeRoutes {
         String version = ServerFacts.version(health).text();
         SealStatus seal = ServerFacts.seal(health);
         NodeRole role = ServerFacts.role(health);
-        // A sealed node has no role. One that doesn't report its role gets the one from the
-        // cluster's list.
+        // A sealed node has no role. If an unsealed one reports none, the cluster's list decides.
         boolean untold = role == NodeRole.UNKNOWN && seal == SealStatus.UNSEALED;
         return n.answered(
                 n.asked(),
@@ -161,27 +160,27 @@ final class NodeRoutes {
         }
         NodeAddress at = asked.asked();
         // No answer, or one without a name, doesn't take back an earlier one.
-        (inPods ? answerers.at(at) : answerers.steadily(at))
-                .ifPresent(now -> lastWords.merge(at, now, Identity::after));
-        Optional<Identity> told = Optional.ofNullable(lastWords.get(at));
-        if (answerers.balances(at)) {
+        (inPods ? identifier.at(at) : identifier.stableAt(at))
+                .ifPresent(now -> lastIdentities.merge(at, now, Identity::after));
+        Optional<Identity> identity = Optional.ofNullable(lastIdentities.get(at));
+        if (identifier.balances(at)) {
             return misrouted(asked, "several nodes", Optional.empty());
         }
 
-        return told.filter(t -> t.excludes(asked))
+        return identity.filter(id -> id.excludes(asked))
                 .map(t ->
                         misrouted(
                                 asked,
                                 t.active()
                                         ? "the active node"
                                         : t.hostname().isEmpty() ? "a standby" : t.hostname(),
-                                told))
+                                identity))
                 .orElse(asked);
     }
 
-    private static Node misrouted(Node n, String reached, Optional<Identity> told) {
+    private static Node misrouted(Node n, String reached, Optional<Identity> identity) {
         NodeRole role =
-                told.map(t ->
+                identity.map(t ->
                                 t.leader().equals(n.clusterAddress())
                                         ? NodeRole.ACTIVE
                                         : NodeRole.STANDBY)
@@ -202,7 +201,8 @@ final class NodeRoutes {
                 && nodes.stream().noneMatch(n -> n.asked().equals(entered));
     }
 
-    /// Makes an entered address the route of the node that answers there. If it is silent or sealed, that is its last node's trouble.
+    /// Makes an entered address the route of the node that answers there.
+    /// If it is unreachable or sealed, so is the node that answered there last.
     private void assign(NodeAddress entered, List<Node> nodes) {
         Node there = at(NodeList.unnamed(entered, NodeRole.UNKNOWN));
         if (there.trouble() == null && there.seal() == SealStatus.UNSEALED) {
@@ -231,18 +231,18 @@ final class NodeRoutes {
     }
 
     private Optional<Node> owner(NodeAddress entered, List<Node> nodes) {
-        Optional<Identity> told = answerers.steadily(entered);
-        if (answerers.balances(entered)) {
+        Optional<Identity> identity = identifier.stableAt(entered);
+        if (identifier.balances(entered)) {
             return Optional.empty();
         }
-        // The main address of a cluster often follows the active node. Only a local one is taken
-        // for a forward.
+        // A cluster's main address often follows the active node.
+        // Only a local address counts as a forward.
         boolean mayFollow = entered.equals(addresses.typed()) && !entered.local();
-        return told.filter(t -> !(t.active() && mayFollow))
+        return identity.filter(id -> !(id.active() && mayFollow))
                 .flatMap(t -> only(nodes, t::identifies))
                 .or(() ->
                         only(nodes, n -> isOnHost(n, entered))
-                                .filter(n -> told.filter(t -> t.excludes(n)).isEmpty()));
+                                .filter(n -> identity.filter(id -> id.excludes(n)).isEmpty()));
     }
 
     /// Returns the nodes of which one answers at an entered address. See [dev.reseat.vault.Cluster#nodesAt].
@@ -250,8 +250,8 @@ final class NodeRoutes {
         if (inPods) {
             return List.of();
         }
-        Optional<Identity> told = answerers.steadily(entered);
-        if (answerers.balances(entered)) {
+        Optional<Identity> identity = identifier.stableAt(entered);
+        if (identifier.balances(entered)) {
             return List.of();
         }
         List<Node> asked = nodes.stream().filter(n -> n.asked().equals(entered)).toList();
@@ -261,7 +261,7 @@ final class NodeRoutes {
         List<Node> possible =
                 nodes.stream()
                         .filter(n ->
-                                told.filter(t -> t.active() != n.active() || t.excludes(n))
+                                identity.filter(id -> id.active() != n.active() || id.excludes(n))
                                         .isEmpty())
                         .toList();
         return only(possible, n -> isSameSocket(n.asked(), entered))
@@ -306,7 +306,7 @@ final class NodeRoutes {
     /// Reaches the active node at an address that isn't its own.
     private Node indirectly(Node active) {
         NodeAddress entry = addresses.entry();
-        if (active.unrouted() && standbysPassOn.getAsBoolean()) {
+        if (active.unrouted() && standbysForward.getAsBoolean()) {
             Node door = at(NodeList.unnamed(entry, NodeRole.UNKNOWN));
             return door.seal() == SealStatus.UNSEALED
                     ? reached(active, entry, Way.PASSED_ON)
@@ -321,7 +321,7 @@ final class NodeRoutes {
         if (inPods || active.asked().equals(typed)) {
             return active;
         }
-        return answerers.balances(typed) || at(NodeList.unnamed(typed, NodeRole.UNKNOWN)).active()
+        return identifier.balances(typed) || at(NodeList.unnamed(typed, NodeRole.UNKNOWN)).active()
                 ? reached(active, typed, Way.BALANCED)
                 : active;
     }

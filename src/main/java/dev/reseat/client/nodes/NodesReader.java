@@ -37,19 +37,19 @@ public final class NodesReader {
     private Part<List<Node>> newest = new Part.Awaited<>();
     private Consumer<Part<List<Node>>> listener = _ -> {};
 
-    /// @param standbysPassOn true if no standby of this server version ever answers about a mount itself
+    /// @param standbysForward true if no standby of this server version ever answers about a mount itself
     public NodesReader(
             ReadClient client,
             TrustedAddresses addresses,
             Namespace namespace,
             String clusterName,
-            BooleanSupplier standbysPassOn) {
+            BooleanSupplier standbysForward) {
         this.clusterName = clusterName;
         this.client = client;
         this.addresses = addresses;
         this.list = new NodeList(client, addresses, namespace);
         this.health = new NodeHealth(client::health);
-        this.routes = new NodeRoutes(client, addresses, health, standbysPassOn);
+        this.routes = new NodeRoutes(client, addresses, health, standbysForward);
     }
 
     public NodeHealth health() {

@@ -27,14 +27,13 @@ public record StandbyReads(ReadClient client) {
                         .filter(n ->
                                 n.role() == NodeRole.STANDBY && n.seal() == SealStatus.UNSEALED)
                         .toList();
-        // Without a route to any node, the cluster is read through a standby that doesn't tell its
-        // name.
+        // Without a route to any node, Reseat reads through a standby whose name is unknown.
         boolean unnamed =
                 !nodes.isEmpty() && nodes.stream().allMatch(Node::unrouted) && isStandby(entry);
         List<Boolean> passOn =
                 Parallel.each(
                         unnamed ? List.of(entry) : standbys.stream().map(Node::asked).toList(),
-                        this::passesOn);
+                        this::forwards);
         boolean all = !passOn.isEmpty() && passOn.stream().allMatch(b -> b);
         return all ? byVersion.withStandbys(Standbys.RUN_NO_PLUGINS) : byVersion;
     }
@@ -49,10 +48,10 @@ public record StandbyReads(ReadClient client) {
 
     /// Returns true if the standby would forward a request. Sends no token, because a standby redirects before it checks
     /// one.
-    private boolean passesOn(NodeAddress standby) {
+    private boolean forwards(NodeAddress standby) {
         try {
             ReadRequest q = ReadRequest.get(standby, "sys/internal/ui/mounts").unforwarded();
-            return client.askOpenly(q).status() == 307;
+            return client.askWithoutToken(q).status() == 307;
         } catch (RequestFailedException u) {
             return false;
         }

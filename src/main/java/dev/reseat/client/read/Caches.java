@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// What is kept between refreshes. To forget it, use new ones: a reading in progress then can't bring old data back.
+/// The data that is cached between refreshes. Clearing replaces the caches, so that a running refresh can't restore old data.
 ///
 /// @param arguments never forgotten, so that a change is noticed
 /// @param files names of plugin files by catalog row; empty for one that the token may not read
@@ -50,7 +50,7 @@ public record Caches(
         sources.keySet().retainAll(rows);
     }
 
-    /// Adds what single entries have told to the list of the catalog.
+    /// Adds the cached details of single entries to the catalog's list.
     Catalog complete(Catalog listed) {
         return listed.with(files, arguments.changed())
                 .withSources(sources)

@@ -52,8 +52,8 @@ public final class DatabaseCache {
         filled = true;
     }
 
-    /// Returns what was last read about the connections with these names, however long ago. Of new ones, only the name is known.
-    synchronized Engine recalled(Mount mount, List<String> names) {
+    /// Returns the cached connections with these names, however old. Of new ones, only the name is known.
+    synchronized Engine lastKnown(Mount mount, List<String> names) {
         Optional<Engine> last =
                 Optional.ofNullable(engines.get(mount.path()))
                         .filter(e ->
@@ -89,7 +89,7 @@ public final class DatabaseCache {
                 .filter(e -> !now.isBefore(e.readAt()) && now.isBefore(e.readAt().plus(LONGEST)));
     }
 
-    synchronized Engine keep(Engine engine) {
+    synchronized Engine put(Engine engine) {
         engines.put(engine.mount().path(), engine);
         return engine;
     }

@@ -36,7 +36,7 @@ import tools.jackson.databind.JsonNode;
 ///
 /// The answers also contain the connection's address and user. Only the plugin's name, its versions and `verify_connection` are used.
 public record DatabaseReader(
-        ReadClient client, Supplier<NodeAddress> at, Namespace namespace, DatabaseCache kept) {
+        ReadClient client, Supplier<NodeAddress> at, Namespace namespace, DatabaseCache cache) {
     /// Maximum number of engines and of connections per reading, because each costs a request.
     private static final int MOST = 256;
 
@@ -47,17 +47,17 @@ public record DatabaseReader(
     ///
     /// @param timed true to list only names if the connections have been read before, because that starts no plugin
     Part<Databases> read(Part<List<Mount>> mounts, InstantSource clock, boolean timed) {
-        return mounts.map(all -> read(all, clock.instant(), timed && kept.filled()));
+        return mounts.map(all -> read(all, clock.instant(), timed && cache.filled()));
     }
 
     private Databases read(List<Mount> mounts, Instant now, boolean onlyNames) {
         List<Mount> engines =
                 mounts.stream().filter(m -> m.plugin().equals(Databases.ENGINE)).toList();
-        kept.retain(engines);
+        cache.retain(engines);
         List<Mount> asked = engines.subList(0, Math.min(engines.size(), MOST));
         AtomicInteger left = new AtomicInteger(MOST);
         List<Engine> read = Parallel.few(AT_ONCE, asked, m -> engine(m, now, left, onlyNames));
-        kept.fill();
+        cache.fill();
         return databases(read, asked.size() < engines.size());
     }
 
@@ -81,20 +81,20 @@ public record DatabaseReader(
 
     /// @param left number of connections that may still be read
     private Engine engine(Mount mount, Instant now, AtomicInteger left, boolean onlyNames) {
-        Optional<Engine> unlisted = kept.unlisted(mount);
+        Optional<Engine> unlisted = cache.unlisted(mount);
         if (unlisted.isPresent()) {
             return unlisted.get();
         }
         try {
             List<String> names = names(mount.path());
             return onlyNames
-                    ? kept.recalled(mount, names)
-                    : kept.of(mount, names)
-                            .orElseGet(() -> kept.keep(configured(mount, names, now, left)));
+                    ? cache.lastKnown(mount, names)
+                    : cache.of(mount, names)
+                            .orElseGet(() -> cache.put(configured(mount, names, now, left)));
         } catch (RequestFailedException u) {
             List<Closed> closed = List.of(new Closed(mount.path(), u.why()));
             Engine failed = new Engine(mount, List.of(), List.of(), closed, false, now);
-            return failed.lasting() ? kept.keep(failed) : failed;
+            return failed.lasting() ? cache.put(failed) : failed;
         }
     }
 

@@ -31,9 +31,10 @@ final class ExternalMountsCache {
     private static final int SHARE = 20;
 
     private final InstantSource clock;
-    private @Nullable Kept kept;
+    private @Nullable CacheEntry entry;
 
-    private record Kept(ExternalMounts mounts, List<String> nodes, Instant from, Instant until) {}
+    private record CacheEntry(
+            ExternalMounts mounts, List<String> nodes, Instant from, Instant until) {}
 
     ExternalMountsCache(InstantSource clock) {
         this.clock = clock;
@@ -42,13 +43,13 @@ final class ExternalMountsCache {
     /// Returns the last reading while it is fresh enough and nothing contradicts it.
     synchronized Optional<ExternalMounts> fresh(ClusterSnapshot now) {
         Instant time = clock.instant();
-        return Optional.ofNullable(kept)
+        return Optional.ofNullable(entry)
                 .filter(k -> !time.isBefore(k.from()) && time.isBefore(k.until()))
                 .filter(k -> k.nodes().equals(states(now)) && agree(k.mounts(), now))
-                .map(Kept::mounts);
+                .map(CacheEntry::mounts);
     }
 
-    /// Reads and caches the result. A slow reading is kept longer.
+    /// Reads and caches the result. A slow reading is cached longer.
     ExternalMounts keep(ClusterSnapshot now, Supplier<ExternalMounts> reading) {
         Instant begun = clock.instant();
         ExternalMounts mounts = reading.get();
@@ -58,7 +59,7 @@ final class ExternalMountsCache {
                 worth.compareTo(SHORTEST) < 0
                         ? SHORTEST
                         : worth.compareTo(LONGEST) > 0 ? LONGEST : worth;
-        keep(new Kept(mounts, states(now), read, read.plus(bounded)));
+        keep(new CacheEntry(mounts, states(now), read, read.plus(bounded)));
         return mounts;
     }
 
@@ -88,7 +89,7 @@ final class ExternalMountsCache {
         return rows.isEmpty();
     }
 
-    private synchronized void keep(Kept now) {
-        kept = now;
+    private synchronized void keep(CacheEntry now) {
+        entry = now;
     }
 }

@@ -170,8 +170,8 @@ public final class ExternalMountsReader {
         NodeAddress node = place.node().asked();
         switch (why) {
             case VaultFailure.Standby s when own() && !s.hint().isEmpty() -> {
-                // It runs no plugins now, so a reload misses nothing there. But it may have failed
-                // to start them.
+                // It runs no plugins now, so a reload misses nothing there.
+                // But it may have failed to start them.
                 silent.add(node);
                 unlisted.putIfAbsent(
                         node, "the node forwards requests instead of answering for itself");

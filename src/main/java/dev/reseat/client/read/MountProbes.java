@@ -32,11 +32,11 @@ final class MountProbes {
     /// Number of mounts in one refresh that are down, gave no clear answer, or differ between nodes.
     static final int SUSPICIOUS = 30;
 
-    /// Number of mounts without a cause in one refresh. All get their turn.
+    /// Number of unsuspicious mounts in one refresh. They are probed round-robin.
     static final int USUAL = 10;
 
-    /// Refreshes between failed probes where each leaves a process behind.
-    static final int PATIENCE = 20;
+    /// Applies to servers where each failed probe leaves a process behind.
+    static final int REFRESHES_BETWEEN_RETRIES = 20;
 
     private static final int AT_ONCE = 8;
 
@@ -90,7 +90,7 @@ final class MountProbes {
                 });
         Set<Place> places = new HashSet<>();
         listed.rows().forEach(r -> places.add(Place.of(r)));
-        // a node that was away is probed again when it returns
+        // A node that was away is probed again when it returns.
         results.keySet().retainAll(places);
         int unprobed = (int) listed.rows().stream().filter(r -> current(r).isEmpty()).count();
         return new ExternalMounts(
@@ -123,7 +123,7 @@ final class MountProbes {
             if (known == null || known.refresh() == 0 || !known.listed().equals(row.running())) {
                 due.add(row);
             } else if (!known.row().down().isEmpty()) {
-                if (again || refreshes - known.refresh() >= PATIENCE) {
+                if (again || refreshes - known.refresh() >= REFRESHES_BETWEEN_RETRIES) {
                     suspicious.add(known);
                 }
             } else {
@@ -160,7 +160,7 @@ final class MountProbes {
         return mixed;
     }
 
-    /// A probe without a clear answer takes back that a mount responds, but not that it is down or can't save.
+    /// An inconclusive probe clears *responds*, but neither *down* nor *can't save*.
     private Result result(Row row, Found found) {
         Result known = results.get(Place.of(row));
         Row before = known == null ? row : known.row();

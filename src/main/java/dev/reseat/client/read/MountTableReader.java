@@ -55,7 +55,7 @@ public final class MountTableReader {
 
     private Part<List<Mount>> part(
             PartReader<List<Mount>> whole,
-            Function<MountTableParser.Both, List<Mount>> touched,
+            Function<MountTableParser.Both, List<Mount>> accessible,
             InstantSource clock) {
         try {
             return new Part.Known<>(whole.read(), clock.instant());
@@ -65,7 +65,7 @@ public final class MountTableReader {
             }
             return ofToken()
                     .<Part<List<Mount>>>map(both ->
-                            new Part.Partial<>(touched.apply(both), clock.instant(), denied))
+                            new Part.Partial<>(accessible.apply(both), clock.instant(), denied))
                     .orElseGet(() -> PartReader.unreadable(u));
         }
     }

@@ -75,11 +75,11 @@ public record NamespaceReader(ReadClient client, NodeAddress at, int most) {
             if (!(u.why() instanceof VaultFailure.Denied)) {
                 throw u;
             }
-            List<Child> touched = touched(parent);
-            if (touched.isEmpty()) {
+            List<Child> accessible = accessible(parent);
+            if (accessible.isEmpty()) {
                 throw u;
             }
-            return new Level(touched, List.of(new Closed(parent, u.why())));
+            return new Level(accessible, List.of(new Closed(parent, u.why())));
         }
     }
 
@@ -110,7 +110,7 @@ public record NamespaceReader(ReadClient client, NodeAddress at, int most) {
     }
 
     /// Lists the children that the token's policies allow access to. Every token may request this.
-    private List<Child> touched(Namespace parent) {
+    private List<Child> accessible(Namespace parent) {
         List<Child> children = new ArrayList<>();
         try {
             ReadRequest q = ReadRequest.get(at, "sys/internal/ui/namespaces").in(parent);

@@ -26,7 +26,7 @@ public record NodeMountReader(ReadClient client, Namespace namespace) {
             MountReading touchable = read(node, "sys/internal/ui/mounts/" + mount.bare());
             return switch (touchable) {
                 case MountReading.Own _,
-                        // These may pass, but the refusal lasts.
+                        // These failures are transient, but the refusal lasts.
                         MountReading.NotReadable(VaultFailure.Unreachable _),
                         MountReading.NotReadable(VaultFailure.TimedOut _),
                         MountReading.NotReadable(VaultFailure.RateLimited _) ->
@@ -136,7 +136,7 @@ public record NodeMountReader(ReadClient client, Namespace namespace) {
         if (status == 429) {
             return Probe.LIMITED;
         }
-        if (ownWords(errors)) {
+        if (isPluginError(errors)) {
             return new Probe.Down(status, errors.words());
         }
         return switch (status) {
@@ -149,7 +149,7 @@ public record NodeMountReader(ReadClient client, Namespace namespace) {
 
     /// Returns true for the error of a plugin that didn't start, which Vault from 1.19 gives the status of a refusal. Any token
     /// may ask for help, and every plugin answers. The server's own errors of these kinds have no frame.
-    private static boolean ownWords(ErrorBody errors) {
+    private static boolean isPluginError(ErrorBody errors) {
         return errors.framed()
                 && Set.of(
                                 "permission denied",
@@ -197,8 +197,8 @@ public record NodeMountReader(ReadClient client, Namespace namespace) {
                 || errors.has("error during forwarding RPC request");
     }
 
-    /// Returns true for errors that pass by themselves and say nothing about the mount.
-    static boolean passing(ErrorBody errors) {
+    /// Such errors say nothing about the mount.
+    static boolean isTransient(ErrorBody errors) {
         return restarting(errors) || elsewhere(errors);
     }
 

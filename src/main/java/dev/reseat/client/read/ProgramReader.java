@@ -27,7 +27,7 @@ public final class ProgramReader {
                         .query("version", version)
                         .needs("sudo and read on " + path)
                         .unforwarded();
-        // What is shortened or redacted would start another program.
+        // A shortened or redacted value would start another program.
         JsonNode row = client.ask(question).exactData();
         String command = row.path("command").asString("");
         String image = row.path("oci_image").asString("");

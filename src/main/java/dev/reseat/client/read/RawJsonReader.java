@@ -52,23 +52,23 @@ public record RawJsonReader(
     private List<RawJson> mount(MountPath mount) {
         String path = "sys/mounts/" + mount.bare();
         NodeAddress at = listsAt.get();
-        List<RawJson> said = new ArrayList<>();
-        said.add(say("", at, path, q -> data(q.in(namespace))));
-        if (missing(said.getFirst(), VaultFailure.Denied.class)) {
+        List<RawJson> results = new ArrayList<>();
+        results.add(fetch("", at, path, q -> data(q.in(namespace))));
+        if (missing(results.getFirst(), VaultFailure.Denied.class)) {
             // This path answers any token that can access the mount.
-            String touched = path.replaceFirst("^sys/mounts/", "sys/internal/ui/mounts/");
-            said.add(say("", at, touched, q -> data(q.in(namespace))));
-        } else if (missing(said.getFirst(), VaultFailure.NotOffered.class)) {
+            String accessible = path.replaceFirst("^sys/mounts/", "sys/internal/ui/mounts/");
+            results.add(fetch("", at, accessible, q -> data(q.in(namespace))));
+        } else if (missing(results.getFirst(), VaultFailure.NotOffered.class)) {
             // Vault before 1.10 can't read a single mount.
-            said.add(rowInTable(mount, at));
+            results.add(rowInTable(mount, at));
         }
-        return List.copyOf(said);
+        return List.copyOf(results);
     }
 
     private RawJson rowInTable(MountPath mount, NodeAddress at) {
         String list = mount.isAuth() ? "sys/auth" : "sys/mounts";
         String key = mount.isAuth() ? mount.value().substring("auth/".length()) : mount.value();
-        return say(
+        return fetch(
                 ROW,
                 at,
                 list,
@@ -80,9 +80,9 @@ public record RawJsonReader(
     private List<RawJson> plugin(Plugin row) {
         String path = CATALOG + "/" + row.type().word() + "/" + row.name();
         String version = row.builtin() ? "" : row.build().version();
-        List<RawJson> said = new ArrayList<>();
-        said.add(
-                say(
+        List<RawJson> results = new ArrayList<>();
+        results.add(
+                fetch(
                         "",
                         typed,
                         path,
@@ -90,19 +90,19 @@ public record RawJsonReader(
                             ReadRequest one = q.needs("read and sudo on " + path);
                             return data(version.isEmpty() ? one : one.query("version", version));
                         }));
-        if (!(said.getFirst().json() instanceof Part.Known<String>)) {
-            said.add(say(ROW, typed, CATALOG, q -> inCatalog(q, row)));
+        if (!(results.getFirst().json() instanceof Part.Known<String>)) {
+            results.add(fetch(ROW, typed, CATALOG, q -> inCatalog(q, row)));
         }
-        return List.copyOf(said);
+        return List.copyOf(results);
     }
 
     private List<RawJson> node(Node node) {
-        List<RawJson> said = new ArrayList<>();
-        said.add(say("", node.asked(), "sys/health", _ -> client.health(node.asked())));
+        List<RawJson> results = new ArrayList<>();
+        results.add(fetch("", node.asked(), "sys/health", _ -> client.health(node.asked())));
         String raft = "sys/storage/raft/";
         String at = node.clusterAddress();
         // Nodes behind a load balancer can share their API address.
-        said.add(
+        results.add(
                 row(
                         "sys/ha-status",
                         namespace,
@@ -111,18 +111,18 @@ public record RawJsonReader(
                         at.isEmpty() ? node.apiAddress().value() : "https://" + at));
         if (!at.isEmpty()) {
             UnaryOperator<JsonNode> members = d -> d.path("config").path("servers");
-            said.add(row(raft + "configuration", Namespace.ROOT, members, "address", at));
+            results.add(row(raft + "configuration", Namespace.ROOT, members, "address", at));
             UnaryOperator<JsonNode> states = d -> d.path("servers");
-            said.add(row(raft + "autopilot/state", Namespace.ROOT, states, "address", at));
+            results.add(row(raft + "autopilot/state", Namespace.ROOT, states, "address", at));
         }
         // Other storage has no such paths, which says nothing about this node.
-        said.removeIf(v -> missing(v, VaultFailure.NotOffered.class));
-        return List.copyOf(said);
+        results.removeIf(v -> missing(v, VaultFailure.NotOffered.class));
+        return List.copyOf(results);
     }
 
     private RawJson row(
             String path, Namespace in, UnaryOperator<JsonNode> rows, String field, String value) {
-        return say(
+        return fetch(
                 ROW,
                 typed,
                 path,
@@ -133,7 +133,7 @@ public record RawJsonReader(
                                 q));
     }
 
-    private RawJson say(String which, NodeAddress at, String path, Reading reading) {
+    private RawJson fetch(String which, NodeAddress at, String path, Reading reading) {
         String asked = which + "GET /v1/" + path;
         try {
             JsonNode read = reading.read(ReadRequest.get(at, path));
@@ -193,7 +193,7 @@ public record RawJsonReader(
                 new VaultFailure.NotFound(question.tried(), "the list has no such row"));
     }
 
-    private static boolean missing(RawJson said, Class<? extends VaultFailure> why) {
-        return said.json() instanceof Part.Unreadable<String> u && why.isInstance(u.why());
+    private static boolean missing(RawJson result, Class<? extends VaultFailure> why) {
+        return result.json() instanceof Part.Unreadable<String> u && why.isInstance(u.why());
     }
 }

@@ -52,7 +52,7 @@ record RedactedJson(String json, List<String> paths) {
             JsonNode value = object.path(name);
             boolean secret =
                     WHOLE.contains(name) || secret(name) || (options && !name.equals("version"));
-            if (secret && says(value)) {
+            if (secret && hasContent(value)) {
                 object.put(name, INSTEAD);
                 paths.add(path);
             } else {
@@ -67,7 +67,7 @@ record RedactedJson(String json, List<String> paths) {
     }
 
     /// Returns true if the value contains anything to redact.
-    private static boolean says(JsonNode value) {
+    private static boolean hasContent(JsonNode value) {
         return !(value.isNull()
                 || value.isBoolean()
                 || (value.isContainer() && value.isEmpty())

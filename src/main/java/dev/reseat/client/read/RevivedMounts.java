@@ -29,7 +29,7 @@ public record RevivedMounts(
         this(client, traits, new ConcurrentHashMap<>());
     }
 
-    /// Returns the same memory, whose probes have another time limit.
+    /// Returns a view of the same data whose probes have another time limit.
     public RevivedMounts within(Duration limit) {
         return new RevivedMounts(client.probingWithin(limit), traits, seen);
     }
@@ -58,7 +58,7 @@ public record RevivedMounts(
                     accessor.isEmpty()
                             || before.accessor().isEmpty()
                             || accessor.equals(before.accessor());
-            // A node that doesn't tell now has forgotten nothing.
+            // Only a later activation clears the mark. An unknown one doesn't.
             if (same && since.filter(s -> s.isAfter(before.active())).isEmpty()) {
                 return new Probe.CannotSave();
             }

@@ -61,7 +61,7 @@ public record SnapshotReader(
                                 traits(), connection.clusterName(), namespace(), clock.instant()),
                         partly);
         MountTableNode at = connection.mountTables(traits(), nodes);
-        MountTableReader lists = new MountTableReader(connection.client(), at::node, namespace());
+        MountTableReader tables = new MountTableReader(connection.client(), at::node, namespace());
         TokenReader token = connection.tokenReader();
         RaftReader raft = new RaftReader(connection.client(), connection.at(), clock);
         ReplicationReader replication = new ReplicationReader(connection.client(), connection.at());
@@ -95,10 +95,10 @@ public record SnapshotReader(
                                 tokenLast
                                         ? new Part.Awaited<>()
                                         : add(out, part(token::facts), ClusterSnapshot::withToken),
-                        () -> add(out, lists.auths(clock), ClusterSnapshot::withAuths),
+                        () -> add(out, tables.auths(clock), ClusterSnapshot::withAuths),
                         () -> {
                             // Database connections belong to mounts, which therefore come first.
-                            Part<List<Mount>> secrets = shown(lists.secrets(clock));
+                            Part<List<Mount>> secrets = shown(tables.secrets(clock));
                             add(out, secrets, ClusterSnapshot::withSecrets);
                             Part<Databases> found = databases.read(secrets, clock, timed);
                             return add(out, found, ClusterSnapshot::withDatabases);
@@ -131,8 +131,8 @@ public record SnapshotReader(
         out.publish(s -> s.withExternal(readExternal(s, at, caches)));
     }
 
-    /// Adds what only single entries tell: file names, sources and launches. Two versions can't share a file, and standbys that run no
-    /// plugins may need it.
+    /// Adds the details that only single catalog entries have: file names, sources and launch settings. Two versions can't share
+    /// a file, and standbys that run no plugins may need it.
     private ClusterSnapshot withFiles(ClusterSnapshot snapshot, Caches caches) {
         NodeAddress active = snapshot.active().map(Node::asked).orElse(connection.at());
         Set<String> mounted =
@@ -165,7 +165,7 @@ public record SnapshotReader(
         return !rights.lacks("read", entry(row)) && !rights.lacks("sudo", entry(row));
     }
 
-    /// Keeps an empty file name if the next refresh needn't ask again.
+    /// Caches an empty file name if the next refresh needn't ask again.
     ///
     /// @param mounted true to ask again for a file that is missing, because somebody may be copying it
     private void readEntry(Plugin row, NodeAddress active, Caches caches, boolean mounted) {
@@ -213,10 +213,10 @@ public record SnapshotReader(
             return new Part.Awaited<>();
         }
         ExternalMountsReader reader = new ExternalMountsReader(connection, traits(), clock);
-        ExternalMountsCache kept = caches.external();
-        Optional<ExternalMounts> earlier = kept.fresh(rest);
+        ExternalMountsCache cache = caches.external();
+        Optional<ExternalMounts> earlier = cache.fresh(rest);
         ExternalMounts listed =
-                earlier.orElseGet(() -> kept.keep(rest, () -> reader.read(rest, at.node())));
+                earlier.orElseGet(() -> cache.keep(rest, () -> reader.read(rest, at.node())));
         boolean again = traits().afterFailure() == AfterFailure.STAYS_DEAD;
         Function<ExternalMounts.Row, MountProbes.Found> probe =
                 row ->

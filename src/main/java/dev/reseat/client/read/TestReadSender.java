@@ -38,7 +38,7 @@ public record TestReadSender(ReadClient client, Namespace namespace) {
         }
         VaultFailure why = FailureParser.of(reply);
         boolean refused = why instanceof VaultFailure.Rejected || !why.leavesOpen();
-        if (!refused || NodeMountReader.passing(reply.errors())) {
+        if (!refused || NodeMountReader.isTransient(reply.errors())) {
             return TestResult.Unclear.of(why);
         }
         return new TestResult.Fails(

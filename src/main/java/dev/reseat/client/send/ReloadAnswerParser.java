@@ -42,7 +42,7 @@ final class ReloadAnswerParser {
                     "status "
                             + status
                             + " came with more than "
-                            + SendOnceInterceptor.KEPT / (1024 * 1024)
+                            + SendOnceInterceptor.LARGEST_STORED / (1024 * 1024)
                             + " MiB, which no server says of a reload");
         }
         if (status == 301 || status == 307) {
@@ -85,8 +85,7 @@ final class ReloadAnswerParser {
                     "status " + status + " came from something other than the server");
         }
         if (json.path("wrap_info").isObject()) {
-            // The wrapping token beside it is a secret. Only that token could run the request
-            // later.
+            // The wrapping token beside it is a secret, which could run the request later.
             String accessor = redactor.fit(json.path("wrap_info").path("accessor").asString(""));
             return accessor.isEmpty()
                     ? new Answer.Lost("the answer is wrapped, so it doesn’t tell what happened")

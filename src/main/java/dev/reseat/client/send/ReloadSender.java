@@ -119,8 +119,7 @@ public final class ReloadSender implements AutoCloseable {
         Call call = lane.client().newCall(request);
         out.put(call, released);
         if (closed) {
-            // Checked after adding the call to those that close() cancels, so nothing is sent in
-            // either order.
+            // Checked after the call is registered, so that a concurrent close() can't miss it.
             lane.close();
             out.remove(call);
             released.complete(null);
@@ -178,8 +177,7 @@ public final class ReloadSender implements AutoCloseable {
         } catch (IOException e) {
             trouble = e;
         } catch (RuntimeException e) {
-            // A bug must not leave the user waiting. The answer is the same as for a broken
-            // connection.
+            // A bug must not leave the user waiting, so it counts as a broken connection.
             LOG.log(System.Logger.Level.WARNING, "a reload ended in a defect", e);
             trouble = new IOException(e.getClass().getSimpleName());
         }

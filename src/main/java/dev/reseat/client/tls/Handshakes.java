@@ -11,7 +11,7 @@ import javax.net.ssl.SSLSession;
 import javax.net.ssl.SSLSocket;
 import okhttp3.HttpUrl;
 
-/// What each server has shown and asked for in its last handshake. OkHttp's exceptions don't contain it. Thread-safe.
+/// Records each server's certificates and requests in its last handshake. OkHttp's exceptions don't contain them. Thread-safe.
 public final class Handshakes {
     private final Map<String, X509Certificate> shown = new ConcurrentHashMap<>();
     private final Set<String> asking = ConcurrentHashMap.newKeySet();

@@ -15,8 +15,8 @@ import javax.net.ssl.X509ExtendedTrustManager;
 
 /// Decides whether a server is trusted, before anything is sent to it.
 ///
-/// A pinned certificate is trusted whatever its names, issuer and dates, and no other is. The user has compared its
-/// fingerprint, so its end adds nothing: it is still the same server.
+/// A pinned certificate is trusted whatever its names, issuer and dates, and no other is. The user has compared its fingerprint,
+/// so it identifies the same server after it expires.
 public final class ServerCheck extends X509ExtendedTrustManager implements HostnameVerifier {
     private static final HexFormat COLONS = HexFormat.ofDelimiter(":").withUpperCase();
     private final TlsSettings tls;

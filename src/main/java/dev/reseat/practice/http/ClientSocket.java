@@ -12,7 +12,7 @@ public final class ClientSocket {
     private final CountDownLatch cut = new CountDownLatch(1);
     private final OutputStream out;
 
-    /// Creates a line without a client.
+    /// Creates a socket without a client.
     public ClientSocket() {
         this(OutputStream.nullOutputStream());
     }
@@ -42,7 +42,7 @@ public final class ClientSocket {
     ///
     /// @return true if the client has disconnected
     /// @throws InterruptedException if the server is closed in the meantime
-    public boolean cutWithin(Duration time) throws InterruptedException {
+    public boolean disconnectsWithin(Duration time) throws InterruptedException {
         return cut.await(time.toNanos(), TimeUnit.NANOSECONDS);
     }
 

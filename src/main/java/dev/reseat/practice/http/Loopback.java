@@ -64,9 +64,9 @@ public final class Loopback implements AutoCloseable {
     private void answer(Socket guest, Handler handler) {
         try (guest) {
             var in = new BufferedInputStream(guest.getInputStream());
-            var line = new ClientSocket(guest.getOutputStream());
-            var request = Request.read(in, line);
-            threads.execute(() -> watch(in, line));
+            var socket = new ClientSocket(guest.getOutputStream());
+            var request = Request.read(in, socket);
+            threads.execute(() -> watch(in, socket));
             guest.getOutputStream().write(handler.answer(request).bytes());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -76,13 +76,13 @@ public final class Loopback implements AutoCloseable {
     }
 
     /// Waits for the end of the stream. Nothing else follows a request, so the client has disconnected then.
-    private static void watch(InputStream in, ClientSocket line) {
+    private static void watch(InputStream in, ClientSocket socket) {
         try {
             var _ = in.read();
         } catch (IOException e) {
             LOG.log(Level.DEBUG, () -> "answered: " + e.getMessage());
         }
-        line.cut();
+        socket.cut();
     }
 
     /// Closes every connection and interrupts running answers. Returns when all threads have ended, after two seconds at

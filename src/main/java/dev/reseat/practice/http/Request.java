@@ -16,14 +16,18 @@ import java.util.TreeMap;
 /// @param target path and query, not decoded
 /// @param headers found by names in any case; the first value of a repeated one counts
 /// @param body empty if there is none
-/// @param line the client's connection
+/// @param socket the client's connection
 public record Request(
-        String method, String target, Map<String, String> headers, String body, ClientSocket line) {
+        String method,
+        String target,
+        Map<String, String> headers,
+        String body,
+        ClientSocket socket) {
     private static final int LARGEST_HEAD = 1 << 18;
     private static final int LARGEST_BODY = 1 << 25;
 
     /// Reads a request. Limits its size, because any program of this computer can send one.
-    static Request read(InputStream in, ClientSocket line) throws IOException {
+    static Request read(InputStream in, ClientSocket socket) throws IOException {
         var head = new StringBuilder();
         while (head.indexOf("\r\n\r\n", head.length() - 4) < 0) {
             int next = in.read();
@@ -49,7 +53,7 @@ public record Request(
             throw new ProtocolException("body too large");
         }
         var body = new String(in.readNBytes(length), StandardCharsets.UTF_8);
-        return new Request(start.get(0), start.get(1), headers, body, line);
+        return new Request(start.get(0), start.get(1), headers, body, socket);
     }
 
     public Optional<String> header(String name) {

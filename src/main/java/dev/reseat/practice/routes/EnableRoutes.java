@@ -13,7 +13,7 @@ final class EnableRoutes {
     static Answer mount(ApiCall call) throws InterruptedException {
         var path = call.mountPath();
         call.mounts()
-                .inTheWayOf(path)
+                .conflictingWith(path)
                 .ifPresent(other -> {
                     throw new Refused(400, "path is already in use at " + other.path());
                 });
@@ -27,7 +27,7 @@ final class EnableRoutes {
         var mount = new Mount(call.namespace(), path, type, version, call.text("description"));
         refuseWithoutRow(call, mount);
         try {
-            call.node().starter().start(mount, version, call.request().line());
+            call.node().starter().start(mount, version, call.request().socket());
         } catch (StartFailed e) {
             throw new Refused(400, e.asReloadSaysIt());
         }

@@ -21,7 +21,7 @@ final class MountRoutes {
     private MountRoutes() {}
 
     /// Waits for a tune and for the start of a process. Also waits for a whole reload if that locks the mounts for writing.
-    private static void waitAsLists(ApiCall call) throws InterruptedException {
+    private static void awaitListLocks(ApiCall call) throws InterruptedException {
         var node = call.node();
         node.mountsLock.readLock().lockInterruptibly();
         node.mountsLock.readLock().unlock();
@@ -29,7 +29,7 @@ final class MountRoutes {
     }
 
     static Answer table(ApiCall call) throws InterruptedException {
-        waitAsLists(call);
+        awaitListLocks(call);
         var data = JsonAnswers.object();
         call.mounts().all().stream()
                 .filter(mount -> mount.auth() == call.ofAuthTable())
@@ -43,7 +43,7 @@ final class MountRoutes {
     static Answer one(ApiCall call) throws InterruptedException {
         boolean auth = call.ofAuthTable();
         if (auth && call.behaviour().has(Trait.LISTS_WAIT_FOR_RELOAD)) {
-            waitAsLists(call);
+            awaitListLocks(call);
         }
         var path = call.mountPath();
         var mount =
@@ -106,7 +106,7 @@ final class MountRoutes {
 
     /// The mounts that a sign-in page shows without a token.
     static Answer visible(ApiCall call) throws InterruptedException {
-        waitAsLists(call);
+        awaitListLocks(call);
         var data = JsonAnswers.object();
         data.set("auth", visible(call, true));
         data.set("secret", visible(call, false));

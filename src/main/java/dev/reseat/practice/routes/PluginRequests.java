@@ -85,7 +85,7 @@ final class PluginRequests {
     private static Answer silence(ApiCall call, Backend backend) throws InterruptedException {
         boolean yields = call.behaviour().has(Trait.LISTS_WAIT_FOR_RELOAD);
         for (long turn = 0; turn < LONGEST_REQUEST.dividedBy(TURN); turn++) {
-            if (call.request().line().cutWithin(TURN)) {
+            if (call.request().socket().disconnectsWithin(TURN)) {
                 return Answer.NONE;
             }
             if (yields && backend.route.hasQueuedThreads()) {

@@ -44,7 +44,7 @@ final class ReloadRoutes {
             refuseOddName(call, plugin);
         }
         boolean matched = matches(call, plugin);
-        var error = run(call, call.node(), call.request().line());
+        var error = run(call, call.node(), call.request().socket());
         if (error.isPresent()) {
             return JsonAnswers.errors(call.behaviour().statuses().failedReload(), error.get());
         }
@@ -94,10 +94,10 @@ final class ReloadRoutes {
 
     /// Reloads at one node what the request names. Returns the error text, if there was one.
     ///
-    /// @param line closing it makes the reload fail
-    private static Optional<String> run(ApiCall call, Node node, ClientSocket line)
+    /// @param socket closing it makes the reload fail
+    private static Optional<String> run(ApiCall call, Node node, ClientSocket socket)
             throws InterruptedException {
-        var reloader = new Reloader(node, call.namespace(), line, !node.equals(call.node()));
+        var reloader = new Reloader(node, call.namespace(), socket, !node.equals(call.node()));
         var plugin = call.text("plugin");
         return plugin.isEmpty() ? reloader.byMounts(call.texts("mounts")) : reloader.byName(plugin);
     }
@@ -115,13 +115,13 @@ final class ReloadRoutes {
 
     private static void follow(Node standby, ApiCall call, String id) {
         try {
-            var line = new ClientSocket();
-            line.cutWithin(standby.hearsAfter());
-            var failed = run(call, standby, line);
+            var socket = new ClientSocket();
+            socket.disconnectsWithin(standby.hearsAfter());
+            var failed = run(call, standby, socket);
             note(standby, id, failed);
             if (failed.isPresent()
                     && standby.cluster().behaviour().has(Trait.STANDBY_RESTARTS_AFTER_FAILURE)) {
-                standby.restartCore(line);
+                standby.restartCore(socket);
             }
         } catch (InterruptedException e) {
             LOG.log(

@@ -31,11 +31,12 @@ public final class RequestFilter implements Handler {
 
     @Override
     public Answer answer(Request request) throws InterruptedException {
-        if (request.line().cutWithin(node.has(Fault.SLOW) ? SLOW_ANSWER : Duration.ZERO)) {
+        if (request.socket()
+                .disconnectsWithin(node.has(Fault.SLOW) ? SLOW_ANSWER : Duration.ZERO)) {
             return Answer.NONE;
         }
         try {
-            var call = understand(request);
+            var call = parse(request);
             if (node.has(Fault.SEALED) && !SEALED_TOO.contains(call.path())) {
                 throw new Refused(503, "Vault is sealed");
             }
@@ -49,12 +50,12 @@ public final class RequestFilter implements Handler {
         var cluster = node.cluster();
         var route = ROUTES.stream().filter(r -> r.fits(call)).findFirst().orElseThrow();
         boolean reloads = ReloadRoutes.isReload(call);
-        var executing = staysHere(call, route.where()) ? node : cluster.active();
+        var executing = answersItself(call, route.where()) ? node : cluster.active();
         if (reloads
                 && executing.isActive()
                 && cluster.leadership().due(Leadership.Moment.BEFORE_RELOAD)) {
             cluster.stepDown();
-            call.request().line().cutWithin(Duration.ofMillis(700));
+            call.request().socket().disconnectsWithin(Duration.ofMillis(700));
             executing = cluster.active();
         }
         if (executing != node
@@ -69,7 +70,7 @@ public final class RequestFilter implements Handler {
     }
 
     /// Returns true if this node executes the request.
-    private boolean staysHere(ApiCall call, Route.Where where) {
+    private boolean answersItself(ApiCall call, Route.Where where) {
         return node.isActive()
                 || where == Route.Where.ANY_NODE_ANYBODY
                 || (where != Route.Where.ACTIVE_ONLY
@@ -101,7 +102,7 @@ public final class RequestFilter implements Handler {
     }
 
     /// Parses the request. Servers without namespaces ignore the header.
-    private ApiCall understand(Request request) {
+    private ApiCall parse(Request request) {
         if (!request.path().startsWith("/v1/")) {
             throw new Refused(404);
         }

@@ -55,7 +55,7 @@ record Route(Pattern pattern, Where where, Action action) {
                 of(
                         "read sys/monitor",
                         STANDBYS_TOO,
-                        call -> call.node().log().stream(call.request().line())),
+                        call -> call.node().log().stream(call.request().socket())),
                 of("read sys/metrics", STANDBYS_TOO, ClusterRoutes::metrics),
                 of("read sys/storage/raft/configuration", STANDBYS_TOO, ClusterRoutes::members),
                 of("read sys/storage/raft/autopilot/state", ACTIVE_ONLY, ClusterRoutes::autopilot),

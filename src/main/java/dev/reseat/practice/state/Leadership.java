@@ -12,7 +12,7 @@ public final class Leadership {
     /// Time until the new active node has heard from the others.
     private static final Duration UNHEARD = Duration.ofSeconds(3);
 
-    /// When the active node steps down by itself.
+    /// The moment at which the active node steps down by itself.
     public enum Moment {
         NEVER,
         /// In place of doing the next reload.

@@ -29,7 +29,7 @@ public final class MountTable {
     }
 
     /// Finds the mount that conflicts with a new one at this path, above or below it.
-    public Optional<Mount> inTheWayOf(String path) {
+    public Optional<Mount> conflictingWith(String path) {
         return mounts.stream()
                 .filter(mount -> mount.path().startsWith(path) || path.startsWith(mount.path()))
                 .findFirst();

@@ -128,11 +128,11 @@ public final class Node {
     }
 
     /// Restarts the core after a reload that this standby couldn't follow. Until the end, other nodes answer its requests.
-    public void restartCore(ClientSocket line) throws InterruptedException {
+    public void restartCore(ClientSocket socket) throws InterruptedException {
         if (!coreRestarts.compareAndSet(false, true)) {
             return;
         }
-        line.cutWithin(CORE_RESTART);
+        socket.disconnectsWithin(CORE_RESTART);
         startAnew();
         coreRestarts.set(false);
     }

@@ -24,13 +24,13 @@ public final class NodeLog {
     private final Set<BlockingQueue<String>> clients = ConcurrentHashMap.newKeySet();
 
     /// Sends lines until the client disconnects.
-    public Answer stream(ClientSocket line) throws InterruptedException {
+    public Answer stream(ClientSocket socket) throws InterruptedException {
         var waiting = new ArrayBlockingQueue<String>(BUFFER);
         clients.add(waiting);
         try {
-            line.begin(new Answer(200, Map.of("Content-Type", "text/plain"), ""));
-            while (!line.cutWithin(waiting.isEmpty() ? TURN : Duration.ZERO)) {
-                Optional.ofNullable(waiting.poll()).ifPresent(line::send);
+            socket.begin(new Answer(200, Map.of("Content-Type", "text/plain"), ""));
+            while (!socket.disconnectsWithin(waiting.isEmpty() ? TURN : Duration.ZERO)) {
+                Optional.ofNullable(waiting.poll()).ifPresent(socket::send);
             }
             return Answer.NONE;
         } finally {

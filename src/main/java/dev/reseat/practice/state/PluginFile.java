@@ -9,7 +9,7 @@ import java.time.Duration;
 /// @param trouble the defect to simulate
 /// @param shared true if one process serves all its mounts (multiplexing)
 public record PluginFile(String sha256, Duration start, Trouble trouble, boolean shared) {
-    /// How long most programs take to start.
+    /// The start time of most programs.
     public static final Duration START = Duration.ofMillis(250);
 
     /// Defects of a binary.

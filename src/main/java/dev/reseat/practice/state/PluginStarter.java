@@ -79,8 +79,8 @@ public final class PluginStarter {
 
     /// Starts a mount with this version.
     ///
-    /// @param line canceling it aborts the start
-    public Started start(Mount mount, String version, ClientSocket line)
+    /// @param socket canceling it aborts the start
+    public Started start(Mount mount, String version, ClientSocket socket)
             throws StartFailed, InterruptedException {
         var row = row(mount, version);
         if (row.builtin()) {
@@ -91,7 +91,7 @@ public final class PluginStarter {
                 file.trouble() instanceof PluginFile.Trouble.InitialisingFails(var text)
                         ? text
                         : "";
-        return new Started(runningOf(row), process(mount, row, file, line), error);
+        return new Started(runningOf(row), process(mount, row, file, socket), error);
     }
 
     public PluginFile.Trouble trouble(Mount mount, String version) {
@@ -128,13 +128,13 @@ public final class PluginStarter {
         };
     }
 
-    private PluginProcess process(Mount mount, CatalogRow row, PluginFile file, ClientSocket line)
+    private PluginProcess process(Mount mount, CatalogRow row, PluginFile file, ClientSocket socket)
             throws StartFailed, InterruptedException {
         catalogLock.writeLock().lockInterruptibly();
         try {
             var running = shared.get(row);
             boolean joins = file.shared() && running != null && running.alive();
-            if (line.cutWithin(joins ? Duration.ZERO : file.start())) {
+            if (socket.disconnectsWithin(joins ? Duration.ZERO : file.start())) {
                 throw StartFailed.because("rpc error: code = Canceled desc = context canceled");
             }
             return join(mount, row, file);

@@ -12,20 +12,20 @@ public final class Reloader {
     private final String namespace;
     private final MountTable mounts;
     private final ServerBehaviour behaviour;
-    private final ClientSocket line;
+    private final ClientSocket socket;
     private final Lock lock;
     private final boolean following;
 
     /// @param namespace the namespace of the request
-    /// @param line the client's connection; closing it makes the current reload fail
+    /// @param socket the client's connection; closing it makes the current reload fail
     /// @param following true at a standby that follows another node's reload
-    public Reloader(Node node, String namespace, ClientSocket line, boolean following) {
+    public Reloader(Node node, String namespace, ClientSocket socket, boolean following) {
         this.following = following;
         this.node = node;
         this.namespace = namespace;
         this.mounts = node.cluster().namespaces().mounts(namespace);
         this.behaviour = node.cluster().behaviour();
-        this.line = line;
+        this.socket = socket;
         this.lock =
                 behaviour.has(Trait.LISTS_WAIT_FOR_RELOAD)
                         ? node.mountsLock.writeLock()
@@ -127,7 +127,7 @@ public final class Reloader {
                     .filter(PluginProcess::alive)
                     .ifPresent(node.log()::exited);
             backend.stop();
-            var started = node.starter().start(mount, node.cluster().versionToStart(mount), line);
+            var started = node.starter().start(mount, node.cluster().versionToStart(mount), socket);
             backend.shows(started.running());
             backend.serves(started.process());
             if (started.initialisingError().isEmpty()) {

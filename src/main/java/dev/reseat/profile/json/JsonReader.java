@@ -24,7 +24,7 @@ import tools.jackson.core.json.JsonReadFeature;
 ///
 /// Uses tokens, because binding to a type would take the largest part of a start with settings.
 public final class JsonReader {
-    /// Of the outermost object, which has one for each remembered thing.
+    /// Limits the fields of the outermost object, which has one for each stored value.
     private static final int MOST_FIELDS = 100_000;
 
     private static final int MOST_INNER_FIELDS = 100;

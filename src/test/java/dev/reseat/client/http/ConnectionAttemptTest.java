@@ -123,7 +123,8 @@ class ConnectionAttemptTest {
         HttpClients clients = PlainLines.distrusting(client.build());
         NodeAddress at = new NodeAddress(server);
         ConnectionAttempt attempt = new ConnectionAttempt(begun::add);
-        ReadClient reads = new ReadClient(clients.heardBy(attempt), new TrustedAddresses(at), null);
+        ReadClient reads =
+                new ReadClient(clients.withListener(attempt), new TrustedAddresses(at), null);
         Greeting greeting = new ServerProbe(reads, attempt).greet(at);
         clients.close();
         return assertInstanceOf(Greeting.NotMet.class, greeting).steps().stream()

@@ -97,7 +97,7 @@ class MountProbesTest {
     void whereAFailedProbeLeavesAProcessBehindItIsNotRepeatedAtOnce() {
         answers.put("m0/", DOWN);
         refresh(false, many(50));
-        for (int i = 1; i < MountProbes.PATIENCE; i++) {
+        for (int i = 1; i < MountProbes.REFRESHES_BETWEEN_RETRIES; i++) {
             assertEquals(List.of("m0/"), refresh(false, many(50)), "still known as down");
             assertFalse(asked.contains("m0/"));
         }

@@ -58,15 +58,15 @@ class LoopbackTest {
     void whoIsAnsweringSeesTheLineBeingCut() throws Exception {
         var asked = new CompletableFuture<ClientSocket>();
         server.serve(request -> {
-            asked.complete(request.line());
-            boolean cut = request.line().cutWithin(Duration.ofSeconds(20));
+            asked.complete(request.socket());
+            boolean cut = request.socket().disconnectsWithin(Duration.ofSeconds(20));
             return new Answer(cut ? 500 : 200, Map.of(), "");
         });
         var socket = connect();
         send(socket, "GET / HTTP/1.1\r\n\r\n");
-        var line = asked.get();
+        var socket = asked.get();
         socket.close();
-        assertTrue(line.cutWithin(Duration.ofMinutes(1)));
+        assertTrue(socket.disconnectsWithin(Duration.ofMinutes(1)));
     }
 
     @Test

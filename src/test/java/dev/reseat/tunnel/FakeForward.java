@@ -2,11 +2,11 @@ package dev.reseat.tunnel;
 
 import java.net.InetSocketAddress;
 
-final class FakeLine implements LocalForward {
+final class FakeForward implements LocalForward {
     private final int port;
     private volatile boolean alive = true;
 
-    FakeLine(int port) {
+    FakeForward(int port) {
         this.port = port;
     }
 
