@@ -24,7 +24,7 @@ record CommandPractice(String name, ServerAddress address, Token token, Practice
     /// @param server the name of a server, or the file of a saved copy; empty for the usual server
     static CommandPractice start(String server, String badDay) throws CommandFailure {
         PracticeHost host = new PracticeHost();
-        List<String> servers = host.flavours().stream().map(Practice.Entry::id).toList();
+        List<String> servers = host.servers().stream().map(Practice.Entry::id).toList();
         List<String> days = host.badDays().stream().map(Practice.Entry::id).toList();
         if (!days.contains(badDay)) {
             throw CommandFailure.unknown("problem", badDay, days);

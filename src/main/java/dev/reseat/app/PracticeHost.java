@@ -33,7 +33,7 @@ public final class PracticeHost implements Practice, AutoCloseable {
     private @Nullable PracticeCluster running;
 
     @Override
-    public List<Entry> flavours() {
+    public List<Entry> servers() {
         return entries(SimulatedServer.values());
     }
 
@@ -57,10 +57,9 @@ public final class PracticeHost implements Practice, AutoCloseable {
     }
 
     @Override
-    public synchronized Started start(String flavourId, String badDayId) {
+    public synchronized Started start(String serverId, String badDayId) {
         return start(
-                "",
-                () -> PracticeCluster.start(SimulatedServer.of(flavourId), BadDay.of(badDayId)));
+                "", () -> PracticeCluster.start(SimulatedServer.of(serverId), BadDay.of(badDayId)));
     }
 
     @Override

@@ -228,7 +228,7 @@ final class RegisterCommand extends Subcommand {
         if (problem.isEmpty()) {
             return;
         }
-        if (steps.rules().byHand(form)) {
+        if (steps.rules().needsServerCli(form)) {
             print(steps, out);
             save(found, steps.rules(), form, out);
         } else if (form.version().isBlank()) {
@@ -257,7 +257,7 @@ final class RegisterCommand extends Subcommand {
         if (!form.command().isEmpty()) {
             out.say("File on the servers: " + form.command());
         }
-        ArrayNode findings =
+        ArrayNode checks =
                 out.document()
                         .putObject("program")
                         .put("name", found.name())
@@ -265,11 +265,11 @@ final class RegisterCommand extends Subcommand {
                         .put("sha256", found.sha256())
                         .put("command", form.command())
                         .putArray("findings");
-        for (ProgramCheck check : rules.findings(found)) {
+        for (ProgramCheck check : rules.checks(found)) {
             out.say(
                     check.warns() ? Tone.WARNING : Tone.PLAIN,
                     "  " + check.text() + " [" + check.code() + "]");
-            findings.addObject()
+            checks.addObject()
                     .put("code", check.code().name())
                     .put("warns", check.warns())
                     .put("text", check.text());

@@ -196,9 +196,9 @@ public final class HttpCluster implements Cluster {
     }
 
     @Override
-    public void forgetKept() {
+    public void clearCaches() {
         caches = caches.forgotten(clock);
-        connection.http().network().carrier().retry();
+        connection.http().network().transport().retry();
     }
 
     @Override
@@ -248,7 +248,7 @@ public final class HttpCluster implements Cluster {
 
     @Override
     public Optional<Tunnel> tunnel() {
-        return connection.http().network().carrier().tunnel();
+        return connection.http().network().transport().tunnel();
     }
 
     @Override
@@ -267,7 +267,7 @@ public final class HttpCluster implements Cluster {
     }
 
     @Override
-    public List<RawJson> verbatim(RawJsonTopic topic) {
+    public List<RawJson> rawJson(RawJsonTopic topic) {
         MountTableNode at = connection.mountTables(traits(), nodes);
         return new RawJsonReader(connection.client(), connection.at(), at::node, namespace(), clock)
                 .read(topic);
@@ -467,9 +467,9 @@ public final class HttpCluster implements Cluster {
 
     @Override
     public Optional<VaultFailure> revokeToken() {
-        Transport carrier = connection.http().network().carrier();
+        Transport transport = connection.http().network().transport();
         try {
-            carrier.hold();
+            transport.hold();
         } catch (TunnelFailure e) {
             return Optional.of(
                     ConnectionErrors.of(
@@ -477,7 +477,7 @@ public final class HttpCluster implements Cluster {
                                     "POST", connection.at(), "/v1/auth/token/revoke-self"),
                             e));
         }
-        try (carrier) {
+        try (transport) {
             nodes.checkOwnCluster();
             ReadRequest q = ReadRequest.get(connection.at(), "auth/token/revoke-self").body("{}");
             ReadResponse reply = connection.client().ask(q);

@@ -297,7 +297,7 @@ public final class HttpSignIn implements SignIn {
                                     selector,
                                     handshakes,
                                     server.route().headers().secrets(),
-                                    carrier(server)))
+                                    transport(server)))
                     .within(limits);
         } catch (IOException e) {
             throw unusable(
@@ -305,7 +305,7 @@ public final class HttpSignIn implements SignIn {
         }
     }
 
-    private Transport carrier(ServerAddress server) throws RequestFailedException {
+    private Transport transport(ServerAddress server) throws RequestFailedException {
         try {
             return server.route().tunnel() == null
                     ? Transport.DIRECT

@@ -67,7 +67,7 @@ public record NewVersion(PluginType type, String name, Assessment cluster) {
 
     /// Returns why Reseat can't get a form into the catalog, as sentences. Empty if it can.
     public Optional<String> problem(VersionForm form) {
-        if (byHand(form)) {
+        if (needsServerCli(form)) {
             return Optional.of(
                     form.version().isBlank()
                             ? "%s has an entry without a version, which Reseat can’t renew. Follow the steps, or give this build a version."
@@ -127,7 +127,7 @@ public record NewVersion(PluginType type, String name, Assessment cluster) {
     }
 
     /// Returns true if only the servers' CLI can register a form: it renews an entry without a version, or needs `oci=true`.
-    public boolean byHand(VersionForm form) {
+    public boolean needsServerCli(VersionForm form) {
         boolean unversioned = form.version().isBlank();
         boolean needed =
                 unversioned
@@ -208,8 +208,8 @@ public record NewVersion(PluginType type, String name, Assessment cluster) {
     }
 
     /// Checks a program, also against the old version.
-    public List<ProgramCheck> findings(Program program) {
-        List<ProgramCheck> all = new ArrayList<>(program.findings());
+    public List<ProgramCheck> checks(Program program) {
+        List<ProgramCheck> all = new ArrayList<>(program.checks());
         String processor = program.platform().processor();
         List<String> names = new ArrayList<>(List.of(program.name(), program.shippedAs()));
         old().ifPresent(old -> names.add(old.file()));

@@ -96,7 +96,7 @@ public final class Program {
     }
 
     /// Returns the checks that need no cluster.
-    List<ProgramCheck> findings() {
+    List<ProgramCheck> checks() {
         List<ProgramCheck> all = new ArrayList<>(List.of(sum()));
         if (!platform.system().isEmpty() && !platform.system().equals(Platform.LINUX)) {
             all.add(

@@ -31,8 +31,8 @@ public record VersionSteps(NewVersion rules, VersionForm form, boolean inPods) {
     ///
     /// @param values false to write `VALUE` for each argument and variable of a block
     public List<Step> list(boolean values) {
-        if (rules.byHand(form)) {
-            return byHand();
+        if (rules.needsServerCli(form)) {
+            return withServerCli();
         } else if (rules.problem(form).isPresent()
                 || !rules.cluster().snapshot().traits().hasVersions()) {
             return List.of();
@@ -50,7 +50,7 @@ public record VersionSteps(NewVersion rules, VersionForm form, boolean inPods) {
                         register);
     }
 
-    private List<Step> byHand() {
+    private List<Step> withServerCli() {
         Product product = rules.cluster().snapshot().traits().product();
         String run =
                 "Run this in the root namespace. Add %s if the plugin needs them, because the entry gets only what you give.";

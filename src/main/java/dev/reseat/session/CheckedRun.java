@@ -25,7 +25,7 @@ public record CheckedRun(RunSeries series, List<ReloadEvent> check, Assessment n
             run = run.after(event);
         }
         Cluster cluster = session.connection().cluster();
-        cluster.forgetKept();
+        cluster.clearCaches();
         // Finds another node first if the connection's own has died, or the mounts would be asked
         // for there.
         cluster.readNodes();

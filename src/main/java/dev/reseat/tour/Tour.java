@@ -195,9 +195,9 @@ public final class Tour {
     }
 
     private void practise(String badDay) throws Stuck {
-        String flavour = Objects.requireNonNullElse(request.practice(), "openbao-2.7.2");
-        out.accept("Starting practice: " + flavour + ", " + badDay);
-        models.run(() -> model.connect().startPractice(flavour, badDay));
+        String server = Objects.requireNonNullElse(request.practice(), "openbao-2.7.2");
+        out.accept("Starting practice: " + server + ", " + badDay);
+        models.run(() -> model.connect().startPractice(server, badDay));
     }
 
     private void awaitCluster() throws Stuck {

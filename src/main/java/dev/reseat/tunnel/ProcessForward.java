@@ -4,11 +4,11 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 
 /// The port on which a kubectl or ssh listens.
-record ProcessForward(TunnelProcess child, InetSocketAddress local) implements LocalForward {
+record ProcessForward(TunnelProcess process, InetSocketAddress local) implements LocalForward {
     static final String HOST = "127.0.0.1";
 
-    ProcessForward(TunnelProcess child, int port) {
-        this(child, loopback(port));
+    ProcessForward(TunnelProcess process, int port) {
+        this(process, loopback(port));
     }
 
     static InetSocketAddress loopback(int port) {
@@ -17,11 +17,11 @@ record ProcessForward(TunnelProcess child, InetSocketAddress local) implements L
 
     @Override
     public boolean alive() {
-        return child.alive();
+        return process.alive();
     }
 
     @Override
     public void close() {
-        child.close();
+        process.close();
     }
 }

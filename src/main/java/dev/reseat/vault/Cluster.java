@@ -75,14 +75,14 @@ public interface Cluster extends AutoCloseable {
     void read(Consumer<ClusterSnapshot> partly);
 
     /// Reads like [#read], for a timer. Once the configurations of database connections have been read, it only lists their names,
-    /// because Vault starts the plugin of a closed connection to answer. [#forgetKept] lets it read them once more.
+    /// because Vault starts the plugin of a closed connection to answer. [#clearCaches] lets it read them once more.
     default void readOnTimer(Consumer<ClusterSnapshot> partly) {
         read(partly);
     }
 
     /// Clears data cached between full reads, such as the configuration of database connections. The next read requests all
     /// of it, and starts a tunnel again whose login has failed. Doesn't block.
-    void forgetKept();
+    void clearCaches();
 
     /// Reads the nodes now, each at its own address. The list is never empty if known. A node that was listed once stays in
     /// it, also if it is gone. If the node of the connection's address is gone, goes on through another one.
@@ -141,7 +141,7 @@ public interface Cluster extends AutoCloseable {
     /// If the first request is denied, a less detailed one follows.
     ///
     /// @return every answer in request order; unreadable ones name the missing right; never empty
-    List<RawJson> verbatim(RawJsonTopic topic);
+    List<RawJson> rawJson(RawJsonTopic topic);
 
     /// Reads mounts with external plugins in all namespaces that the token can see, from each node that runs plugins.
     /// Requests whole lists, which wait for a running reload.

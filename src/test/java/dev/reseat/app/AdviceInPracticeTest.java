@@ -61,14 +61,14 @@ class AdviceInPracticeTest {
 
     static Stream<Arguments> days() {
         return Stream.concat(
-                Stream.of(BadDay.values()).map(day -> Arguments.of(flavour(day), day, true)),
+                Stream.of(BadDay.values()).map(day -> Arguments.of(server(day), day, true)),
                 Stream.of(
                         Arguments.of(SimulatedServer.OPENBAO_2_7_2, BadDay.ONE_NODE_FAILING, false),
                         Arguments.of(
                                 SimulatedServer.VAULT_2_0, BadDay.TAKEOVER_WITHOUT_BINARY, false)));
     }
 
-    private static SimulatedServer flavour(BadDay day) {
+    private static SimulatedServer server(BadDay day) {
         return switch (day) {
             case TAKEOVER_WITHOUT_BINARY, VERSION_PINNED, STORAGE_STUCK ->
                     SimulatedServer.VAULT_2_0;
@@ -79,7 +79,7 @@ class AdviceInPracticeTest {
     /// @param copies true if the user copies a missing program when asked to
     @ParameterizedTest
     @MethodSource("days")
-    void withinThreeStepsEveryMountWorks(SimulatedServer flavour, BadDay day, boolean copies)
+    void withinThreeStepsEveryMountWorks(SimulatedServer server, BadDay day, boolean copies)
             throws Exception {
         try (App app = Toolkit.on(() -> OpenProgram.app(folder, Map.of(), Platform::runLater))) {
             Window window = OpenProgram.window(app);
@@ -88,7 +88,7 @@ class AdviceInPracticeTest {
                             app,
                             window,
                             new TourStage(window.stage(), Platform::runLater, app.model(), folder));
-            Toolkit.run(() -> app.model().connect().startPractice(flavour.id(), day.id()));
+            Toolkit.run(() -> app.model().connect().startPractice(server.id(), day.id()));
             user.stage.await("the cluster is read", () -> OpenProgram.hasRead(app.model()));
             user.stage.run(() -> app.model().choice().set(MOUNTS));
             user.send();

@@ -69,8 +69,8 @@ class BadDaysFlowTest {
         threads.shutdown();
     }
 
-    private PracticeCluster start(SimulatedServer flavour, BadDay day) {
-        PracticeCluster practice = PracticeCluster.start(flavour, day);
+    private PracticeCluster start(SimulatedServer server, BadDay day) {
+        PracticeCluster practice = PracticeCluster.start(server, day);
         open.push(practice);
         return practice;
     }

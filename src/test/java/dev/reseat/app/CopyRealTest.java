@@ -108,7 +108,7 @@ class CopyRealTest {
                                         p.node().name(),
                                         p.cell().state().getClass().getSimpleName()))
                 .forEach(said::add);
-        operator.cluster().forgetKept();
+        operator.cluster().clearCaches();
         EndedRuns.nextSteps(run, operator.read())
                 .forEach(s -> said.add(s.kind() + " " + s.mounts() + " " + s.version()));
         return said;

@@ -37,7 +37,7 @@ class MoveInPracticeTest {
     @ParameterizedTest
     @CsvSource({"OPENBAO_2_7_2, ONE_NODE_FAILING, copy-program-bao-3", "VAULT_2_0, ALL_WELL, ''"})
     void aProgramOfThisComputerIsRegisteredAndVerified(
-            SimulatedServer flavour, BadDay day, String copy) throws Exception {
+            SimulatedServer server, BadDay day, String copy) throws Exception {
         Path program = Shipped.file("corp-sso_v1.1.0", Shipped.elf(Shipped.AMD64, "")).in(folder);
         try (App app = Toolkit.on(() -> OpenProgram.app(folder, Map.of(), Platform::runLater))) {
             Window window = OpenProgram.window(app);
@@ -49,7 +49,7 @@ class MoveInPracticeTest {
                                     asked.answer(program, 0);
                                     asked.consume();
                                 });
-                app.model().connect().startPractice(flavour.id(), day.id());
+                app.model().connect().startPractice(server.id(), day.id());
             });
             TourStage stage =
                     new TourStage(window.stage(), Platform::runLater, app.model(), folder);

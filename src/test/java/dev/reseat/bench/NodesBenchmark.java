@@ -42,7 +42,7 @@ public final class NodesBenchmark {
             for (int i = 0; i < ROUNDS; i++) {
                 double lists = time(() -> curls(cluster));
                 double nodes = time(() -> operator.cluster().readExternalMounts());
-                operator.cluster().forgetKept();
+                operator.cluster().clearCaches();
                 double everything = time(operator::read);
                 double usual = time(operator::read);
                 rounds.add(new double[] {lists, nodes, everything, usual});

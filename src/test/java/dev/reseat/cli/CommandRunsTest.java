@@ -45,8 +45,8 @@ class CommandRunsTest {
         started.forEach(PracticeCluster::close);
     }
 
-    private CommandUser at(SimulatedServer flavour, BadDay day) {
-        started.add(PracticeCluster.start(flavour, day));
+    private CommandUser at(SimulatedServer server, BadDay day) {
+        started.add(PracticeCluster.start(server, day));
         return new CommandUser(folder).at(started.getLast());
     }
 

@@ -22,8 +22,8 @@ class CommandTargetTest {
 
     @TempDir private Path folder;
 
-    private static PracticeCluster start(SimulatedServer flavour) {
-        return PracticeCluster.start(flavour, BadDay.ALL_WELL);
+    private static PracticeCluster start(SimulatedServer server) {
+        return PracticeCluster.start(server, BadDay.ALL_WELL);
     }
 
     private static List<String> nodes(Result plan) {

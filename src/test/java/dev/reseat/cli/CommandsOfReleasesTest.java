@@ -151,12 +151,12 @@ class CommandsOfReleasesTest {
     }
 
     private CompletableFuture<Void> play(
-            Path folder, SimulatedServer flavour, BadDay day, Consumer<Script> lines)
+            Path folder, SimulatedServer server, BadDay day, Consumer<Script> lines)
             throws IOException {
-        Path own = Files.createDirectories(folder.resolve(flavour.id() + "-" + day.id()));
+        Path own = Files.createDirectories(folder.resolve(server.id() + "-" + day.id()));
         return CompletableFuture.runAsync(
                 () -> {
-                    try (PracticeCluster cluster = PracticeCluster.start(flavour, day)) {
+                    try (PracticeCluster cluster = PracticeCluster.start(server, day)) {
                         lines.accept(new Script(cluster, own));
                     }
                 },

@@ -121,7 +121,7 @@ class StatusRealTest {
         try (Operator operator = Operator.at(server.node().address(), token)) {
             operator.read();
             int pending = tokens(server);
-            operator.cluster().forgetKept();
+            operator.cluster().clearCaches();
             operator.read();
             assertEquals(pending, tokens(server), "each held read leaves a wrapping token");
         }

@@ -160,7 +160,7 @@ class ExternalMountsTest {
         int before = standby.requests();
         ClusterSnapshot second = last(cluster);
         int kept = standby.requests() - before;
-        cluster.forgetKept();
+        cluster.clearCaches();
         last(cluster);
 
         assertEquals(4, first.external().rows().size());

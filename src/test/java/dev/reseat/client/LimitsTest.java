@@ -41,7 +41,7 @@ class LimitsTest {
     }
 
     private static HttpClients clients(Duration whole) {
-        HttpClients usual = PlainLines.make();
+        HttpClients usual = PlainClients.make();
         OkHttpClient list = usual.list().newBuilder().callTimeout(whole).build();
         return new HttpClients(
                 usual.network(), usual.single(), list, usual.probe(), usual.reload());
@@ -128,7 +128,7 @@ class LimitsTest {
     }
 
     @Test
-    void theSystemGivesASilentLineUpOnlyAfterNobodyWaitsForItAnyMore() throws IOException {
+    void theSystemGivesASilentConnectionUpOnlyAfterNobodyWaitsForItAnyMore() throws IOException {
         try (Socket socket = new Socket()) {
             KeepAlive.enable(socket);
             if (socket.supportedOptions().contains(ExtendedSocketOptions.TCP_KEEPCOUNT)) {

@@ -136,7 +136,7 @@ public final class NamespaceServer extends Dispatcher implements AutoCloseable {
 
     private HttpConnection connection() {
         return new HttpConnection(
-                PlainLines.make(),
+                PlainClients.make(),
                 new TrustedAddresses(address()),
                 new Token("s.test"),
                 Namespace.ROOT,

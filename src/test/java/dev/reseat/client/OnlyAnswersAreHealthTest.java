@@ -199,7 +199,7 @@ class OnlyAnswersAreHealthTest {
         try (HttpCluster signedIn = cluster.one.cluster()) {
             PlayedCluster.last(signedIn);
             long sent = sent(question);
-            signedIn.forgetKept();
+            signedIn.clearCaches();
 
             Assessment now = Assessment.of(PlayedCluster.last(signedIn));
 

@@ -137,7 +137,7 @@ public final class PlayedCluster implements AutoCloseable {
             Namespace namespace,
             ServerTraits traits,
             InstantSource clock) {
-        HttpClients clients = PlainLines.make();
+        HttpClients clients = PlainClients.make();
         HttpConnection connection =
                 new HttpConnection(
                         clients,

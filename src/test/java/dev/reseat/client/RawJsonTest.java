@@ -115,7 +115,7 @@ class RawJsonTest {
 
         List<RawJson> said =
                 played.cluster(Namespace.ROOT, Product.VAULT_COMMUNITY, "1.9.0")
-                        .verbatim(new RawJsonTopic.OfMount(new MountPath("team/kv/")));
+                        .rawJson(new RawJsonTopic.OfMount(new MountPath("team/kv/")));
 
         assertInstanceOf(VaultFailure.NotOffered.class, missing(said.getFirst()).why());
         assertEquals("one row of GET /v1/sys/mounts", said.getLast().asked());
@@ -142,7 +142,7 @@ class RawJsonTest {
         HttpCluster cluster = played.cluster(Namespace.ROOT);
         Node node = cluster.readNodes().known().orElseThrow().getFirst();
 
-        List<RawJson> said = cluster.verbatim(new RawJsonTopic.OfNode(node));
+        List<RawJson> said = cluster.rawJson(new RawJsonTopic.OfNode(node));
 
         assertEquals("GET /v1/sys/health", said.getFirst().asked());
         assertTrue(json(said.getFirst()).contains("\"sealed\" : false"));
@@ -156,7 +156,7 @@ class RawJsonTest {
         HttpCluster cluster = played.cluster(Namespace.ROOT);
         Node node = cluster.readNodes().known().orElseThrow().getFirst();
 
-        List<RawJson> said = cluster.verbatim(new RawJsonTopic.OfNode(node));
+        List<RawJson> said = cluster.rawJson(new RawJsonTopic.OfNode(node));
 
         assertEquals(
                 "one row of GET /v1/sys/storage/raft/configuration",
@@ -173,11 +173,11 @@ class RawJsonTest {
 
     private List<RawJson> mount(String path) {
         return played.cluster(Namespace.ROOT)
-                .verbatim(new RawJsonTopic.OfMount(new MountPath(path)));
+                .rawJson(new RawJsonTopic.OfMount(new MountPath(path)));
     }
 
     private List<RawJson> plugin(Plugin row) {
-        return played.cluster(Namespace.ROOT).verbatim(new RawJsonTopic.OfPlugin(row));
+        return played.cluster(Namespace.ROOT).rawJson(new RawJsonTopic.OfPlugin(row));
     }
 
     private static String json(RawJson said) {

@@ -32,7 +32,7 @@ public final class Reloads {
     }
 
     public static ReloadSender line(NodeAddress address) {
-        return line(address, PlainLines.make());
+        return line(address, PlainClients.make());
     }
 
     public static ReloadSender line(NodeAddress address, HttpClients clients) {
@@ -45,6 +45,6 @@ public final class Reloads {
 
     public static ReloadSender line(NodeAddress address, ReloadSender.Limits limits) {
         return new ReloadSender(
-                PlainLines.make(), new TrustedAddresses(address), new Token("s.test"), limits);
+                PlainClients.make(), new TrustedAddresses(address), new Token("s.test"), limits);
     }
 }

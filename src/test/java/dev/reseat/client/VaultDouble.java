@@ -71,7 +71,7 @@ public final class VaultDouble implements AutoCloseable {
                         InstantSource.system(),
                         Optional::empty,
                         () -> STRANGERS,
-                        PlainLines.PROXIES)
+                        PlainClients.PROXIES)
                 .signIn(
                         new ServerAddress(at, Namespace.ROOT, tls, false, Route.USUAL),
                         login,

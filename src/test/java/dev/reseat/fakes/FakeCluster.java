@@ -52,7 +52,7 @@ public final class FakeCluster extends PartialCluster {
     private volatile Probe probe = new Probe.CannotTell("a fake has no mounts");
     private final Map<NodeAddress, Duration> uptimes = new ConcurrentHashMap<>();
     private NodeAddress entry = SampleCluster.ADDRESS;
-    private volatile Function<RawJsonTopic, List<RawJson>> verbatim =
+    private volatile Function<RawJsonTopic, List<RawJson>> rawJson =
             _ -> List.of(new RawJson("GET /v1/sys/fake", new Part.Awaited<>(), List.of()));
     private volatile Function<NodeAddress, Part<Instant>> starts = RecordedCalls::noTelemetry;
     private volatile BiFunction<NodeAddress, MountPath, MountReading> words = this::asInTheTable;
@@ -197,7 +197,7 @@ public final class FakeCluster extends PartialCluster {
     }
 
     @Override
-    public void forgetKept() {
+    public void clearCaches() {
         forgotten++;
     }
 
@@ -223,8 +223,8 @@ public final class FakeCluster extends PartialCluster {
     }
 
     @Override
-    public List<RawJson> verbatim(RawJsonTopic topic) {
-        return verbatim.apply(topic);
+    public List<RawJson> rawJson(RawJsonTopic topic) {
+        return rawJson.apply(topic);
     }
 
     /// Sets the node that the cluster is read through.
@@ -274,8 +274,8 @@ public final class FakeCluster extends PartialCluster {
     }
 
     /// Sets the server's own JSON.
-    public FakeCluster verbatim(Function<RawJsonTopic, List<RawJson>> given) {
-        verbatim = given;
+    public FakeCluster rawJson(Function<RawJsonTopic, List<RawJson>> given) {
+        rawJson = given;
         return this;
     }
 

@@ -22,7 +22,7 @@ public final class FakePractice implements Practice {
     }
 
     @Override
-    public List<Entry> flavours() {
+    public List<Entry> servers() {
         return List.of(
                 new Entry(
                         "openbao-2.7.2", "OpenBao 2.7.2", "Five nodes that answer for themselves."),
@@ -41,7 +41,7 @@ public final class FakePractice implements Practice {
     }
 
     @Override
-    public Started start(String flavourId, String badDayId) {
+    public Started start(String serverId, String badDayId) {
         running = true;
         NodeAddress address = new NodeAddress("http://127.0.0.1:8200");
         return new Started.At(

@@ -316,7 +316,7 @@ public final class LivingCluster extends PartialCluster {
     }
 
     @Override
-    public void forgetKept() {}
+    public void clearCaches() {}
 
     @Override
     public boolean holdsReload() {

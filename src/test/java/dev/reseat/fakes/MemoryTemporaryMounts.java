@@ -5,7 +5,7 @@ import dev.reseat.reload.rehearsal.TemporaryMounts;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/// Remembers throw-away mounts in memory.
+/// Remembers temporary mounts in memory.
 public final class MemoryTemporaryMounts implements TemporaryMounts {
     private final List<TemporaryMount> all = new CopyOnWriteArrayList<>();
 

@@ -251,7 +251,7 @@ abstract class PartialCluster implements Cluster {
     }
 
     @Override
-    public List<RawJson> verbatim(RawJsonTopic topic) {
+    public List<RawJson> rawJson(RawJsonTopic topic) {
         throw unexpected();
     }
 

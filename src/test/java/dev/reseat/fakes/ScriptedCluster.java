@@ -389,7 +389,7 @@ public final class ScriptedCluster extends PartialCluster {
     }
 
     @Override
-    public void forgetKept() {
+    public void clearCaches() {
         note("forget");
     }
 

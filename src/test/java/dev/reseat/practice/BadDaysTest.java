@@ -22,8 +22,8 @@ class BadDaysTest extends OnPracticeCluster {
 
     @ParameterizedTest
     @EnumSource
-    void aDeniedTokenSeesEverythingAndReloadsNothing(SimulatedServer flavour) {
-        var cluster = start(flavour, BadDay.TOKEN_DENIED);
+    void aDeniedTokenSeesEverythingAndReloadsNothing(SimulatedServer server) {
+        var cluster = start(server, BadDay.TOKEN_DENIED);
         var node = cluster.activeAddress();
         var may =
                 asker.post(
@@ -42,8 +42,8 @@ class BadDaysTest extends OnPracticeCluster {
 
     @ParameterizedTest
     @EnumSource
-    void theReloadThatFindsNoActiveNodeIsRefused(SimulatedServer flavour) {
-        var cluster = start(flavour, BadDay.ACTIVE_STEPS_DOWN);
+    void theReloadThatFindsNoActiveNodeIsRefused(SimulatedServer server) {
+        var cluster = start(server, BadDay.ACTIVE_STEPS_DOWN);
         var former = cluster.addresses().getFirst();
 
         var refused = asker.post(former, RELOAD, CORP);

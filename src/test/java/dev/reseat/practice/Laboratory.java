@@ -25,11 +25,11 @@ final class Laboratory {
         this.binaries = binaries;
     }
 
-    static PracticeCluster start(SimulatedServer flavour, Recording recording) {
+    static PracticeCluster start(SimulatedServer server, Recording recording) {
         var laboratory = new Laboratory(recording.binaries());
         var cluster =
                 PracticeCluster.start(
-                        flavour, BadDay.ALL_WELL, laboratory.inventory(flavour.behaviour()));
+                        server, BadDay.ALL_WELL, laboratory.inventory(server.behaviour()));
         cluster.state().admit(Token.root("s.PLACEHOLDER-ROOT"));
         return cluster;
     }

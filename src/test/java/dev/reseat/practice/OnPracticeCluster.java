@@ -11,8 +11,8 @@ abstract class OnPracticeCluster {
     final Asker asker = new Asker("");
     private final List<PracticeCluster> started = new ArrayList<>();
 
-    PracticeCluster start(SimulatedServer flavour, BadDay day) {
-        return use(PracticeCluster.start(flavour, day));
+    PracticeCluster start(SimulatedServer server, BadDay day) {
+        return use(PracticeCluster.start(server, day));
     }
 
     /// Lets the asker use the cluster's token, and closes the cluster after the test.

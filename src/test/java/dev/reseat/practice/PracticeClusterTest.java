@@ -19,13 +19,13 @@ class PracticeClusterTest extends OnPracticeCluster {
 
     @ParameterizedTest
     @EnumSource
-    void fiveNodesAreUpAndOneOfThemIsActive(SimulatedServer flavour) {
-        var cluster = start(flavour, BadDay.ALL_WELL);
+    void fiveNodesAreUpAndOneOfThemIsActive(SimulatedServer server) {
+        var cluster = start(server, BadDay.ALL_WELL);
         var statuses =
                 cluster.addresses().stream()
                         .map(node -> asker.get(node, "sys/health").status())
                         .toList();
-        int standby = flavour.id().equals("vault-enterprise-1.19") ? 473 : 429;
+        int standby = server.id().equals("vault-enterprise-1.19") ? 473 : 429;
         assertEquals(List.of(200, standby, standby, standby, standby), statuses);
         var nodes = asker.get(cluster.activeAddress(), "sys/ha-status").data().get("nodes");
         assertEquals(5, nodes.size());
@@ -49,11 +49,11 @@ class PracticeClusterTest extends OnPracticeCluster {
 
     @ParameterizedTest
     @EnumSource
-    void exactlyTwoOfThirtyMountsNeedAReload(SimulatedServer flavour) {
-        var cluster = start(flavour, BadDay.ALL_WELL);
+    void exactlyTwoOfThirtyMountsNeedAReload(SimulatedServer server) {
+        var cluster = start(server, BadDay.ALL_WELL);
         var secret = asker.get(cluster.activeAddress(), "sys/mounts").data();
         var auth = asker.get(cluster.activeAddress(), "sys/auth").data();
-        int own = flavour == SimulatedServer.VAULT_2_0 ? 5 : 4;
+        int own = server == SimulatedServer.VAULT_2_0 ? 5 : 4;
         assertEquals(30 + own, secret.size() + auth.size(), "with the server's own mounts");
         assertEquals(List.of(), behind(secret));
         assertEquals(List.of("corp/", "corp-partners/"), behind(auth));
@@ -72,8 +72,8 @@ class PracticeClusterTest extends OnPracticeCluster {
 
     @ParameterizedTest
     @EnumSource
-    void aReloadStartsTheTunedVersion(SimulatedServer flavour) {
-        var cluster = start(flavour, BadDay.ALL_WELL);
+    void aReloadStartsTheTunedVersion(SimulatedServer server) {
+        var cluster = start(server, BadDay.ALL_WELL);
         var node = cluster.activeAddress();
         var reply = asker.post(node, RELOAD, "{\"mounts\":[\"auth/corp/\"]}");
         assertEquals(200, reply.status());
@@ -88,8 +88,8 @@ class PracticeClusterTest extends OnPracticeCluster {
 
     @ParameterizedTest
     @EnumSource
-    void aStrangerIsRefused(SimulatedServer flavour) {
-        var cluster = start(flavour, BadDay.ALL_WELL);
+    void aStrangerIsRefused(SimulatedServer server) {
+        var cluster = start(server, BadDay.ALL_WELL);
         asker.signIn("nobody");
         var refused = asker.post(cluster.activeAddress(), RELOAD, "{\"plugin\":\"kv\"}");
         assertEquals(403, refused.status());
@@ -98,8 +98,8 @@ class PracticeClusterTest extends OnPracticeCluster {
 
     @ParameterizedTest
     @EnumSource
-    void theCatalogHasBuiltinsAndWhatWasRegistered(SimulatedServer flavour) {
-        var cluster = start(flavour, BadDay.ALL_WELL);
+    void theCatalogHasBuiltinsAndWhatWasRegistered(SimulatedServer server) {
+        var cluster = start(server, BadDay.ALL_WELL);
         var rows = asker.get(cluster.activeAddress(), "sys/plugins/catalog").data().get("detailed");
         var external =
                 StreamSupport.stream(rows.spliterator(), false)
@@ -129,8 +129,8 @@ class PracticeClusterTest extends OnPracticeCluster {
 
     @ParameterizedTest
     @EnumSource
-    void itIsUpAndGoneAtOnceEvenInMidReload(SimulatedServer flavour) {
-        var cluster = start(flavour, BadDay.ONE_NODE_SLOW);
+    void itIsUpAndGoneAtOnceEvenInMidReload(SimulatedServer server) {
+        var cluster = start(server, BadDay.ONE_NODE_SLOW);
         var running =
                 asker.begin(
                         "POST",

@@ -100,11 +100,11 @@ class RecordedContractTest {
         "vault-1.15.4, vault-1.15, 343",
         "vault-2.0.1, vault-2.0, 343"
     })
-    void whatWasRecordedIsPlayedAgain(String recorded, String flavour, int atLeast) {
+    void whatWasRecordedIsPlayedAgain(String recorded, String server, int atLeast) {
         var recording = Recording.of(recorded);
         var wrong = new ArrayList<String>();
         int played = 0;
-        try (var cluster = Laboratory.start(SimulatedServer.of(flavour), recording);
+        try (var cluster = Laboratory.start(SimulatedServer.of(server), recording);
                 var player = new TranscriptPlayer(cluster)) {
             for (var line : recording.lines()) {
                 if (!GROUPS.contains(line.json().path("group").asString(""))) {

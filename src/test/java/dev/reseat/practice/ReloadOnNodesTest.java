@@ -161,8 +161,8 @@ class ReloadOnNodesTest extends OnPracticeCluster {
     }
 
     /// Disconnects while the first mount is reloaded, and probes each mount when the reload has ended.
-    private List<Integer> probesAfterCut(SimulatedServer flavour, String body) throws Exception {
-        var cluster = start(flavour, BadDay.ALL_WELL);
+    private List<Integer> probesAfterCut(SimulatedServer server, String body) throws Exception {
+        var cluster = start(server, BadDay.ALL_WELL);
         var node = cluster.state().active();
         node.files().replaceAll((name, file) -> file.starting(Duration.ofSeconds(20)));
         try (var line = asker.send("POST", node.address(), RELOAD, body)) {

@@ -29,7 +29,7 @@ class ArgumentsRealTest {
             assertEquals(List.of(), changed(operator));
 
             register(server, "--log-level=debug");
-            operator.cluster().forgetKept();
+            operator.cluster().clearCaches();
 
             assertEquals(List.of(ENGINE.name()), changed(operator));
         }

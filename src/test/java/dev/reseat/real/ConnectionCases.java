@@ -126,7 +126,7 @@ abstract class ConnectionCases {
     }
 
     ReloadPlan reload() {
-        operator.cluster().forgetKept();
+        operator.cluster().clearCaches();
         return operator.plan(Operator.mounts("stores/"), ReloadScope.LOCAL);
     }
 

@@ -20,8 +20,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 class ConnectionsInPracticeTest {
     @ParameterizedTest
     @EnumSource(SimulatedServer.class)
-    void anEngineIsReloadedAndAConnectionMoved(SimulatedServer flavour) {
-        try (PracticeCluster practice = PracticeCluster.start(flavour, BadDay.ALL_WELL);
+    void anEngineIsReloadedAndAConnectionMoved(SimulatedServer server) {
+        try (PracticeCluster practice = PracticeCluster.start(server, BadDay.ALL_WELL);
                 Operator operator = Operator.at(practice.activeAddress(), practice.token())) {
             ReloadRun reloaded =
                     operator.run(operator.plan(Operator.mounts("db-ledger/"), ReloadScope.LOCAL));

@@ -39,7 +39,7 @@ class GoBackRealTest {
             assertEquals(NextStep.Kind.GO_BACK, back.kind());
             assertEquals("v1.0.0", back.version());
 
-            operator.cluster().forgetKept();
+            operator.cluster().clearCaches();
             ReloadRun healed = operator.run(operator.plan(Plans.choice(back)));
 
             // A standby that never tried the new version restarts the same binary, which leaves no

@@ -43,7 +43,7 @@ class HealRealTest {
             // The standby restarts its core after the failure. The window, too, reads everything
             // again.
             cluster.settled();
-            operator.cluster().forgetKept();
+            operator.cluster().clearCaches();
             long audited = standby.audit().size();
             ReloadRun healed = operator.run(operator.plan(Plans.choice(heal)));
 

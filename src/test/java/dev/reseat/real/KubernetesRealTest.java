@@ -179,7 +179,7 @@ class KubernetesRealTest extends ThroughPods {
             pods.api().renewLogin();
             assertInstanceOf(Part.Unreadable.class, operator.cluster().readNodes());
 
-            operator.cluster().forgetKept();
+            operator.cluster().clearCaches();
 
             assertEquals(ALL_WELL, nodes(operator));
         } finally {

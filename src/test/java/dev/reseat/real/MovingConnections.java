@@ -87,7 +87,7 @@ final class MovingConnections {
     }
 
     private static List<String> versions(Operator operator) {
-        operator.cluster().forgetKept();
+        operator.cluster().clearCaches();
         return operator.read().databases().known().orElseThrow().connections().stream()
                 .map(DatabaseConnection::version)
                 .toList();

@@ -51,7 +51,7 @@ record MovingMounts(RaftCluster cluster, ReloadScope scope) {
         try (Operator operator = Operator.at(cluster.active().address(), token)) {
             register(operator);
             work.by(operator);
-            operator.cluster().forgetKept();
+            operator.cluster().clearCaches();
             deregister(operator);
         } finally {
             paths().forEach(p ->
@@ -84,7 +84,7 @@ record MovingMounts(RaftCluster cluster, ReloadScope scope) {
             assertEquals(OLD, back.version());
             assertEquals(paths().size(), back.mounts().size());
 
-            operator.cluster().forgetKept();
+            operator.cluster().clearCaches();
             ReloadRun returned = operator.run(operator.plan(Plans.choice(back)));
 
             new Findings(returned).is(Verdict.Word.VERIFIED);
@@ -96,14 +96,14 @@ record MovingMounts(RaftCluster cluster, ReloadScope scope) {
         with(operator -> {
             ReloadChoice pin = Plans.moving(choice(null), NEXT.version(), Pinning.SET);
             ReloadRun pinned = assertMoves(operator, pin, NEXT.version());
-            operator.cluster().forgetKept();
+            operator.cluster().clearCaches();
             NextStep back = EndedRuns.nextSteps(pinned, operator.read()).getFirst();
             assertEquals(Pinning.REMOVE, back.pinning());
             assertMoves(operator, Plans.choice(back), OLD);
 
             assertMoves(operator, pin, NEXT.version());
             assertMoves(operator, Plans.moving(choice(null), OLD), OLD);
-            operator.cluster().forgetKept();
+            operator.cluster().clearCaches();
             assertEquals(
                     Optional.of(OLD),
                     operator.read()
@@ -119,7 +119,7 @@ record MovingMounts(RaftCluster cluster, ReloadScope scope) {
     }
 
     private ReloadRun assertMoves(Operator operator, ReloadChoice choice, String version) {
-        operator.cluster().forgetKept();
+        operator.cluster().clearCaches();
         ReloadPlan plan = operator.plan(choice);
         assertTrue(plan.sendable(), plan.checks()::toString);
         ReloadRun run = operator.run(plan);
@@ -144,7 +144,7 @@ record MovingMounts(RaftCluster cluster, ReloadScope scope) {
                     damage.places()::toString);
             assertEquals(1, damage.nodes().size());
             cluster.settled();
-            operator.cluster().forgetKept();
+            operator.cluster().clearCaches();
             NextStep back =
                     EndedRuns.nextSteps(run, operator.read()).stream()
                             .filter(s -> s.kind() == NextStep.Kind.GO_BACK)

@@ -58,7 +58,7 @@ class NodeByNodeRealTest {
                         0, cluster.active().audit().requestsSince(auditedActive, RELOAD).size());
 
                 next.installInto(first.pluginDirectory());
-                operator.cluster().forgetKept();
+                operator.cluster().clearCaches();
                 for (NextStep step : EndedRuns.nextSteps(found.run())) {
                     new Findings(operator.run(operator.plan(Plans.choice(step))))
                             .is(Verdict.Word.VERIFIED);

@@ -152,7 +152,7 @@ public final class Operator implements AutoCloseable {
 
     /// Reads everything, with the history, as a new command does.
     public Assessment status() {
-        cluster.forgetKept();
+        cluster.clearCaches();
         JournaledRuns runs =
                 new JournaledRuns(
                         history::orElseThrow,

@@ -175,11 +175,11 @@ class NewVersionTest {
     void aProcessorThatANameContradictsIsWarnedOf() throws ReleaseException {
         Program program = program("sso_1.2.0_Linux_aarch64", PROGRAM);
         assertFalse(
-                after("v0.9.2", "sso_0.9.2").findings(program).stream()
+                after("v0.9.2", "sso_0.9.2").checks(program).stream()
                         .anyMatch(ProgramCheck::warns));
         assertEquals(
                 "It’s built for arm64, but the name sso_x86_64 says amd64. Check your servers with uname -m.",
-                after("v0.9.2", "sso_x86_64").findings(program).getLast().text());
+                after("v0.9.2", "sso_x86_64").checks(program).getLast().text());
     }
 
     @ParameterizedTest

@@ -75,7 +75,7 @@ class ReleaseTest {
     }
 
     private static List<ProgramCheck.Code> codes(Program program) {
-        return program.findings().stream().map(ProgramCheck::code).toList();
+        return program.checks().stream().map(ProgramCheck::code).toList();
     }
 
     private List<String> filesInFolder() throws IOException {
@@ -124,7 +124,7 @@ class ReleaseTest {
                 new ProgramCheck(
                         ProgramCheck.Code.SUM_CONFIRMED,
                         "The archive matches its sum in " + name + "."),
-                program(ARCHIVE).findings().getFirst());
+                program(ARCHIVE).checks().getFirst());
 
         Item wrong = file(name, before + String.format(Locale.ROOT, form, OTHER_SUM, ZIP_NAME));
         assertRefused(Code.OTHER_SUM, "doesn’t match its sum in " + name, wrong, ARCHIVE);

@@ -229,8 +229,7 @@ class VersionStepsTest {
         assertEquals("", steps(after("v1.0.0", API, VAULT_1_20), form, false));
 
         Program tagged = program("sso", elf(AMD64, goInfo("mod\texample.com/p\tv1.1.0\t")));
-        assertEquals(
-                ProgramCheck.Code.FILE_OF_UNVERSIONED, rules.findings(tagged).getLast().code());
+        assertEquals(ProgramCheck.Code.FILE_OF_UNVERSIONED, rules.checks(tagged).getLast().code());
     }
 
     @Test
@@ -263,7 +262,7 @@ class VersionStepsTest {
         elf.putLong(32, 64).putChar(54, (char) 56).putChar(56, (char) 2).putInt(120, segment);
         assertEquals(
                 dynamic,
-                program("sso", elf.array()).findings().stream()
+                program("sso", elf.array()).checks().stream()
                         .anyMatch(f -> f.code() == ProgramCheck.Code.LINKED_DYNAMICALLY));
     }
 

@@ -128,11 +128,11 @@ class KubectlRealTest {
     }
 
     @Test
-    void anOwnLineOutlivesTheSharedForwards() throws IOException {
+    void anOwnForwardOutlivesTheSharedForwards() throws IOException {
         PodForwards forwards = open();
-        LocalForward line = forwards.own("vault-0");
-        try (line;
-                Socket request = Echo.connect(line.local())) {
+        LocalForward forward = forwards.own("vault-0");
+        try (forward;
+                Socket request = Echo.connect(forward.local())) {
             assertEquals("first sent", Echo.ask(request, "sent"));
 
             forwards.close();
@@ -142,7 +142,7 @@ class KubectlRealTest {
             assertFails(
                     Kind.CANCELED, "Connecting was canceled.", () -> forwards.shared("vault-0"));
         }
-        assertFalse(line.alive());
+        assertFalse(forward.alive());
     }
 
     @Test

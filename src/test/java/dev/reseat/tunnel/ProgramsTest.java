@@ -115,10 +115,10 @@ class ProgramsTest {
                         """
                         + STAYS);
 
-        try (LocalForward line = kubectl.forward(POD, 8200, false)) {
-            TunnelProcess child = ((ProcessForward) line).child();
-            Await.until("all is read", () -> child.messages().endsWith("last"));
-            assertEquals(20, child.messages().lines().count());
+        try (LocalForward forward = kubectl.forward(POD, 8200, false)) {
+            TunnelProcess tunnel = ((ProcessForward) forward).process();
+            Await.until("all is read", () -> tunnel.messages().endsWith("last"));
+            assertEquals(20, tunnel.messages().lines().count());
         }
     }
 
@@ -135,7 +135,7 @@ class ProgramsTest {
             Await.until("the shared forward ends", () -> !shared.alive());
             Await.until(
                     "all is read",
-                    () -> ((ProcessForward) own).child().messages().endsWith("last"));
+                    () -> ((ProcessForward) own).process().messages().endsWith("last"));
             assertTrue(own.alive());
         }
     }
@@ -146,11 +146,11 @@ class ProgramsTest {
         Process process = programs.start("kubectl", List.of(), Map.of(), true);
         assertEquals('d', process.getInputStream().read());
 
-        try (TunnelProcess child = new TunnelProcess(process)) {
+        try (TunnelProcess tunnel = new TunnelProcess(process)) {
             assertFails(
                     Kind.UNREACHABLE,
                     "Late.",
-                    () -> child.await(new CompletableFuture<>(), Duration.ZERO, "Late."));
+                    () -> tunnel.await(new CompletableFuture<>(), Duration.ZERO, "Late."));
         }
         assertFalse(process.isAlive());
     }

@@ -25,7 +25,7 @@ class SharedForwardTest {
     }
 
     @Test
-    void aLineThatKeepsEndingIsRestartedThreeTimesAndThenOncePerPause() throws TunnelFailure {
+    void aForwardThatKeepsEndingIsRestartedThreeTimesAndThenOncePerPause() throws TunnelFailure {
         SharedForward shared = new SharedForward("The forward", this::start, now::get);
         String paused =
                 "The forward keeps ending, so Reseat waits a few seconds before the next try.";
@@ -116,7 +116,7 @@ class SharedForwardTest {
     }
 
     @Test
-    void closingEndsALineThatWasJustStarting() {
+    void closingEndsAForwardThatWasJustStarting() {
         SharedForward shared =
                 new SharedForward(
                         "The forward",

@@ -56,7 +56,7 @@ class SshRealTest {
     }
 
     @Test
-    void anOwnLineHasItsOwnConnectionWhateverTheConfigurationShares(@TempDir Path sockets)
+    void anOwnForwardHasItsOwnConnectionWhateverTheConfigurationShares(@TempDir Path sockets)
             throws IOException {
         bastion.configure(
                 """
@@ -85,7 +85,8 @@ class SshRealTest {
     }
 
     @Test
-    void anOwnLineOutlivesTheProxyAlsoThroughASharedJump(@TempDir Path sockets) throws IOException {
+    void anOwnForwardOutlivesTheProxyAlsoThroughASharedJump(@TempDir Path sockets)
+            throws IOException {
         bastion.configure(
                 """
                 Host bastion

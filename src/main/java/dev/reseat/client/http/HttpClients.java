@@ -53,7 +53,7 @@ public record HttpClients(
     /// @param trusting a client with this connection's trusted authorities
     public static HttpClients of(OkHttpClient trusting, NetworkSetup network) {
         OkHttpClient quiet =
-                network.carrier()
+                network.transport()
                         .throughTunnel(trusting)
                         .newBuilder()
                         .followRedirects(false)
@@ -169,6 +169,6 @@ public record HttpClients(
     @Override
     public void close() {
         closeIdle();
-        network.carrier().close();
+        network.transport().close();
     }
 }

@@ -20,7 +20,7 @@ public record NetworkSetup(
         ProxySelector proxies,
         Handshakes handshakes,
         Collection<String> secrets,
-        Transport carrier) {
+        Transport transport) {
 
     /// Creates a redactor for everything secret in this connection.
     public TokenRedactor redactor(@Nullable Token token) {
@@ -33,7 +33,7 @@ public record NetworkSetup(
 
     /// Names the proxy for a server, to append to an error message. Empty if the connection is direct.
     String through(NodeAddress server) {
-        if (carrier.tunnel().isPresent()) {
+        if (transport.tunnel().isPresent()) {
             return "";
         }
         try {

@@ -339,7 +339,7 @@ public final class ReadClient {
     }
 
     public Optional<PodAddresses> pods() {
-        return clients.network().carrier().pods();
+        return clients.network().transport().pods();
     }
 
     /// Returns a client that opens a new connection for each single read.

@@ -49,7 +49,7 @@ public final class Transport implements AutoCloseable {
             @Nullable Opener again) {}
 
     /// The client for one change. Closing it ends its tunnel process.
-    public record Lane(OkHttpClient client, @Nullable LocalForward forward)
+    public record DedicatedClient(OkHttpClient client, @Nullable LocalForward forward)
             implements AutoCloseable {
         @Override
         public void close() {
@@ -73,9 +73,9 @@ public final class Transport implements AutoCloseable {
                     case Tunnel.Kubernetes k -> () -> forwards(tunnels.open(k, prompts), k, server);
                     case Tunnel.Ssh s -> () -> proxy(tunnels.open(s, prompts));
                 };
-        Transport carrier = new Transport(tunnel, opener);
-        carrier.hold();
-        return carrier;
+        Transport transport = new Transport(tunnel, opener);
+        transport.hold();
+        return transport;
     }
 
     private static Open forwards(PodForwards forwards, Tunnel.Kubernetes to, ServerAddress server) {
@@ -152,12 +152,12 @@ public final class Transport implements AutoCloseable {
     }
 
     /// Starts the tunnel process for one change. Blocks.
-    public Lane own(OkHttpClient client, NodeAddress node) throws TunnelFailure {
+    public DedicatedClient own(OkHttpClient client, NodeAddress node) throws TunnelFailure {
         if (tunnel == null) {
-            return new Lane(client, null);
+            return new DedicatedClient(client, null);
         }
         LocalForward forward = opened().own().to(node.host());
-        return new Lane(sockets(_ -> forward.local()).throughTunnel(client), forward);
+        return new DedicatedClient(sockets(_ -> forward.local()).throughTunnel(client), forward);
     }
 
     private TunnelSockets sockets(TunnelSockets.LocalPort localPorts) {

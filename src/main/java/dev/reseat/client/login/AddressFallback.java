@@ -58,7 +58,7 @@ public record AddressFallback(HttpClients clients, Consumer<ConnectionStep.Stage
     /// In Kubernetes, tries one pod after the other. Prefers the answer of a sealed pod to that of an unreachable one.
     private Found greetPods(NodeAddress at, List<NodeAddress> entered) {
         Found best = greet(at, entered);
-        Optional<PodAddresses> pods = clients.network().carrier().pods();
+        Optional<PodAddresses> pods = clients.network().transport().pods();
         while (best.gone() && pods.isPresent() && pods.get().nextEntry()) {
             clients.closeIdle();
             Found next = greet(at, entered);

@@ -90,9 +90,9 @@ public final class ReloadSender implements AutoCloseable {
                     0, "the token has signs that no header can carry", "nothing was sent");
         }
         long checked = System.nanoTime();
-        Transport.Lane lane;
+        Transport.DedicatedClient dedicated;
         try {
-            lane = clients.network().carrier().own(clients.reload(), node);
+            dedicated = clients.network().transport().own(clients.reload(), node);
         } catch (TunnelFailure e) {
             return new Answer.Refused(
                     0,
@@ -100,7 +100,7 @@ public final class ReloadSender implements AutoCloseable {
                     "nothing was sent");
         }
         if (System.nanoTime() - checked > LOGIN.toNanos()) {
-            lane.close();
+            dedicated.close();
             return new Answer.Refused(
                     0,
                     "the tunnel’s login took so long that the last check is out of date",
@@ -111,16 +111,16 @@ public final class ReloadSender implements AutoCloseable {
         try {
             request = request(node, wire, sent, now);
         } catch (IllegalArgumentException e) {
-            lane.close();
+            dedicated.close();
             return new Answer.Refused(0, "the request cannot be put into HTTP", "nothing was sent");
         }
         CompletableFuture<Answer> answer = new CompletableFuture<>();
         CompletableFuture<Void> released = new CompletableFuture<>();
-        Call call = lane.client().newCall(request);
+        Call call = dedicated.client().newCall(request);
         out.put(call, released);
         if (closed) {
             // Checked after the call is registered, so that a concurrent close() can't miss it.
-            lane.close();
+            dedicated.close();
             out.remove(call);
             released.complete(null);
             return new Answer.Refused(0, "the connection was ended", "nothing was sent");
@@ -128,7 +128,7 @@ public final class ReloadSender implements AutoCloseable {
         Thread.ofVirtual()
                 .name("reload")
                 .start(() -> {
-                    try (lane) {
+                    try (dedicated) {
                         hold(call, wire, sent, answer);
                     }
                     out.remove(call);

@@ -82,7 +82,7 @@ final class CatalogFinalCheck {
     /// Reads mounts and connections without any cache. Anything that the plan didn't say stops the removal.
     private static Optional<Stop> uses(Cluster cluster, ReloadPlan plan, CatalogEntry entry) {
         AtomicReference<Optional<ClusterSnapshot>> read = new AtomicReference<>(Optional.empty());
-        cluster.forgetKept();
+        cluster.clearCaches();
         cluster.read(s -> read.set(Optional.of(s)));
         if (read.get().isEmpty()) {
             return Stop.checkFailed("Not sent, because the final check couldn’t read the mounts.");

@@ -21,13 +21,13 @@ import javafx.scene.layout.VBox;
 /// Starts a practice cluster with a selected server and problem.
 final class PracticeCard extends VBox {
     private final Practice practice;
-    private final ObjectProperty<Practice.Entry> flavour;
+    private final ObjectProperty<Practice.Entry> server;
     private final ObjectProperty<Practice.Entry> badDay;
 
     /// @param first true while the user has no connection
     PracticeCard(ConnectModel model, ObservableValue<Boolean> first) {
         practice = model.practice();
-        flavour = new SimpleObjectProperty<>(practice.flavours().getFirst());
+        server = new SimpleObjectProperty<>(practice.servers().getFirst());
         badDay = new SimpleObjectProperty<>(practice.badDays().getFirst());
         getStyleClass().addAll("card", "practice-card");
         setMinHeight(USE_PREF_SIZE);
@@ -50,9 +50,9 @@ final class PracticeCard extends VBox {
                         PanelWidgets.emphasize(
                                 start, next == ConnectModel.NextStep.PRACTICE ? "primary" : ""));
         Visibility.fade(start, model.busyProperty());
-        start.setOnAction(_ -> model.startPractice(flavour.get().id(), badDay.get().id()));
+        start.setOnAction(_ -> model.startPractice(server.get().id(), badDay.get().id()));
         Fold choice = new Fold("connect-practice-choose", () -> choices(model));
-        flavour.subscribe(() -> name(choice));
+        server.subscribe(() -> name(choice));
         badDay.subscribe(() -> name(choice));
         name(choice);
         getChildren()
@@ -84,11 +84,11 @@ final class PracticeCard extends VBox {
     /// Says what is selected, unless that is what everybody begins with.
     private void name(Fold choice) {
         boolean usual =
-                flavour.get().equals(practice.flavours().getFirst())
+                server.get().equals(practice.servers().getFirst())
                         && badDay.get().equals(practice.badDays().getFirst());
         choice.title(
                 Messages.text("connect.practice.choose"),
-                usual ? "" : flavour.get().title() + " · " + badDay.get().title());
+                usual ? "" : server.get().title() + " · " + badDay.get().title());
     }
 
     private Node choices(ConnectModel model) {
@@ -96,7 +96,7 @@ final class PracticeCard extends VBox {
         badDay.subscribe(e -> about.setText(e.sentence()));
         return new VBox(
                 8,
-                choice("connect.practice.flavour", practice.flavours(), flavour),
+                choice("connect.practice.server", practice.servers(), server),
                 choice("connect.practice.day", practice.badDays(), badDay),
                 about,
                 open(model));

@@ -29,10 +29,7 @@ final class RawJsonModel extends BackgroundQuery<RawJsonModel.Result> {
         Result last = get();
         List<RawJson> before = last.of().equals(Optional.of(of)) ? last.answers() : List.of();
         ask(
-                () ->
-                        topics.stream()
-                                .flatMap(t -> on.get().cluster().verbatim(t).stream())
-                                .toList(),
+                () -> topics.stream().flatMap(t -> on.get().cluster().rawJson(t).stream()).toList(),
                 a -> new Result(Optional.of(of), a.first().orElse(before), a.going()));
     }
 }

@@ -109,7 +109,7 @@ public final class LiveConnection {
     /// Reads everything without cached data. A read that is already running may miss a recent event, so another follows it. While a
     /// reload may be running, reads only the nodes and the token.
     public void refresh() {
-        current.ifPresent(c -> c.cluster().forgetKept());
+        current.ifPresent(c -> c.cluster().clearCaches());
         readSoon();
     }
 

@@ -40,7 +40,7 @@ public interface Practice {
     }
 
     /// The servers that can be simulated, default first; never empty.
-    List<Entry> flavours();
+    List<Entry> servers();
 
     /// The failures that can be simulated; never empty. The first one is *no failure*.
     List<Entry> badDays();
@@ -52,7 +52,7 @@ public interface Practice {
     Copy copy(Assessment shown);
 
     /// Starts a cluster and stops an earlier one.
-    Started start(String flavourId, String badDayId);
+    Started start(String serverId, String badDayId);
 
     /// Starts the copy of a cluster and stops an earlier one.
     Started start(PracticeStart copy);

@@ -50,12 +50,12 @@ public final class ExternalRequest {
 
     /// Starts the practice cluster, unless there is a connection already. FX thread only.
     ///
-    /// @param flavour the server to simulate
+    /// @param server the server to simulate
     /// @param badDay the failure to simulate
-    public void practice(String flavour, String badDay) {
+    public void practice(String server, String badDay) {
         Optional<String> stays = stays();
         if (stays.isEmpty()) {
-            shell.connect().startPractice(flavour, badDay);
+            shell.connect().startPractice(server, badDay);
         } else {
             say(Messages.text("shell.asked.practice"), stays.get(), Tone.NEUTRAL);
         }

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.reseat.client.PlainLines;
+import dev.reseat.client.PlainClients;
 import dev.reseat.client.PromptSockets;
 import dev.reseat.client.RawServer;
 import dev.reseat.client.TestCertificate;
@@ -120,7 +120,7 @@ class ConnectionAttemptTest {
     }
 
     private List<String> steps(OkHttpClient.Builder client, String server) {
-        HttpClients clients = PlainLines.distrusting(client.build());
+        HttpClients clients = PlainClients.distrusting(client.build());
         NodeAddress at = new NodeAddress(server);
         ConnectionAttempt attempt = new ConnectionAttempt(begun::add);
         ReadClient reads =

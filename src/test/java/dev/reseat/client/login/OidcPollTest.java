@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.client.AuthServer;
-import dev.reseat.client.PlainLines;
+import dev.reseat.client.PlainClients;
 import dev.reseat.client.VaultDouble;
 import dev.reseat.client.http.RequestFailedException;
 import dev.reseat.client.http.TokenRedactor;
@@ -47,7 +47,7 @@ class OidcPollTest {
     private String token(Duration limit) throws RequestFailedException {
         LoginClient client =
                 new LoginClient(
-                        PlainLines.make(),
+                        PlainClients.make(),
                         server.address(),
                         _ -> new CompletableFuture<>(),
                         new TokenRedactor(null));

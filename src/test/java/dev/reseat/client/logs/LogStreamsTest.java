@@ -11,7 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.reseat.client.PlainLines;
+import dev.reseat.client.PlainClients;
 import dev.reseat.client.RawServer;
 import dev.reseat.client.http.HttpClients;
 import dev.reseat.client.http.ReadClient;
@@ -71,7 +71,7 @@ class LogStreamsTest implements LogStream.Listener {
     }
 
     private static LogStreams streams(NodeAddress at, Duration longest) {
-        HttpClients http = PlainLines.make();
+        HttpClients http = PlainClients.make();
         LogStreams streams =
                 new LogStreams(
                         new ReadClient(http, new TrustedAddresses(at), new Token(TOKEN)),

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.reseat.client.PlainLines;
+import dev.reseat.client.PlainClients;
 import dev.reseat.client.RawServer;
 import dev.reseat.client.Reloads;
 import dev.reseat.client.http.HttpClients;
@@ -62,7 +62,7 @@ class SilentNodesTest {
                     }
                 })) {
             requests.set(server.requests());
-            HttpClients usual = PlainLines.make();
+            HttpClients usual = PlainClients.make();
             OkHttpClient impatient =
                     usual.probe().newBuilder().callTimeout(Duration.ofMillis(300)).build();
             HttpClients clients =
@@ -113,7 +113,7 @@ class SilentNodesTest {
     }
 
     @Test
-    void theAnswerOfANodeThatHangsIsLostButItsLineStaysOpen() throws Exception {
+    void theAnswerOfANodeThatHangsIsLostButItsConnectionStaysOpen() throws Exception {
         CompletableFuture<Socket> line = new CompletableFuture<>();
         try (RawServer server = RawServer.answering(line::complete);
                 ReloadSender sender = Reloads.line(server.address())) {

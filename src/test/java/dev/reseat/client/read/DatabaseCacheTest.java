@@ -85,7 +85,7 @@ class DatabaseCacheTest {
     void theTimerMakesUpForAReadingThatTheUserAskedForAndDidNotGet() {
         read();
         askedAbout();
-        cluster.forgetKept();
+        cluster.clearCaches();
 
         onTimer();
         assertEquals(2, askedAbout());
@@ -161,26 +161,26 @@ class DatabaseCacheTest {
         askedAbout();
         played.server().play("GET", LIST + "/main", 200, MAIN.replace("v0.11.0", "v0.12.0"));
         assertEquals("v0.11.0", read().connections().getLast().version());
-        cluster.forgetKept();
+        cluster.clearCaches();
         assertEquals("v0.12.0", read().connections().getLast().version());
     }
 
     @Test
-    void whatIsReadWhileItIsForgottenIsNotKept() {
-        cluster.read(_ -> cluster.forgetKept());
+    void whatIsReadWhileItIsForgottenIsNotCached() {
+        cluster.read(_ -> cluster.clearCaches());
         askedAbout();
         read();
         assertEquals(2, askedAbout());
     }
 
     @Test
-    void aDenialIsNotAskedForAgainAndAgainButALineThatWasCutIs() {
+    void aDenialIsNotAskedForAgainAndAgainButAConnectionThatWasCutIs() {
         played.server().play("GET", LIST, 403, PlayedCluster.DENIED);
         read();
         long before = lists();
         assertEquals("the token lacks list on db/config", read().closed().getFirst().why().brief());
         assertEquals(before, lists());
-        cluster.forgetKept();
+        cluster.clearCaches();
         played.server().play("GET", LIST, 500, "{\"errors\":[\"internal error\"]}");
         assertEquals(1, read().closed().size());
         played.connections("app", "main");

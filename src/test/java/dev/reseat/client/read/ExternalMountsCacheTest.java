@@ -44,7 +44,7 @@ class ExternalMountsCacheTest {
     }
 
     @Test
-    void aSlowReadingIsKeptLonger() {
+    void aSlowReadingIsCachedLonger() {
         kept.keep(CLUSTER, () -> taking(Duration.ofMillis(20)));
         keptFor(Duration.ofMinutes(1));
         kept.keep(CLUSTER, () -> taking(Duration.ofSeconds(3)));

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
-import dev.reseat.client.PlainLines;
+import dev.reseat.client.PlainClients;
 import dev.reseat.client.PromptSockets;
 import dev.reseat.client.RawServer;
 import dev.reseat.client.Reloads;
@@ -143,7 +143,7 @@ class ReloadSenderTest {
     }
 
     @Test
-    void usesALineOfItsOwnEachTime() throws InterruptedException {
+    void usesAConnectionOfItsOwnEachTime() throws InterruptedException {
         server.enqueue(done());
         server.enqueue(done());
         ReloadSender line = Reloads.line(address);
@@ -169,7 +169,7 @@ class ReloadSenderTest {
                                 new ClientIdentity(null, List.of(), new Handshakes()),
                                 new Handshakes(),
                                 new OkHttpClient()),
-                        PlainLines.REACH);
+                        PlainClients.REACH);
 
         Answer answer = Reloads.line(https, clients).send(https, Reloads.mounts(), () -> false);
 
@@ -186,7 +186,8 @@ class ReloadSenderTest {
         Request again =
                 new Request.Builder().url(address.value()).tag(SendState.class, sent).build();
 
-        assertThrows(IOException.class, () -> PlainLines.make().reload().newCall(again).execute());
+        assertThrows(
+                IOException.class, () -> PlainClients.make().reload().newCall(again).execute());
         assertEquals(0, server.getRequestCount());
     }
 

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.client.HttpSignIn;
-import dev.reseat.client.PlainLines;
+import dev.reseat.client.PlainClients;
 import dev.reseat.client.TestCertificate;
 import dev.reseat.client.TestCertificate.Days;
 import dev.reseat.client.VaultDouble;
@@ -45,7 +45,7 @@ class TrustTest {
                             InstantSource.system(),
                             Optional::empty,
                             () -> system,
-                            PlainLines.PROXIES)
+                            PlainClients.PROXIES)
                     .greet(new ServerAddress(server.address(), Namespace.ROOT, authorities));
         }
     }

@@ -55,7 +55,7 @@ class LoopbackTest {
     }
 
     @Test
-    void whoIsAnsweringSeesTheLineBeingCut() throws Exception {
+    void whoIsAnsweringSeesTheConnectionBeingCut() throws Exception {
         var asked = new CompletableFuture<ClientSocket>();
         server.serve(request -> {
             asked.complete(request.socket());
@@ -64,13 +64,13 @@ class LoopbackTest {
         });
         var socket = connect();
         send(socket, "GET / HTTP/1.1\r\n\r\n");
-        var socket = asked.get();
+        var atServer = asked.get();
         socket.close();
-        assertTrue(socket.disconnectsWithin(Duration.ofMinutes(1)));
+        assertTrue(atServer.disconnectsWithin(Duration.ofMinutes(1)));
     }
 
     @Test
-    void noAnswerIsACutLine() throws IOException {
+    void noAnswerIsACutConnection() throws IOException {
         server.serve(request -> Answer.NONE);
         try (var socket = connect()) {
             send(socket, "GET / HTTP/1.1\r\n\r\n");
@@ -103,7 +103,7 @@ class LoopbackTest {
     }
 
     @Test
-    void whatIsNoRequestEndsTheLine() throws IOException {
+    void whatIsNoRequestEndsTheConnection() throws IOException {
         server.serve(LoopbackTest::echo);
         try (var socket = connect()) {
             send(socket, "hello\r\n\r\n");

@@ -47,7 +47,7 @@ class OnDemandTest extends DetailsSetup {
     @Test
     void theServersOwnWordsAreAskedOnceAndOnlyWhenWanted() {
         List<RawJsonTopic> asked = new ArrayList<>();
-        cluster.verbatim(topic -> {
+        cluster.rawJson(topic -> {
             asked.add(topic);
             return List.of(known("GET /v1/sys/mounts/auth/corp", "{}"));
         });
@@ -62,7 +62,7 @@ class OnDemandTest extends DetailsSetup {
 
     @Test
     void wordsOnWhatIsNoLongerShownAreDropped() {
-        cluster.verbatim(_ -> List.of(known("GET /v1/x", "{}")));
+        cluster.rawJson(_ -> List.of(known("GET /v1/x", "{}")));
         hold();
         opening.open(CORP);
         run();

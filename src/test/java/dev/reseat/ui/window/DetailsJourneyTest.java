@@ -34,7 +34,7 @@ class DetailsJourneyTest {
     private final QuickRobot robot = new QuickRobot();
     private final FakeCluster cluster =
             new FakeCluster(SampleCluster.full())
-                    .verbatim(_ ->
+                    .rawJson(_ ->
                             List.of(
                                     new RawJson(
                                             "GET /v1/sys/mounts/auth/corp",

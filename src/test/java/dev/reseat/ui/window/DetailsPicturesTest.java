@@ -201,7 +201,7 @@ class DetailsPicturesTest {
                     default -> new MountReading.Own(SampleCluster.CORP_OLD, "v0.9.2", "");
                 });
         String json = "{\n  \"plugin_version\" : \"v0.9.2\",\n  \"seal_wrap\" : false\n}";
-        cluster.verbatim(_ ->
+        cluster.rawJson(_ ->
                 List.of(
                         new RawJson(
                                 "GET /v1/sys/mounts/auth/corp",

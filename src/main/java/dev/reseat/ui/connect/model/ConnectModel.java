@@ -161,8 +161,8 @@ public final class ConnectModel {
         } else if (mistake.isPresent()) {
             preview.show(ServerDescription.hint(mistake.get()));
         } else if (form.typed().extras().headers().isEmpty()) {
-            GuardedSignIn entrance = entrance();
-            preview.look(form.server(), shortener(entrance), entrance);
+            GuardedSignIn guarded = guarded();
+            preview.look(form.server(), shortener(guarded), guarded);
         } else {
             // Secrets must not reach an address that isn't typed completely.
             preview.show(ServerDescription.hint(Messages.text("connect.headers.unasked")));
@@ -189,11 +189,11 @@ public final class ConnectModel {
             return;
         }
         ServerAddress server = form.server();
-        GuardedSignIn entrance = entrance();
+        GuardedSignIn guarded = guarded();
         Optional<SavedConnection> before = saved.selectedProperty().get();
-        AddressShortener shortener = shortener(entrance);
+        AddressShortener shortener = shortener(guarded);
         attempt.begin(() ->
-                signIn(server, login, entrance, shortener, used -> saved.remember(before, used)));
+                signIn(server, login, guarded, shortener, used -> saved.remember(before, used)));
     }
 
     /// Asks kubectl for the scheme and port of a typed pod, and signs in unless the user has typed another one meanwhile.
@@ -212,13 +212,13 @@ public final class ConnectModel {
         }
     }
 
-    private GuardedSignIn entrance() {
+    private GuardedSignIn guarded() {
         KnownClusters known = new KnownClusters(saved.all().all(), services.remembered());
         return new GuardedSignIn(
                 signIn, known, form.typed(), saved.selectedProperty().get().isPresent());
     }
 
-    private AddressShortener shortener(GuardedSignIn entrance) {
+    private AddressShortener shortener(GuardedSignIn guarded) {
         List<NodeAddress> stored = new ArrayList<>();
         saved.selectedProperty()
                 .get()
@@ -226,7 +226,7 @@ public final class ConnectModel {
                     stored.add(new NodeAddress(s.address()));
                     stored.addAll(s.extras().others());
                 });
-        return new AddressShortener(server -> entrance.greet(server, _ -> {}), stored);
+        return new AddressShortener(server -> guarded.greet(server, _ -> {}), stored);
     }
 
     /// Gives up a sign-in that takes too long, or whose window has been closed.
@@ -237,10 +237,10 @@ public final class ConnectModel {
     }
 
     /// Starts a practice cluster and signs in to it.
-    public void startPractice(String flavourId, String badDayId) {
+    public void startPractice(String serverId, String badDayId) {
         practise(
                 Messages.text("connect.practice"),
-                () -> practice.start(flavourId, badDayId),
+                () -> practice.start(serverId, badDayId),
                 () -> {});
     }
 
@@ -269,7 +269,7 @@ public final class ConnectModel {
         SavedConnection unsaved =
                 SavedConnection.of(
                         Map.of("name", name, "environment", Environment.PRACTICE.name()));
-        GuardedSignIn entrance =
+        GuardedSignIn guarded =
                 new GuardedSignIn(
                         signIn,
                         new KnownClusters(List.of(), services.remembered()),
@@ -281,7 +281,7 @@ public final class ConnectModel {
                             signIn(
                                     at.server(),
                                     new Login(AuthMethod.TOKEN, "", "", at.token().reveal()),
-                                    entrance,
+                                    guarded,
                                     new AddressShortener(signIn::greet, List.of()),
                                     used -> {
                                         started.run();
@@ -322,10 +322,10 @@ public final class ConnectModel {
     private Attempt.Result signIn(
             ServerAddress entered,
             Login typed,
-            GuardedSignIn entrance,
+            GuardedSignIn guarded,
             AddressShortener shortener,
             Function<SavedConnection, String> remember) {
-        SavedConnection shown = entrance.connection();
+        SavedConnection shown = guarded.connection();
         Login login;
         ServerAddress server;
         SavedConnection used;
@@ -336,7 +336,7 @@ public final class ConnectModel {
         } catch (IOException e) {
             return attempt.failed(Problem.typed(String.valueOf(e.getMessage())));
         }
-        return switch (entrance.with(used).signIn(server, login, asked)) {
+        return switch (guarded.with(used).signIn(server, login, asked)) {
             case GuardedSignIn.Entered in ->
                     new Attempt.Result(
                             () -> {

@@ -44,12 +44,12 @@ public final class ServerPreview {
     }
 
     /// Asks the server in the background.
-    void look(ServerAddress typed, AddressShortener shortener, GuardedSignIn entrance) {
+    void look(ServerAddress typed, AddressShortener shortener, GuardedSignIn guarded) {
         show(LOOKING);
         int mine = looks.get();
         background.execute(() -> {
             ServerAddress server = shortener.shorten(typed);
-            ServerDescription seen = greet(entrance, server, mine);
+            ServerDescription seen = greet(guarded, server, mine);
             // Ignore the answer if the address has changed meanwhile.
             if (looks.get() == mine) {
                 shown.publish(seen);
@@ -62,9 +62,9 @@ public final class ServerPreview {
         });
     }
 
-    private ServerDescription greet(GuardedSignIn entrance, ServerAddress server, int look) {
+    private ServerDescription greet(GuardedSignIn guarded, ServerAddress server, int look) {
         SignIn.Greeting greeting =
-                entrance.greet(
+                guarded.greet(
                         server,
                         stage -> {
                             if (looks.get() == look) {
@@ -72,9 +72,7 @@ public final class ServerPreview {
                             }
                         });
         Optional<GuardedSignIn.OtherCluster> other =
-                greeting instanceof SignIn.Greeting.Met met
-                        ? entrance.doubt(met)
-                        : Optional.empty();
+                greeting instanceof SignIn.Greeting.Met met ? guarded.doubt(met) : Optional.empty();
         return other.map(Problem::of)
                 .map(ServerDescription::of)
                 .orElseGet(() -> ServerDescription.of(greeting, server, clock));

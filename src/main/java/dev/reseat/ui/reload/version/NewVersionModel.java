@@ -161,7 +161,7 @@ public final class NewVersionModel {
     List<VersionSteps.Step> steps(VersionForm form) {
         boolean inPods = connection.get().flatMap(Connection::kubernetes).isPresent();
         return rules().filter(_ -> !inherited.get().awaited() && (way().declared() || !simulated()))
-                .filter(r -> r.byHand(form) || problem(form).isEmpty())
+                .filter(r -> r.needsServerCli(form) || problem(form).isEmpty())
                 .map(r -> new VersionSteps(r, form, inPods).list(true))
                 .orElse(List.of());
     }

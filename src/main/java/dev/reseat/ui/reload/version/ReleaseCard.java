@@ -75,13 +75,13 @@ record ReleaseCard(ReleaseModel model, NewVersion rules, VersionForm form, Consu
 
     private Card program(State.Taken taken) {
         Program program = taken.program();
-        List<ProgramCheck> findings =
-                Stream.concat(rules.findings(program).stream(), taken.release().unused().stream())
+        List<ProgramCheck> checks =
+                Stream.concat(rules.checks(program).stream(), taken.release().unused().stream())
                         .toList();
-        boolean warns = findings.stream().anyMatch(ProgramCheck::warns);
+        boolean warns = checks.stream().anyMatch(ProgramCheck::warns);
         Card card =
                 Card.framed(ID, warns ? Tone.ATTENTION : Tone.NEUTRAL, title(program))
-                        .with(findings.stream().map(ReleaseCard::line).toArray(TextLine[]::new));
+                        .with(checks.stream().map(ReleaseCard::line).toArray(TextLine[]::new));
         if (program.present() && rules.way() != EntrySource.DECLARED_IMAGE) {
             String name = rules.nameToSave(program, form);
             Action saveAs =

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.client.HttpSignIn;
-import dev.reseat.client.PlainLines;
+import dev.reseat.client.PlainClients;
 import dev.reseat.client.RawServer;
 import dev.reseat.client.Reloads;
 import dev.reseat.client.tls.Authorities;
@@ -51,7 +51,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Connections through a proxy from the environment.
-class ProxiedLinesTest {
+class ProxiedConnectionsTest {
     @AutoClose private final MockWebServer proxy = new MockWebServer();
 
     @TempDir Path folder = Path.of("");
@@ -87,7 +87,7 @@ class ProxiedLinesTest {
     }
 
     @Test
-    void itsPasswordGoesAlongWhereItOpensALineAndTheTokenDoesNot() throws Exception {
+    void itsPasswordGoesAlongWhereItOpensAConnectionAndTheTokenDoesNot() throws Exception {
         proxy.enqueue(new MockResponse.Builder().code(403).build());
 
         notMet(greet("https://vault.example:8200", "HTTPS_PROXY", at("me:s%40fe@")));
@@ -163,7 +163,7 @@ class ProxiedLinesTest {
                 })) {
             String at = socks.address().value().replace("http:", "socks5:");
             OkHttpClient proxied = new OkHttpClient.Builder().proxy(ProxyAddress.of(at)).build();
-            HttpClients usual = HttpClients.of(proxied, PlainLines.REACH);
+            HttpClients usual = HttpClients.of(proxied, PlainClients.REACH);
             OkHttpClient watched =
                     usual.reload()
                             .newBuilder()

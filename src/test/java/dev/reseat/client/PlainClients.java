@@ -18,13 +18,13 @@ import java.util.Map;
 import okhttp3.OkHttpClient;
 
 /// HTTP clients without TLS and proxies.
-public final class PlainLines {
+public final class PlainClients {
     public static final EnvironmentProxies PROXIES =
             new EnvironmentProxies(Map.of(), ProxySelector::getDefault);
     public static final NetworkSetup REACH =
             new NetworkSetup("nobody", PROXIES, new Handshakes(), List.of(), Transport.DIRECT);
 
-    private PlainLines() {}
+    private PlainClients() {}
 
     public static HttpClients make() {
         return HttpClients.of(new OkHttpClient(), REACH);

@@ -27,7 +27,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /// The servers' own JSON. Servers include some secrets in it, and Reseat removes them.
 @SharedCluster
-class VerbatimRealTest {
+class RawJsonRealTest {
     private static final JsonMapper JSON = new JsonMapper();
     private static final PluginFile ENGINE = LabPlugins.engine("v1.0.0");
     private static final Plugin ROW =
@@ -90,7 +90,7 @@ class VerbatimRealTest {
         try (Operator operator = Operator.at(cluster.active().address(), token)) {
             RawJson said =
                     operator.cluster()
-                            .verbatim(new RawJsonTopic.OfMount(new MountPath("auth/token/")))
+                            .rawJson(new RawJsonTopic.OfMount(new MountPath("auth/token/")))
                             .getFirst();
 
             Reply asked = cluster.api().get("sys/mounts/auth/token");
@@ -114,7 +114,7 @@ class VerbatimRealTest {
                 });
         try (Operator operator = Operator.at(cluster)) {
             for (Node node : Operator.known(operator.cluster().readNodes())) {
-                List<RawJson> said = operator.cluster().verbatim(new RawJsonTopic.OfNode(node));
+                List<RawJson> said = operator.cluster().rawJson(new RawJsonTopic.OfNode(node));
 
                 assertEquals(
                         !node.active(),
@@ -134,7 +134,7 @@ class VerbatimRealTest {
     }
 
     private static RawJson only(Operator operator, RawJsonTopic topic) {
-        List<RawJson> said = operator.cluster().verbatim(topic);
+        List<RawJson> said = operator.cluster().rawJson(topic);
         assertEquals(1, said.size(), said::toString);
         return said.getFirst();
     }

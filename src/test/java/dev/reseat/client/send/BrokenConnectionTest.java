@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// Reloads over connections that break, become silent or never open.
 @Execution(ExecutionMode.CONCURRENT)
-class BrokenLineTest {
+class BrokenConnectionTest {
     private static final byte TLS_HANDSHAKE = 22;
 
     @Test
@@ -43,7 +43,7 @@ class BrokenLineTest {
     }
 
     @Test
-    void isLostWhereTheLineIsCutBeforeAnythingIsRead() throws IOException {
+    void isLostWhereTheConnectionIsCutBeforeAnythingIsRead() throws IOException {
         try (RawServer rude = new RawServer(Socket::close)) {
             Answer answer =
                     Reloads.line(rude.address())
@@ -62,7 +62,7 @@ class BrokenLineTest {
                 "HTTP/1.1 200 OK\\r\\nContent-Length: 500\\r\\n\\r\\n{\"request_id\""
             },
             delimiter = '|')
-    void isLostWhereTheLineIsCutAfterTheRequest(String begun) throws IOException {
+    void isLostWhereTheConnectionIsCutAfterTheRequest(String begun) throws IOException {
         String said = begun.replace("\\r\\n", "\r\n");
         try (RawServer rude =
                 RawServer.answering(socket -> {
@@ -98,7 +98,7 @@ class BrokenLineTest {
     }
 
     @Test
-    void aSilentLineIsLostButNotCut() throws Exception {
+    void aSilentConnectionIsLostButNotCut() throws Exception {
         CompletableFuture<Socket> out = new CompletableFuture<>();
         try (RawServer slow = RawServer.answering(out::complete)) {
             ReloadSender line = Reloads.line(slow.address(), limits(20_000, 300));
@@ -119,7 +119,7 @@ class BrokenLineTest {
     }
 
     @Test
-    void anAnswerLargerThanAnyIsReadToItsEndSoThatTheLineIsNotCut() throws Exception {
+    void anAnswerLargerThanAnyIsReadToItsEndSoThatTheConnectionIsNotCut() throws Exception {
         CompletableFuture<Boolean> wholeWritten = new CompletableFuture<>();
         String chunk = "x".repeat(1024 * 1024);
         try (RawServer chatty =
@@ -196,7 +196,7 @@ class BrokenLineTest {
     }
 
     @Test
-    void waitingForALineToBeReleasedDoesNotCutIt() throws Exception {
+    void waitingForAConnectionToBeReleasedDoesNotCutIt() throws Exception {
         CompletableFuture<Socket> out = new CompletableFuture<>();
         try (RawServer slow = RawServer.answering(out::complete)) {
             ReloadSender line = Reloads.line(slow.address(), limits(20_000, 300));
@@ -216,7 +216,7 @@ class BrokenLineTest {
     }
 
     @Test
-    void isRefusedWhereNoLineStandsAndNothingLeavesLater() throws Exception {
+    void isRefusedWhereNoConnectionStandsAndNothingLeavesLater() throws Exception {
         CompletableFuture<Socket> out = new CompletableFuture<>();
         try (RawServer mute = new RawServer(out::complete)) {
             NodeAddress tls = new NodeAddress(mute.address().value().replace("http:", "https:"));
