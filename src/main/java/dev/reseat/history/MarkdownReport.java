@@ -47,8 +47,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Renders a page for a change ticket. It has the verdict, every cell with its evidence, and what is not proved. It also
-/// says how to find each request in the server's audit log.
+/// Renders a page for a change ticket. It has the verdict, every cell with its evidence, and what
+/// is not verified. It also says how to find each request in the server's audit log.
 final class MarkdownReport {
     private static final String FIND =
             "Where a request has no request ID, find it in its node’s audit log by time and path.";

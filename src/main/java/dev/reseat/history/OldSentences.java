@@ -91,7 +91,7 @@ final class OldSentences {
             known.add(new Remark(Topic.DOWN, Damage.of(run).list(plan.origin().namespace())));
             plan.lasting().forEach(c -> known.add(new Remark(Topic.LASTING, c.text())));
         } catch (RuntimeException e) {
-            // The events don't fit the plan. Those who fold them report that.
+            // The events don't fit the plan. The code that folds them reports that.
             return List.of();
         }
         return known;

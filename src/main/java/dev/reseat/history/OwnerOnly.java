@@ -39,7 +39,7 @@ public final class OwnerOnly {
                 Files.setPosixFilePermissions(file, rights);
             }
         } catch (IOException e) {
-            // No constant: a start that only hands over needs no logging.
+            // Not a constant, so that a start that only hands over loads no logging.
             System.getLogger(OwnerOnly.class.getName())
                     .log(System.Logger.Level.WARNING, "others may be able to read " + file, e);
         }

@@ -126,7 +126,7 @@ public final class SqliteJournal implements Journal {
                     recover(id, lease.get()).ifPresent(found::add);
                 }
             } catch (JournalException e) {
-                // It must not hide the others.
+                // One unreadable run must not hide the others.
                 unreadable.accept(e);
             }
         }

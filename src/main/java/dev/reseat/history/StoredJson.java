@@ -166,8 +166,7 @@ final class StoredJson {
     private static JsonMapper mapper() {
         JsonMapper.Builder builder =
                 JsonMapper.builder()
-                        // Only record components: methods such as isAuth() are computed, not
-                        // stored.
+                        // Store record components only. Methods such as isAuth() are computed.
                         .changeDefaultVisibility(
                                 v -> v.withVisibility(PropertyAccessor.IS_GETTER, Visibility.NONE))
                         .disable(MapperFeature.SORT_PROPERTIES_ALPHABETICALLY)

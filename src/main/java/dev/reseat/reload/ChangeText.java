@@ -14,7 +14,7 @@ public record ChangeText(String lead, String build) {
     public static ChangeText of(PlannedMount mount) {
         PluginBuild runs = mount.before();
         return switch (mount.expectation()) {
-            case ExpectedBuild.Changes(var to) when runs == null || untold(runs, to) ->
+            case ExpectedBuild.Changes(var to) when runs == null || isFailedReloadOf(runs, to) ->
                     new ChangeText("starts ", to.label());
             case ExpectedBuild.Changes(var to) -> {
                 String before = Objects.requireNonNull(runs).label();
@@ -30,8 +30,8 @@ public record ChangeText(String lead, String build) {
         };
     }
 
-    /// After a failed reload a mount reports no sha256, and at most the version that it couldn't start.
-    private static boolean untold(PluginBuild runs, PluginBuild to) {
+    /// After a failed reload, a mount reports no sha256, and at most the version that it couldn't start.
+    private static boolean isFailedReloadOf(PluginBuild runs, PluginBuild to) {
         return runs.sha256().isEmpty()
                 && (runs.version().isEmpty()
                         || (!runs.builtin() && runs.version().equals(to.version())));

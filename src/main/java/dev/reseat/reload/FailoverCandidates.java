@@ -5,7 +5,7 @@ import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.Node;
 import java.util.List;
 
-/// Finds out if another node can take over, and so what cures a mount that can't save. Pure.
+/// Finds out if another node can take over, which is the remedy for a mount that can't save. Pure.
 public record FailoverCandidates(ClusterSnapshot snapshot) {
     public boolean any() {
         return snapshot.nodes().known().orElse(List.of()).stream()
@@ -23,7 +23,7 @@ public record FailoverCandidates(ClusterSnapshot snapshot) {
                 && snapshot.unlisted().isEmpty();
     }
 
-    /// Names the cure of a mount that can't save, as a clause that begins with a verb.
+    /// Names the remedy for a mount that can't save, as a clause that begins with a verb.
     public String cure() {
         return alone()
                 ? "restart the server"

@@ -60,7 +60,7 @@ public record PlannedNode(
                 .map(asked -> new PlannedNode(event.node(), asked, NodeRole.ACTIVE, null));
     }
 
-    /// Why its cells can never be read. Empty if they can.
+    /// Returns the reason why its cells can never be read. Empty if they can.
     public Optional<String> whyUnreadable() {
         return Optional.ofNullable(unseen);
     }

@@ -23,7 +23,7 @@ public record ReloadChoice(
         boolean byBatch,
         Pinning pinning,
         List<PlannedMount> earlier) {
-    /// What happens to the pins of the chosen plugins. A pin decides for all mounts of its plugin, in all namespaces.
+    /// The change to the pins of the chosen plugins. A pin decides for all mounts of its plugin, in all namespaces.
     public enum Pinning {
         /// A pin stays, unless a version is chosen: then it moves, because servers refuse to set a version beside a pin.
         KEEP,

@@ -132,8 +132,8 @@ public sealed interface ReloadEvent {
     /// @param sha256 as the catalog has it; empty if it has no such entry
     record Listed(long number, Instant at, String sha256) implements ReloadEvent {}
 
-    /// The node that is active after a step-down, or after another change of the active node. It can be the same one. Where
-    /// standbys run no plugins, the run's cells are about this node from now on.
+    /// The node that is active after a step-down, or after another change of the active node. It can be
+    /// the same one. If standbys run no plugins, the run's cells are about this node from now on.
     ///
     /// @param node its name; empty if there was none in time
     /// @param asked the address at which Reseat reads it; null if there is no active node, and in older journals

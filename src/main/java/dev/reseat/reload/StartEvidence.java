@@ -2,7 +2,7 @@ package dev.reseat.reload;
 
 import java.util.List;
 
-/// What Reseat found out about a plan by asking or trying its nodes, beyond the snapshot.
+/// Evidence on whether a plan's programs start, from catalog reads and rehearsals at its nodes.
 ///
 /// @param checks to show with the plan's own
 /// @param start true if all new versions are known to start on each node, so that no general warning is needed

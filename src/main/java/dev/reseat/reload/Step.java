@@ -126,7 +126,7 @@ public sealed interface Step {
     enum Role {
         /// One mount, to test if it works at all.
         CANARY,
-        /// A few mounts, once the canary is proved.
+        /// A few mounts, once the canary is verified.
         FEW,
         /// A list of the remaining mounts.
         LIST,

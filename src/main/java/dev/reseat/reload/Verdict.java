@@ -34,9 +34,9 @@ public record Verdict(
         LOCAL_ONLY("local only", "one node only"),
         /// A cluster-wide reload was accepted, but its cells can't be read.
         DISPATCHED("dispatched", "sent to cluster"),
-        /// The server reported success, but at least one cell has no proof.
+        /// The server reported success, but at least one cell is not verified.
         ACCEPTED("accepted", "done, unverified"),
-        /// The whole plan was done, and every cell is proved.
+        /// The whole plan was done, and every cell is verified.
         VERIFIED("verified", "verified");
 
         private final String label;
@@ -73,7 +73,7 @@ public record Verdict(
         HELD,
         /// *Partial* only because the plan was not finished.
         UNFINISHED,
-        /// *Accepted*, and some mounts are proved.
+        /// *Accepted*, and some mounts are verified.
         PARTLY_VERIFIED,
         /// *Accepted*, but not every node has answered for its mounts.
         UNCONFIRMED

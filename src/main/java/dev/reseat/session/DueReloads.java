@@ -48,8 +48,8 @@ public final class DueReloads {
         return now.mounts().stream().filter(a -> a.due() && !a.mount().singleton());
     }
 
-    /// Returns a doubt for each failed or interrupted run that has left mounts due, or can't be read. The newest run about a mount
-    /// decides. Blocks.
+    /// Returns a check for each failed or interrupted run that has left mounts due,
+    /// or can't be read. The newest run about a mount decides. Blocks.
     static List<HistoryCheck> historyChecks(Assessment now, Connection on, RunHistory history)
             throws JournalException {
         List<Journal.Summary> rows =

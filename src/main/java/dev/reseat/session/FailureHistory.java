@@ -128,7 +128,7 @@ final class FailureHistory {
 
     private RecordedFailures replay(List<Outline> runs, Journal journal, Instant now) {
         Instant recent = now.minus(FailedReload.RECENT);
-        Set<RunId> suspects = suspects(runs, recent);
+        Set<RunId> suspects = possiblyFailed(runs, recent);
         FailureLedger ledger = new FailureLedger();
         String unread = "";
         for (Outline run : runs) {
@@ -146,7 +146,7 @@ final class FailureHistory {
     }
 
     /// Selects the runs that may have failed. Of a job that fails alike again and again, the newest run says everything.
-    private static Set<RunId> suspects(List<Outline> runs, Instant recent) {
+    private static Set<RunId> possiblyFailed(List<Outline> runs, Instant recent) {
         Set<List<Object>> kinds = new HashSet<>();
         Set<RunId> suspects = new HashSet<>();
         int old = 0;

@@ -38,7 +38,7 @@ final class FailureLedger {
         run.unanswered().forEach(f -> at(replaced, f.mount()).add(f));
     }
 
-    /// Notes a later reload. It has the last word about its mount, and about the build that it started.
+    /// Notes a later reload. Its result replaces earlier ones for its mount, and for the build that it started.
     private void follow(MountLocation mount, PluginBuild build, Predicate<FailedReload> reached) {
         if (open.containsKey(mount) || replaced.containsKey(mount)) {
             List<FailedReload> before = at(open, mount);

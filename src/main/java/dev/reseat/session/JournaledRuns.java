@@ -194,8 +194,8 @@ public final class JournaledRuns implements Runs, RunHistory, AutoCloseable {
         return withRehearsal(on, r -> r.run(plan, hasVariables, publish));
     }
 
-    /// One at a time, so that no rehearsal takes another's mount for a leftover. Keeps the connection open to the end, also if the
-    /// user disconnects. Does nothing if that has happened already.
+    /// One at a time, so that no rehearsal removes the temporary mount of another. Keeps the connection open
+    /// to the end, also if the user disconnects. Does nothing if that has happened already.
     RehearsalResult withRehearsal(Connection on, Function<Rehearsal, RehearsalResult> work) {
         rehearsing.acquireUninterruptibly();
         Cluster.@Nullable Hold hold = finishing ? null : on.cluster().hold().orElse(null);

@@ -56,7 +56,7 @@ final class KnownStarts {
                 about(plan).map(Asked::result).orElse(RehearsalResult.NONE));
     }
 
-    /// Returns a doubt if the newest rehearsal of a plan's new versions has left a node without a result.
+    /// Returns a check if the newest rehearsal of a plan's new versions has left a node without a result.
     synchronized Optional<HistoryCheck> historyCheck(ReloadPlan plan) {
         return rehearsed
                 .filter(r -> !r.running() && r.tried(plan))

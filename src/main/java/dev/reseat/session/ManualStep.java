@@ -8,7 +8,7 @@ import java.util.Optional;
 /// Work that the user does outside Reseat.
 ///
 /// @param text sentences for the user
-/// @param lacking the nodes that need a program; empty if the act is about something else
+/// @param lacking the nodes that need a program; empty if the step is about something else
 /// @param program the build to copy, if it is a single one with a sha256
 /// @param command a shell command that helps; may be empty
 /// @param elsewhere the mounts of one other namespace that need a reload

@@ -57,7 +57,7 @@ final class ManualSteps {
         this.now = now;
     }
 
-    /// Names the cure of mounts that can't save, if no other node can take over.
+    /// Names the remedy for mounts that can't save, if no other node can take over.
     ManualStep restart(List<MountPath> mounts) {
         FailoverCandidates others = new FailoverCandidates(now.snapshot());
         return new ManualStep(

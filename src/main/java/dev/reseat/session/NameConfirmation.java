@@ -12,8 +12,8 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 
-/// The plugin versions for which the user has typed the name of a production connection. Registering, rehearsing and moving to a
-/// version is one errand, so the name is asked once for all three. Thread-safe.
+/// The plugin versions for which the user has typed the name of a production connection. Registering,
+/// rehearsing and moving to a version is one task, so the name is asked once for all three. Thread-safe.
 final class NameConfirmation {
     /// After that, the user may have turned to something else.
     private static final Duration LONGEST = Duration.ofMinutes(30);

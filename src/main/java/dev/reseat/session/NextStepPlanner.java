@@ -48,7 +48,7 @@ final class NextStepPlanner {
 
     private final Set<ManualStep> warnings = new LinkedHashSet<>();
 
-    /// The acts that make up for stopped steps.
+    /// The manual steps that replace steps which a check stops.
     private final Set<ManualStep> instead = new LinkedHashSet<>();
 
     private final Set<String> notes = new LinkedHashSet<>();
@@ -115,7 +115,7 @@ final class NextStepPlanner {
         if (step.kind() == Kind.GO_BACK) {
             List<String> overwritten = SharedFiles.overwritten(now, plan);
             if (!plan.sendable() || !reasons.isEmpty() || !overwritten.isEmpty()) {
-                // After a good run, nobody misses the way back.
+                // After a good run, a missing way back needs no note.
                 if (AttentionNeeded.after(run)) {
                     Stream.concat(overwritten.stream(), reasons.stream())
                             .findFirst()
@@ -183,7 +183,8 @@ final class NextStepPlanner {
                                         neighbors.stream().map(m -> m.seenFrom(here)).toList())));
     }
 
-    /// A repair is meant for nodes that can't start the program yet, so its act comes first. Any other step would harm mounts there.
+    /// A repair is meant for nodes that can't start the program yet, so a manual
+    /// step comes before it. Any other step would harm mounts there.
     private static boolean stops(Check check, Kind step) {
         return check.level() == Check.Level.STOP
                 || check.denied()

@@ -22,7 +22,7 @@ public sealed interface Recommendation {
     /// Nothing is left to do, or nothing can be done from here.
     record Nothing() implements Recommendation {}
 
-    /// Checks the mounts again, because it isn't known how they are, or because only an act outside Reseat helps.
+    /// Checks the mounts again, because it isn't known how they are, or because only a manual step helps.
     record Check() implements Recommendation {}
 
     record Plan(FollowUp step) implements Recommendation {}
@@ -110,7 +110,7 @@ public sealed interface Recommendation {
         return steps.stream().filter(s -> List.of(kinds).contains(s.kind())).findFirst();
     }
 
-    /// Returns true if an answer was lost, or if a node wasn't seen or may only be slow. A second check ends the doubt.
+    /// Returns true if an answer was lost, or if a node wasn't seen or may only be slow. Checking again can decide that.
     private static boolean unsure(ReloadRun run) {
         Verdict verdict = run.verdict().orElseThrow();
         boolean bad =
@@ -120,11 +120,12 @@ public sealed interface Recommendation {
                 verdict.word() == Verdict.Word.PARTIAL
                         || verdict.detail() == Verdict.Detail.UNCONFIRMED;
         return run.checkedAgain().isEmpty()
-                && (verdict.word() == Verdict.Word.UNKNOWN || (open && !bad && lostSight(run)));
+                && (verdict.word() == Verdict.Word.UNKNOWN
+                        || (open && !bad && hasNewUnconfirmedNodes(run)));
     }
 
     /// No check reaches the nodes that the plan already named as unseen.
-    private static boolean lostSight(ReloadRun run) {
+    private static boolean hasNewUnconfirmedNodes(ReloadRun run) {
         List<String> accepted =
                 run.plan().unseenNodeChecks().stream().flatMap(c -> c.nodes().stream()).toList();
         return run.inspected()
@@ -132,7 +133,7 @@ public sealed interface Recommendation {
                 .orElse(run.cells().counts().unknown() > 0);
     }
 
-    /// Returns true if only tainted mounts are down. They say nothing about the version, and going back doesn't cure them.
+    /// Returns true if only tainted mounts are down. They say nothing about the version, and going back doesn't repair them.
     private static boolean onlyTainted(ReloadRun run) {
         Damage damage = Damage.of(run);
         return !damage.none()

@@ -57,7 +57,7 @@ public record RehearsedVersions(Subject subject, RehearsalResult result, boolean
                 .anyMatch(own -> own.to().equals(change.to()));
     }
 
-    /// Returns a doubt unless every node has shown whether the versions start. A node that fails is a risk of the next plan.
+    /// Returns a check unless every node has shown whether the versions start. A node that fails is a risk of the next plan.
     public Optional<HistoryCheck> historyCheck() {
         List<String> nodes =
                 result.trials().stream()

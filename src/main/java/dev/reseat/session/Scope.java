@@ -82,7 +82,7 @@ public enum Scope {
         } else {
             why = "doesn’t reload a standby by itself.";
         }
-        // on OpenBao the answer depends on the version
+        // On OpenBao this depends on the version, so name that too.
         String server =
                 traits.product() == Product.OPENBAO ? traits.label() : traits.product().label();
         return Optional.of(server + " " + why);

@@ -94,7 +94,7 @@ public final class Session {
                         clock.instant()));
     }
 
-    /// Opens the same user's next connection. What is known about the nodes still counts if it leads to the same place.
+    /// Opens the same user's next connection. Keeps the knowledge about the nodes if the connection leads to the same place.
     public Session next(Connection other) {
         return new Session(other, shared);
     }
@@ -159,8 +159,8 @@ public final class Session {
         return now == null ? read() : now;
     }
 
-    /// Chooses the mounts that need a reload. Nobody has named them, so their plan is in doubt if a failed run has left them due.
-    /// Blocks.
+    /// Chooses the mounts that need a reload. Nobody has named them, so their plan
+    /// gets a history check if a failed run has left them due. Blocks.
     public List<MountPath> chooseDue() throws JournalException {
         Assessment now = newest().withoutHistory();
         List<MountPath> paths = DueReloads.mounts(now);
@@ -187,7 +187,7 @@ public final class Session {
     /// Plans with what the nodes answer now about the programs that they would start. Blocks.
     public ReloadPlan plan(ReloadChoice choice) {
         Assessment now = newest();
-        // Another Reseat may have failed since the reading.
+        // Another Reseat process may have recorded a failure since the snapshot.
         failures.update(now.snapshot());
         ReloadPlan draft = draft(now, choice);
         return ask(draft, now).map(known -> draft(now, choice, known)).orElse(draft);

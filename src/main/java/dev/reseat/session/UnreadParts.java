@@ -36,7 +36,7 @@ final class UnreadParts {
         unread(Open.MOUNTS, "all auth methods", snapshot.auths());
         builds();
         unread(Open.NODES, "all nodes", snapshot.nodes());
-        unheard();
+        possiblyStoppedNodes();
         probes();
         otherLists();
         connections();
@@ -77,7 +77,7 @@ final class UnreadParts {
     }
 
     /// Names the nodes that may be stopped. A cluster lists no standby if all are, and for a moment after an election.
-    private void unheard() {
+    private void possiblyStoppedNodes() {
         List<String> absent = ExpectedNodes.absent(snapshot);
         List<String> names =
                 Stream.concat(

@@ -25,7 +25,7 @@ public record VersionOptions(
         Set<String> set,
         String pinned,
         boolean pins) {
-    /// What the selected mounts should run.
+    /// The version that the user wants for the selected mounts.
     ///
     /// @param plugin null if it was decided for exactly these mounts
     /// @param version null for what each mount is set to

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Explains the texts with which servers say that a plugin doesn't start: the cause, and what cures it.
+/// Explains the texts with which servers say that a plugin doesn't start: the cause and its remedy.
 public final class PluginErrorGuide {
     private static final Pattern PROGRAM =
             Pattern.compile(
@@ -199,8 +199,7 @@ public final class PluginErrorGuide {
                             "fork/exec \\S+ resource temporarily unavailable|too many open files",
                             "The server may start no more processes, or open no more files.",
                             "Raise TasksMax and LimitNOFILE of its service. End plugin processes that no mount uses."),
-                    // hashicorp/go-plugin, client.go: also where its folder for sockets can't be
-                    // written
+                    // hashicorp/go-plugin, client.go; also for a read-only socket folder
                     new Known(
                                     "no space left on device|read-only file system|mkdir \\S+ permission denied",
                                     "A write has failed, most often to the node’s disk or to its folder for temporary files.",

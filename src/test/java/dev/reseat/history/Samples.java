@@ -372,7 +372,7 @@ final class Samples {
                 1);
     }
 
-    /// A canary that is proved at the node that answers for itself, and a list whose request was never sent.
+    /// A canary that is verified at the node that answers for itself, and a list whose request was never sent.
     static List<ReloadEvent> canaryVerified() {
         return List.of(
                 new ReloadEvent.Read(1, AT, ROW0, OLD, 4),

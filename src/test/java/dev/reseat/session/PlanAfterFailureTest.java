@@ -148,7 +148,7 @@ class PlanAfterFailureTest {
     }
 
     @Test
-    void onlyMountsThatWereChosenAsDueAreInDoubt() throws JournalException {
+    void onlyMountsThatWereChosenAsDueGetAHistoryCheck() throws JournalException {
         rig.record(
                 rig.plan("crm/"),
                 r -> r.sent(0).answered(0, FailureRig.failed("crm/")).seen(0, 0, OLD).closed());

@@ -53,7 +53,7 @@ class RehearsedVersionsTest {
     }
 
     @Test
-    void aRehearsalIsInDoubtUnlessEveryNodeHasAResult() {
+    void aRehearsalGivesAHistoryCheckUnlessEveryNodeHasAResult() {
         assertEquals(
                 Optional.empty(),
                 historyCheck(

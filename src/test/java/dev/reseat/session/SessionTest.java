@@ -204,7 +204,7 @@ class SessionTest {
         runs.rehearsing(Trials.of(move, _ -> new Starts()));
         assertEquals(Optional.empty(), session.rehearse(Approval.of(move), _ -> {}));
         assertInstanceOf(StartResult.Begun.class, apply(Approval.of(session.plan(RELOAD))));
-        assertTrue(session.needsName(move), "the errand is over");
+        assertTrue(session.needsName(move), "the name is asked again after the move");
     }
 
     @Test

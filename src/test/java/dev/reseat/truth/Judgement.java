@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 /// @param hidden what is wrong with praised mounts and no server interface shows: one that serves uninitialised (standbys of
 ///     OpenBao 2.7, without logs), or can't save since a repair that Reseat never saw (Vault). It counts in neither figure.
 /// @param cells how many cells had to be decided
-/// @param unseen how many of them stayed *not seen*, which claims nothing
+/// @param unseen how many of them stayed *unknown*, which claims nothing
 record Judgement(
         List<String> verdict,
         List<String> prediction,

@@ -182,7 +182,7 @@ public record NextStep(
         Stream<PluginBuild> builds =
                 Stream.concat(
                         ranWell.stream(),
-                        gone ? successors(now, mount.mount()).stream() : Stream.empty());
+                        gone ? versionsHighestFirst(now, mount.mount()).stream() : Stream.empty());
         if (!(mount.down() || gone) || mount.tainted() || mount.elsewhere()) {
             return Optional.empty();
         }
@@ -195,7 +195,7 @@ public record NextStep(
     }
 
     /// The registered versions of a mount's plugin, the highest first.
-    private static List<PluginBuild> successors(Assessment now, Mount mount) {
+    private static List<PluginBuild> versionsHighestFirst(Assessment now, Mount mount) {
         return now.snapshot().catalog().known().stream()
                 .flatMap(c -> c.plugins().reversed().stream())
                 .filter(p ->
@@ -224,14 +224,14 @@ public record NextStep(
         healOthers(steps, run, now);
         healEarlier(steps, series, now);
         healFollowers(steps, series, now);
-        // What the reload itself broke comes first, then what went down beside it.
+        // The plan's own mounts come first, then other mounts that went down.
         Set<MountPath> planned =
                 run.plan().mounts().stream().map(PlannedMount::path).collect(Collectors.toSet());
         steps.sort(Comparator.comparing(s -> Collections.disjoint(s.mounts(), planned)));
         BitSet stuck = new BitSet();
         failed(run, run::cannotSave).forEach(stuck::or);
         if (!stuck.isEmpty()) {
-            // A reload would only bring back what is down until it can't save either.
+            // A reload would bring mounts back only until they can't save either.
             steps.addFirst(
                     new NextStep(
                             Kind.STEP_DOWN,
@@ -268,7 +268,7 @@ public record NextStep(
                                 null));
     }
 
-    /// Adds the work of the newest run that has left any of a kind. Older work follows once that is done.
+    /// Adds the steps of one kind for the newest run that needs any. Older runs follow once those are done.
     private static void addNewest(
             List<NextStep> steps,
             Kind kind,
@@ -279,8 +279,8 @@ public record NextStep(
         List<ReloadRun> runs = kind == Kind.CONTINUE ? series.runs() : series.current();
         for (ReloadRun run : runs.reversed()) {
             List<BitSet> needed = work.apply(run);
-            BitSet useless = useless(run, now, series.isLast(run));
-            needed.forEach(mounts -> mounts.andNot(useless));
+            BitSet skipped = notWorthReloading(run, now, series.isLast(run));
+            needed.forEach(mounts -> mounts.andNot(skipped));
             addAll(steps, kind, run, needed);
             if (steps.size() > before) {
                 return;
@@ -288,19 +288,20 @@ public record NextStep(
         }
     }
 
-    /// Finds the tainted mounts. For an earlier run, also those that have been moved or replaced since.
-    private static BitSet useless(ReloadRun run, Assessment now, boolean last) {
-        BitSet useless = new BitSet();
+    /// Finds the tainted mounts, which no reload helps. For an earlier run,
+    /// also finds those that have been moved or replaced since.
+    private static BitSet notWorthReloading(ReloadRun run, Assessment now, boolean last) {
+        BitSet skipped = new BitSet();
         ReloadPlan plan = run.plan();
         for (int m = 0; m < plan.mounts().size(); m++) {
             PlannedMount then = plan.mounts().get(m);
             Optional<Assessed> is = now.mount(then.path());
-            useless.set(
+            skipped.set(
                     m,
                     is.filter(Assessed::tainted).isPresent()
                             || (!last && is.filter(a -> waits(plan, then, a)).isEmpty()));
         }
-        return useless;
+        return skipped;
     }
 
     private static boolean waits(ReloadPlan plan, PlannedMount then, Assessed is) {
@@ -434,7 +435,7 @@ public record NextStep(
             return;
         }
         List<PlannedNode> nodes = new ArrayList<>(List.of(node));
-        // nodes that need the same take turns in one reload
+        // Nodes that need the same mounts share one node-by-node reload.
         steps.stream()
                 .filter(s -> s.mounts().equals(mounts))
                 .findFirst()
@@ -504,7 +505,7 @@ public record NextStep(
                 && (node == 0 || run.plan().traits().standbys() == Standbys.ANSWER_FOR_THEMSELVES);
     }
 
-    /// Mounts of the plan and others of its namespace, if a reload may cure them.
+    /// Mounts of the plan and others of its namespace, if a reload may repair them.
     private static List<MountPath> down(ReloadRun run, String node) {
         return down(run, p -> run.plan().followsActive() || p.node().equals(node));
     }
@@ -520,7 +521,7 @@ public record NextStep(
                 .toList();
     }
 
-    /// A mount that answers but can't save isn't helped by another reload, only by another active node.
+    /// Returns the failed mounts that pass the filter, by node.
     private static List<BitSet> failed(ReloadRun run, Predicate<CellRef> which) {
         List<BitSet> failed = new ArrayList<>();
         for (int n = 0; n < run.plan().nodes().size(); n++) {

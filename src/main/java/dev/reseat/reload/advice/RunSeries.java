@@ -50,7 +50,7 @@ public record RunSeries(List<ReloadRun> runs) {
     public static RunSeries of(List<ReloadRun> before, ReloadRun last) {
         List<ReloadRun> series = new ArrayList<>();
         for (ReloadRun run : related(before, last)) {
-            if (!series.isEmpty() && !new RunSeries(series).goesOnWith(run)) {
+            if (!series.isEmpty() && !new RunSeries(series).continuesWith(run)) {
                 series.clear();
             }
             series.add(run);
@@ -90,7 +90,7 @@ public record RunSeries(List<ReloadRun> runs) {
     }
 
     /// A move to another version begins a new series. So does any run after one that has left nothing to do.
-    private boolean goesOnWith(ReloadRun next) {
+    private boolean continuesWith(ReloadRun next) {
         ReloadChoice choice = next.plan().choice();
         boolean otherMove =
                 choice.changesVersions()
@@ -175,8 +175,7 @@ public record RunSeries(List<ReloadRun> runs) {
             rest.set(0, plan.mounts().size());
             rest.andNot(run.mountsTouchedAt(n));
             rest.or(lost);
-            // A request that fails at the active node isn't passed on, so the standbys still need
-            // it after the repair.
+            // A failed request isn't passed on, so standbys need it after the repair.
             boolean behind = !isLast(run) && run.cells().countsOf(n).unknown() > 0;
             for (int m = 0; behind && m < plan.mounts().size(); m++) {
                 rest.set(m, rest.get(m) || run.behind(new CellRef(m, n)));
@@ -235,7 +234,7 @@ public record RunSeries(List<ReloadRun> runs) {
         return List.copyOf(open.values());
     }
 
-    /// Returns the mounts of other namespaces that the series has left down, and that a reload may cure.
+    /// Returns the mounts of other namespaces that the series has left down, and that a reload may repair.
     ///
     /// @param now tells which mounts of the earlier runs are still down
     public List<MountLocation> downElsewhere(Assessment now) {
@@ -305,7 +304,7 @@ public record RunSeries(List<ReloadRun> runs) {
                 .filter(r -> !isLast(r))
                 .filter(r -> !Collections.disjoint(failures(r, false), now))
                 .map(RunSeries::causes)
-                // A standby often tells no cause at first.
+                // A standby often reports no cause at first.
                 .anyMatch(then ->
                         then.isEmpty() || words.isEmpty() || !Collections.disjoint(then, words));
     }

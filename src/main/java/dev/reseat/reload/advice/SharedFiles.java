@@ -36,8 +36,10 @@ public record SharedFiles(Catalog catalog) {
         } else if (overwriter(old, version).isPresent()) {
             return State.SHARED;
         }
-        return read(old)
-                        && catalog.row(old.type(), old.name(), version).map(this::read).orElse(true)
+        return wasRead(old)
+                        && catalog.row(old.type(), old.name(), version)
+                                .map(this::wasRead)
+                                .orElse(true)
                 ? State.OWN
                 : State.UNREAD;
     }
@@ -62,7 +64,7 @@ public record SharedFiles(Catalog catalog) {
     public List<String> unread(ReloadPlan plan) {
         return returns(plan)
                 .flatMap(back -> row(back).stream())
-                .filter(row -> !read(row) && !row.build().withoutSum())
+                .filter(row -> !wasRead(row) && !row.build().withoutSum())
                 .distinct()
                 .map(row ->
                         "Check that the file of %s still has the sha256 %s… on each node. Reseat couldn’t read whether a later version has overwritten it."
@@ -153,8 +155,8 @@ public record SharedFiles(Catalog catalog) {
                 .findFirst();
     }
 
-    /// A container has no file, but its entry was read.
-    private boolean read(Plugin row) {
+    /// The entry of a container has no file, so its launch settings count instead.
+    private boolean wasRead(Plugin row) {
         return row.builtin() || catalog.file(row).isPresent() || catalog.launch(row).isPresent();
     }
 

@@ -37,13 +37,14 @@ public final class WayBack {
 
     private WayBack() {}
 
-    /// What a plan sets to go back. A changed pin returns to what it was, because it decides for all mounts of its plugin.
+    /// The version and pin that a plan sets to go back. A changed pin returns to
+    /// what it was, because it decides for all mounts of its plugin.
     ///
     /// @param version null if the pin is removed, so that each mount starts its own version again
     public record To(@Nullable String version, Pinning pinning) {}
 
-    /// Returns the mounts that a move has set or changed so far, as they were before it. A move is one errand, however many runs
-    /// continue or repair it.
+    /// Returns the mounts that a move has set or changed so far, as they were
+    /// before it. A move includes all runs that continue or repair it.
     static List<PlannedMount> moved(RunSeries series) {
         Map<MountPath, PlannedMount> moved = new LinkedHashMap<>();
         for (ReloadRun run : series.runs()) {
@@ -103,7 +104,7 @@ public final class WayBack {
     /// user has gone back, only those that are still set to the version that was given up.
     public static Map<To, Set<MountPath>> after(RunSeries series, Assessment now) {
         Map<To, Set<MountPath>> ways = new TreeMap<>(ORDER);
-        // A repair doesn't know how its move has changed the pin.
+        // Only the plan that changed versions records the pin change. Repairs don't.
         ReloadPlan plan =
                 series.runs().stream()
                         .map(ReloadRun::plan)
@@ -189,7 +190,7 @@ public final class WayBack {
         }
     }
 
-    /// What a mount starts: the version that it is set to.
+    /// A plugin with the version that a mount is set to.
     private record Start(String plugin, String version) {}
 
     /// A mount that isn't set to what it runs can return to that. One that ran the bad version already returns to what that

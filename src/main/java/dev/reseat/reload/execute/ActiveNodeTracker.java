@@ -18,7 +18,7 @@ import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
-/// Finds the node that is active after a change. Where standbys run no plugins, the results of a run follow it.
+/// Finds the node that is active after a change. If standbys run no plugins, the results of a run follow it.
 record ActiveNodeTracker(Cluster cluster, EventRecorder recorder, RunClock clock) {
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final Duration PAUSE = Duration.ofSeconds(1);

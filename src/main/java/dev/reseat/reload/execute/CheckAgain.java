@@ -54,16 +54,16 @@ public final class CheckAgain {
     /// The last reloads that failed, by mount.
     private final Map<MountLocation, List<FailedReload>> failed;
 
-    /// What is down, by its place. What was down before counts until it answers.
+    /// The mounts that are down. A mount that was down before stays here until it answers.
     private final Map<DownMount.Key, DownMount> down = new ConcurrentHashMap<>();
 
     private final Queue<String> untold = new ConcurrentLinkedQueue<>();
     private final Queue<String> impaired = new ConcurrentLinkedQueue<>();
 
-    /// Mounts whose probes told nothing, by node and reason.
+    /// Mounts whose probes had no result, by node and reason.
     private final Map<String, Set<String>> silent = new ConcurrentHashMap<>();
 
-    /// Number of probes that told something.
+    /// Number of probes with a result.
     private final AtomicInteger looked = new AtomicInteger();
 
     private CheckAgain(
@@ -113,7 +113,7 @@ public final class CheckAgain {
             int column = i;
             PlannedNode node = nodes.get(i);
             if (node.unseen() != null) {
-                tasks.add(() -> unseen(node, threads));
+                tasks.add(() -> probeUnreadableNode(node, threads));
                 continue;
             }
             Optional<PlannedNode> routed = routed(node, listed);
@@ -126,7 +126,7 @@ public final class CheckAgain {
                                 + node.asked());
             }
         }
-        others(listed).forEach(other -> tasks.add(() -> other(other, threads)));
+        others(listed).forEach(other -> tasks.add(() -> probeOtherNode(other, threads)));
         String unlisted = recorder.run().plan().origin().unlisted();
         if (!unlisted.isEmpty()) {
             untold.add("other nodes: " + unlisted);
@@ -271,7 +271,7 @@ public final class CheckAgain {
                 .toList();
     }
 
-    private void other(Node node, Executor threads) {
+    private void probeOtherNode(Node node, Executor threads) {
         ReloadPlan plan = recorder.run().plan();
         Optional<VaultFailure> failure = node.failure();
         if (failure.isPresent()) {
@@ -288,8 +288,8 @@ public final class CheckAgain {
                         (there, mount) -> probe(there, mount, node.name(), node.asked()));
     }
 
-    /// Asks only about what was found down at this address, because no other answer says anything about the node.
-    private void unseen(PlannedNode node, Executor threads) {
+    /// Probes only the mounts that were down at this address. Other answers may come from another node.
+    private void probeUnreadableNode(PlannedNode node, Executor threads) {
         untold.add(node.name() + ": " + node.unseen());
         List<MountLocation> mounts =
                 down.keySet().stream()

@@ -96,8 +96,7 @@ record ConnectionMoveWatcher(Cluster cluster, EventRecorder recorder, RateLimit 
         if (answer instanceof Answer.Done) {
             record(compared(aim, step.asked(), !moved.pinned().isEmpty()), node);
         } else if (answer instanceof Answer.Failed f && !moved.pinned().isEmpty()) {
-            // No reading follows. Vault would open the connection untested, and report it as
-            // running.
+            // Don't read it: Vault would open it untested, and report it as running.
             record(aim.as(ConnectionWatcher.failure(f), f.words()), node);
         } else if (answer instanceof Answer.Lost l) {
             record(aim.as(State.UNKNOWN, l.why()), node);

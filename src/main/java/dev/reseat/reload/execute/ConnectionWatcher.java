@@ -310,7 +310,7 @@ final class ConnectionWatcher {
     private List<ConnectionResult> atStandby(List<DatabaseConnection> same, PlannedNode node) {
         if (builtin(same.getFirst())
                 || !(program(same.getFirst(), node) instanceof Part.Unreadable<PluginProgram> row)
-                // Without the right there was nothing to read from the start.
+                // A token without the right could never read this, so report nothing.
                 || row.why() instanceof VaultFailure.Denied) {
             return List.of();
         }

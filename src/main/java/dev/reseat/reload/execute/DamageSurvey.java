@@ -38,7 +38,7 @@ import java.util.stream.IntStream;
 /// core.
 final class DamageSurvey {
     /// Neighbors start from the same file and fail alike, so a sample is enough.
-    private static final int NEIGHBOURS = 200;
+    private static final int MAX_NEIGHBORS = 200;
 
     private static final Duration LOOK_AGAIN = Duration.ofMillis(500);
 
@@ -48,7 +48,7 @@ final class DamageSurvey {
     private final Executor threads;
     private final Set<String> mute = ConcurrentHashMap.newKeySet();
 
-    /// The places at which a probe of a survey has told something. Silence there is a bad sign from then on.
+    /// The mounts and nodes at which a probe had a result. A later probe without one is a bad sign.
     private final Set<DownMount.Key> answered = ConcurrentHashMap.newKeySet();
 
     /// Mounts that answer although their start failed. Only one probe shows that.
@@ -73,8 +73,8 @@ final class DamageSurvey {
             return;
         }
         boolean bad = step instanceof Step.StepDown || badSign(step);
-        if (!bad && (step instanceof Step.Reload || spreads())) {
-            neighbours(step.nodes().stream().map(recorder.run().nodes()::get).toList());
+        if (!bad && (step instanceof Step.Reload || localReloadSpreads())) {
+            probeNeighbors(step.nodes().stream().map(recorder.run().nodes()::get).toList());
             bad = badSign(step);
         }
         if (bad) {
@@ -86,23 +86,23 @@ final class DamageSurvey {
         return StopConditions.after(recorder.run(), step.number()).isPresent();
     }
 
-    /// Where it does, setting a version alone already restarts mounts on standbys.
-    private boolean spreads() {
+    /// On such servers, even setting a version restarts mounts on standbys.
+    private boolean localReloadSpreads() {
         return recorder.run().plan().traits().hazards().localSpreads();
     }
 
     /// Probes the mounts that may share a process with planned ones.
-    void neighbours(List<PlannedNode> at) {
+    void probeNeighbors(List<PlannedNode> at) {
         ReloadPlan plan = recorder.run().plan();
         Set<MountLocation> mounts = new TreeSet<>(plan.interrupted());
         List<PlannedNode> nodes;
-        if (spreads()) {
+        if (localReloadSpreads()) {
             plan.mounts().forEach(m -> mounts.add(plan.locate(m)));
             nodes = running();
         } else {
             nodes = at.stream().filter(n -> n.unseen() == null).toList();
         }
-        look(nodes, mounts.stream().limit(NEIGHBOURS).toList(), List.of(), false);
+        look(nodes, mounts.stream().limit(MAX_NEIGHBORS).toList(), List.of(), false);
     }
 
     /// Reads and probes the mounts of the earlier steps again. They were seen before the later ones were sent.
@@ -151,7 +151,7 @@ final class DamageSurvey {
             Collection<MountLocation> mounts,
             List<String> gaps,
             boolean again) {
-        // What was down a moment ago counts until it answers.
+        // A mount that was down a moment ago counts as down until it answers.
         Found found =
                 new Found(
                         new ConcurrentHashMap<>(),
@@ -164,7 +164,7 @@ final class DamageSurvey {
         recorder.run().otherMounts().down().stream()
                 .filter(d -> !activeOnly || names.contains(d.node()))
                 .forEach(d -> found.down().put(d.key(), d));
-        if (spreads()) {
+        if (localReloadSpreads()) {
             answered.stream()
                     .map(DownMount.Key::node)
                     .filter(n -> !names.contains(n))
@@ -181,7 +181,7 @@ final class DamageSurvey {
                             .toList();
             tasks.add(() -> {
                 if (again) {
-                    awaitOwnWord(node, mounts);
+                    awaitOwnAnswer(node, mounts);
                 }
                 if (again && column >= 0) {
                     lookAgain(column, Integer.MAX_VALUE);
@@ -246,7 +246,7 @@ final class DamageSurvey {
     }
 
     /// A node that restarts its core forwards requests for a second or two.
-    private void awaitOwnWord(PlannedNode node, Collection<MountLocation> mounts) {
+    private void awaitOwnAnswer(PlannedNode node, Collection<MountLocation> mounts) {
         Duration begun = clock.elapsed();
         Optional<MountPath> any =
                 mounts.stream()

@@ -102,7 +102,7 @@ final class DriftCheck {
         }
         Part<Map<MountPath, String>> read =
                 new RateLimit(clock).part(() -> cluster.readPins(plugins));
-        // Without the right there was nothing to compare from the start.
+        // Ignore a missing right, because the plan couldn't read the pins either.
         if (read instanceof Part.Unreadable<?> u
                 && !(u.why() instanceof VaultFailure.Denied)
                 && !(u.why() instanceof VaultFailure.NotOffered)) {

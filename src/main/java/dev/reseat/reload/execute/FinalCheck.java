@@ -41,7 +41,7 @@ record FinalCheck(
             return;
         }
         changed |= !plan.followsActive() && tracker.noticeChange(watching);
-        // After a step that stops the run, everything has just been looked at.
+        // A step that stops the run has just checked everything.
         boolean surveyed = StopConditions.after(recorder.run(), last.get().number()).isPresent();
         boolean whole = recorder.run().finished() && recorder.run().cells().counts().failed() == 0;
         if (changed || (!surveyed && !whole)) {
@@ -55,8 +55,7 @@ record FinalCheck(
     private void inspect() {
         ReloadPlan plan = recorder.run().plan();
         if (plan.everywhere() && !plan.lasting().isEmpty()) {
-            // After a change of the active node, the cluster lists its standbys only a moment
-            // later.
+            // A new active node lists its standbys only a moment later.
             clock.pause(WaitTimes.FOR_STANDBYS);
         }
         Part<List<Node>> listed = new RateLimit(clock).part(cluster::readNodes);

@@ -16,7 +16,7 @@ record LagCheck(Cluster cluster, EventRecorder recorder, RunClock clock, List<No
     boolean caughtUp(int node, NodeAddress asked) {
         for (ReloadEvent.RaftChecked lag : recorder.run().facts().lagging().values()) {
             if (lag.node() == node) {
-                Optional<Long> goal = lag.index() > 0 ? Optional.of(lag.index()) : present();
+                Optional<Long> goal = lag.index() > 0 ? Optional.of(lag.index()) : currentIndex();
                 if (goal.isEmpty()
                         || applied(asked).filter(own -> own == 0 || own >= goal.get()).isEmpty()) {
                     return false;
@@ -29,8 +29,8 @@ record LagCheck(Cluster cluster, EventRecorder recorder, RunClock clock, List<No
         return true;
     }
 
-    /// Stands in for the index that the active node didn't tell after its answer.
-    private Optional<Long> present() {
+    /// The fallback if the active node reported no raft index after its answer.
+    private Optional<Long> currentIndex() {
         return listed.stream().filter(Node::active).findFirst().flatMap(n -> applied(n.asked()));
     }
 

@@ -46,7 +46,7 @@ final class LogFilter {
         return switch (line.kind()) {
             case RELOADED -> reloaded(line).map(m -> new Kept(m, Says.RESTART, line.text()));
             case EXITED ->
-                    starter(line)
+                    loggingMount(line)
                             .map(m -> new Kept(m, Says.RESTART, line.text()))
                             .or(() -> other(line));
             case CORE_RESTART ->
@@ -80,7 +80,7 @@ final class LogFilter {
     }
 
     /// Finds the mount whose logger wrote a line. A shared process logs as the mount that started it.
-    private Optional<Integer> starter(LogLine line) {
+    private Optional<Integer> loggingMount(LogLine line) {
         return line.module().stream()
                 .flatMap(part -> Stream.ofNullable(byAccessor.get(part)))
                 .findFirst();
@@ -93,12 +93,12 @@ final class LogFilter {
                     case WARNING -> Says.WARNING;
                     case INFO -> Says.OTHER;
                 };
-        // Such a process may serve other people only, so its chatter is dropped.
+        // Such a process may serve only other mounts, so its routine lines are dropped.
         boolean sharedProcess =
                 says != Says.OTHER
                         && line.module().size() > 2
                         && external.contains(line.module().get(1));
-        return starter(line)
+        return loggingMount(line)
                 .or(() -> rolledBack(line))
                 .or(() -> sharedProcess ? Optional.of(NONE) : Optional.empty())
                 .map(mount -> new Kept(mount, says, line.text()));

@@ -148,7 +148,7 @@ final class LogWatcher {
                 if (line.says() != Says.RESTART
                         && kept.merge(budget, 1, Integer::sum) > MOST
                         && !cause) {
-                    // Nobody misses the chatter of many plugins that start.
+                    // Routine lines of many starting plugins can be dropped without a note.
                     if (line.says() != Says.OTHER) {
                         miss(node, "only its first " + MOST + " errors and warnings are kept");
                     }

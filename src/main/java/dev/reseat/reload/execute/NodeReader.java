@@ -194,8 +194,7 @@ final class NodeReader {
         if (silent != null || !hangBudget.lasts()) {
             return false;
         }
-        // The reload of a plugin that hangs is slow, which lengthens the limit. One such wait is
-        // enough.
+        // A hanging plugin reloads slowly, which lengthens the limit. Wait that long only once.
         boolean hung =
                 recorder.run().cells().at(mount, node).probe() instanceof Probe.Down d
                         && d.silent()

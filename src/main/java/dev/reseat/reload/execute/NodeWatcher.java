@@ -78,7 +78,7 @@ public final class NodeWatcher {
         this.parallel = new ParallelProbes(threads);
     }
 
-    /// Findings before a step is sent, as clauses for the user.
+    /// The result of the check before a step, as clauses for the user.
     ///
     /// @param differences what has changed since the plan was made
     /// @param unread what could not be read although the token has the right
@@ -135,8 +135,8 @@ public final class NodeWatcher {
         };
     }
 
-    /// The mounts to probe before the step. Where versions are set, only the first probe of a mount counts. So all mounts that
-    /// are set in a row are probed together, and one that hangs is waited for only once.
+    /// The mounts to probe before the step. If the plan sets versions, only the first probe of a mount counts. So
+    /// all mounts that are set in a row are probed together, and one that hangs is waited for only once.
     private List<Integer> toProbe() {
         ReloadPlan plan = recorder.run().plan();
         if (plan.choice().version() == null) {
@@ -259,7 +259,7 @@ public final class NodeWatcher {
             awaitAnswer(pause);
         }
         if (!(state() instanceof StepState.Ended ended)) {
-            step.mounts().forEach(this::watchNoMore);
+            step.mounts().forEach(this::recordEndOfWatching);
         } else if (ended.touched()) {
             decideAll(ended, answered.get(), watching, logging);
         }
@@ -275,7 +275,7 @@ public final class NodeWatcher {
         Duration pause = SHORTEST;
         while (!open.isEmpty()) {
             if (!watching.getAsBoolean()) {
-                open.forEach(this::watchNoMore);
+                open.forEach(this::recordEndOfWatching);
                 return;
             }
             if (asked() && ended.answer() instanceof Answer.Done) {
@@ -408,7 +408,7 @@ public final class NodeWatcher {
             reader.probe(mount, hangBudget);
         }
         if (!late && seen instanceof MountReading.Own && untold(mount) && probedAgain.add(mount)) {
-            // The plugin was on its way out: it restarts, or somebody unmounts it.
+            // The plugin was stopping: it restarts, or somebody unmounts it.
             probedSinceTheEnd.remove(mount);
             return false;
         }
@@ -485,7 +485,7 @@ public final class NodeWatcher {
     }
 
     /// Records that watching ended. This is neither a reading of the node nor a failure.
-    private void watchNoMore(int mount) {
+    private void recordEndOfWatching(int mount) {
         recorder.record((n, at) ->
                 new ReloadEvent.NotRead(
                         n, at, new CellRef(mount, node), UNWATCHED, ReloadEvent.Trouble.UNWATCHED));

@@ -45,12 +45,11 @@ public record Preconditions(Cluster cluster, RateLimit limit, ReloadPlan plan) {
         return switch (limit.part(cluster::readNodes)) {
             case Part.Known<List<Node>>(var nodes, _) ->
                     asked(nodes, step)
-                            .or(() -> left(nodes))
-                            .or(() -> joined(nodes))
+                            .or(() -> nodeLeft(nodes))
+                            .or(() -> nodeJoined(nodes))
                             .map(Preconditions::changed);
             case Part.Partial<List<Node>> p -> asked(p.value(), step).map(Preconditions::changed);
-            // Without the right to list nodes nothing can be compared. The plan's checks have
-            // said so.
+            // The plan has already warned that the token may not list nodes.
             case Part.Unreadable<List<Node>>(VaultFailure.Denied _) -> Optional.empty();
             case Part.Unreadable<List<Node>> u ->
                     Stop.checkFailed("The list of nodes can’t be read: " + u.why().brief() + ".");
@@ -127,8 +126,8 @@ public record Preconditions(Cluster cluster, RateLimit limit, ReloadPlan plan) {
         return Optional.empty();
     }
 
-    /// A node that could be seen when the plan was made would be reloaded unseen, which the user hasn't accepted.
-    private Optional<String> left(List<Node> nodes) {
+    /// A node that stopped answering since the review would be reloaded without a check. The user hasn't accepted that.
+    private Optional<String> nodeLeft(List<Node> nodes) {
         return left(plan, nodes).stream()
                 .findFirst()
                 .map(name -> name + " no longer answers. Review the new plan and try again.");
@@ -166,7 +165,7 @@ public record Preconditions(Cluster cluster, RateLimit limit, ReloadPlan plan) {
     }
 
     /// A node that joined or returned after the review would be reloaded too, and it has no cells.
-    private Optional<String> joined(List<Node> nodes) {
+    private Optional<String> nodeJoined(List<Node> nodes) {
         return joined(plan, nodes).stream()
                 .findFirst()
                 .map(name ->

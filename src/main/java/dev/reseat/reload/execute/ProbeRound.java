@@ -49,8 +49,7 @@ final class ProbeRound {
                                     : cluster.in(mount.namespace());
                     if (hangBudget.spend(probe.apply(there, mount)) instanceof Probe.CannotTell
                             && clock.elapsed().minus(begun).compareTo(SLOW) > 0) {
-                        // It wasn't the mount but the node, so each further mount would wait as
-                        // long.
+                        // The node hangs, so each further mount would wait as long.
                         hangBudget.end();
                     }
                 });

@@ -20,7 +20,7 @@ record RefusalCheck(Cluster cluster, ReloadRun run) {
 
     private static final Duration AT_ONCE = Duration.ofSeconds(1);
 
-    /// Findings about a mount, the worst last.
+    /// The results of checking a mount, the worst last.
     private enum Found {
         AS_BEFORE,
         /// The server refuses this token everywhere, so also for the reload.
@@ -35,8 +35,7 @@ record RefusalCheck(Cluster cluster, ReloadRun run) {
             return answer;
         }
         if (refused.held()) {
-            // A proxy that asks the server to wrap its answers causes the same answer after a
-            // reload that ran.
+            // A proxy that asks for response wrapping causes this answer even if the reload ran.
             return changed(step)
                     ? new Answer.Lost("the answer is wrapped, although a mount has changed")
                     : refused;

@@ -84,8 +84,8 @@ public final class RunExecution {
         stopAsked = true;
     }
 
-    /// Stops watching the nodes, so undecided cells become *not seen*. The reload itself continues, and its answer is still
-    /// awaited.
+    /// Stops watching the nodes, so undecided cells become *unknown*. The
+    /// reload itself continues, and its answer is still awaited.
     public void stopWatching() {
         stopAsked = true;
         watching = false;
@@ -138,8 +138,7 @@ public final class RunExecution {
             }
             new FinalCheck(cluster, recorder, clock, threads, survey).take(() -> watching);
         } catch (RuntimeException | Error e) {
-            // After a bug of ours the run still needs a verdict. A request without an end becomes
-            // unknown.
+            // Even after a bug the run needs a verdict. An open request becomes unknown.
             LOG.log(System.Logger.Level.ERROR, "a run ended badly", e);
             stop(
                     Stop.Code.PROGRAM_FAILED,
@@ -153,7 +152,7 @@ public final class RunExecution {
             return false;
         }
         if (step.number() > 0) {
-            // Who stops the watching needn't be told that nothing was seen.
+            // If the user stopped watching, unknown cells are no reason to stop.
             Optional<Stop> sign =
                     watching
                             ? StopConditions.after(recorder.run(), step.number() - 1)
@@ -178,7 +177,7 @@ public final class RunExecution {
             return stop(gate.get());
         }
         if (step.number() == 0) {
-            survey.neighbours(plan().nodes());
+            survey.probeNeighbors(plan().nodes());
         }
         logs.open(step, threads);
         // Reading before a large step takes time, so check again if the user stopped the run.
@@ -216,8 +215,8 @@ public final class RunExecution {
         int number = step.number();
         recorder.record((n, at) -> new ReloadEvent.Intended(n, at, number));
         if (!recorder.recorded()) {
-            // The intent is not on disk, so nothing is sent. Record an end at once, or the step
-            // would count as sent.
+            // The intent is not on disk, so nothing is sent. End the step at once, or it would
+            // count as sent.
             Answer notSent =
                     new Answer.Refused(0, recorder.progress().notRecorded(), "it was never sent");
             recorder.record((n, at) -> new ReloadEvent.Answered(n, at, number, notSent));

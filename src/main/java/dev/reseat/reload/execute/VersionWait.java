@@ -49,7 +49,7 @@ record VersionWait(Cluster cluster, ReloadPlan plan, RunClock clock) {
                             since,
                             Duration.ZERO);
             wait.look();
-            while (!wait.begun() && wanted.getAsBoolean() && patient(wait, begun)) {
+            while (!wait.begun() && wanted.getAsBoolean() && hasTimeLeft(wait, begun)) {
                 wait.pause(Duration.ofMillis(250));
             }
             if (wait.behind() && wanted.getAsBoolean()) {
@@ -63,7 +63,7 @@ record VersionWait(Cluster cluster, ReloadPlan plan, RunClock clock) {
         return Optional.empty();
     }
 
-    private boolean patient(RaftWait wait, Duration begun) {
+    private boolean hasTimeLeft(RaftWait wait, Duration begun) {
         return clock.elapsed()
                         .minus(begun)
                         .compareTo(wait.behind() ? WaitTimes.FOR_CHANGE : WaitTimes.FOR_STANDBYS)

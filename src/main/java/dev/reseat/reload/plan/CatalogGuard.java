@@ -52,8 +52,8 @@ public final class CatalogGuard {
         if (entry.removes()) {
             return Optional.empty();
         }
-        // A declared version that somebody deregistered is missing until the next start. Only its
-        // siblings show the danger.
+        // A declared version that somebody deregistered is missing until the next start. Only other
+        // declared versions of the plugin show the danger.
         Optional<Plugin> sibling = catalog.newestDeclared(entry.type(), entry.name());
         if (sibling.isEmpty() || same.isPresent()) {
             return Optional.empty();

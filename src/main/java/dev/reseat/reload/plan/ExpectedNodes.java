@@ -161,8 +161,8 @@ public final class ExpectedNodes {
                 && nodes.stream().anyMatch(n -> n.lastEcho() != null);
     }
 
-    /// The active node comes last, because most clients depend on it. It comes first where a standby's reload would reach it
-    /// before the new binary has proved itself.
+    /// The active node comes last, because most clients depend on it. It comes first where
+    /// a standby's reload would reach it before the new binary is verified.
     private static List<PlannedNode> oneAfterTheOther(
             List<Node> nodes, List<NodeAddress> chosen, ServerTraits traits) {
         boolean activeFirst = traits.hazards().standbyReloadsActive();
@@ -185,7 +185,7 @@ public final class ExpectedNodes {
                         node.map(Node::name).orElse(asked.value()),
                         asked,
                         node.map(Node::role).orElse(NodeRole.UNKNOWN),
-                        traits.othersRunPlugins() ? doubtful(nodes, node) : null);
+                        traits.othersRunPlugins() ? whyAmbiguous(nodes, node) : null);
         return traits.othersRunPlugins() ? shared(nodes, column) : column;
     }
 
@@ -222,7 +222,7 @@ public final class ExpectedNodes {
     }
 
     /// Returns why another node may answer for the asked one.
-    private static @Nullable String doubtful(List<Node> nodes, Optional<Node> node) {
+    private static @Nullable String whyAmbiguous(List<Node> nodes, Optional<Node> node) {
         return nodes.size() > 1 && node.filter(n -> n.way() == Node.Way.BALANCED).isPresent()
                 ? "it is reached through another address, where a different node may answer"
                 : null;

@@ -57,7 +57,7 @@ record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, Start
             sharedFiles();
             failures();
             tainted();
-            revived();
+            cannotSave();
         }
         builtins();
     }
@@ -173,8 +173,8 @@ record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, Start
         }
     }
 
-    /// A mount without a backend has been so since its node became active, where a failed reload alone doesn't cause that.
-    private void revived() {
+    /// Warns of mounts that won't be able to save. On these servers, a missing backend dates from the node becoming active.
+    private void cannotSave() {
         if (!plan.traits().hazards().revivedCannotSave()) {
             return;
         }
@@ -317,7 +317,7 @@ record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, Start
         Set<MountPath> returning = WayBack.returning(plan);
         for (PlannedMount m : plan.mounts()) {
             PluginBuild before = m.before();
-            // Nobody wants to go back to a build that is down, has failed or is being given up.
+            // No way back is needed to a build that is down, has failed or is being left.
             boolean down = assessment.mount(m.path()).filter(Assessment.Assessed::down).isPresent();
             if (before != null
                     && m.expectation() instanceof ExpectedBuild.Changes(var to)

@@ -14,7 +14,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// What each node runs, by its own table. A node without one counts as running the same as the active node.
+/// The builds that each node runs, by its own mount table. A node without one counts as running the same as the active node.
 final class NodeBuilds {
     private final ClusterSnapshot snapshot;
     private final Map<Place, PluginBuild> running = new HashMap<>();

@@ -79,7 +79,7 @@ public final class Planner {
                 new ArrayList<>(ExpectedNodes.of(snapshot, choice, connection.entry()));
         NodeBuilds builds = new NodeBuilds(snapshot);
 
-        Optional<Part<Catalog>> aimed = aimed(snapshot, choice, chosen);
+        Optional<Part<Catalog>> aimed = catalogAfterPinning(snapshot, choice, chosen);
         for (Assessed a : chosen) {
             NextStart next =
                     aimed.isEmpty()
@@ -196,7 +196,7 @@ public final class Planner {
     }
 
     /// The catalog with the pins that the plan sets. Empty if it changes no version.
-    private static Optional<Part<Catalog>> aimed(
+    private static Optional<Part<Catalog>> catalogAfterPinning(
             ClusterSnapshot snapshot, ReloadChoice choice, List<Assessed> chosen) {
         if (!choice.changesVersions()) {
             return Optional.empty();

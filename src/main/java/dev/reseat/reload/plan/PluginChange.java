@@ -83,7 +83,7 @@ public record PluginChange(PluginType type, String plugin, PluginBuild from, Plu
         return builds.stream().anyMatch(this::startsAs);
     }
 
-    /// Returns true if both start the same build. What runs before doesn't matter for that.
+    /// Returns true if both start the same build. The builds that they replace don't matter.
     public boolean startsAs(PluginChange other) {
         return type == other.type && plugin.equals(other.plugin) && to.equals(other.to);
     }

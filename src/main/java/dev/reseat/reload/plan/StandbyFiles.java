@@ -142,7 +142,7 @@ final class StandbyFiles {
                                 ? " is sealed or stopped, and runs"
                                 : " are sealed or stopped, and run")
                         + " no plugins.";
-        // Where standbys run no plugins, another check names the programs for all of them.
+        // If standbys run no plugins, another check names the programs for all of them.
         Set<Plugin> programs = plan.traits().othersRunPlugins() ? newPrograms(plan) : Set.of();
         if (programs.isEmpty()) {
             found.note(Code.ABSENT_NODES, absent, state);

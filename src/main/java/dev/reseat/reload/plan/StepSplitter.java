@@ -23,10 +23,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/// Divides mounts into requests, which each node gets if they are reloaded one after the other. A
-/// version is set before the mounts are reloaded: on all of them, or on those of each request.
-/// External plugins come before builtins, one plugin after another. Mounts that change come first,
-/// so that a canary can be proved. A mount on which the same build has failed comes before them, alone at any pace.
+/// Divides mounts into requests, which each node gets if they are reloaded one after the other. A version is
+/// set before the mounts are reloaded: on all of them, or on those of each request. External plugins come
+/// before builtins, one plugin after another. Mounts that change come first, so that a canary can be verified.
+/// A mount on which the same build has failed comes before them, alone at any pace.
 final class StepSplitter {
     private static final int FEW = 5;
 
@@ -141,7 +141,7 @@ final class StepSplitter {
     /// Addresses the requests. Each node gets all of them before the next one, or each batch reaches all nodes before the next.
     private List<Step> at(List<PlannedNode> nodes) {
         List<Step> steps = new ArrayList<>();
-        List<List<Integer>> groups = together(nodes);
+        List<List<Integer>> groups = nodeGroups(nodes);
         pins(nodes, steps);
         if (choice.byBatch()) {
             for (Request r : requests) {
@@ -163,7 +163,7 @@ final class StepSplitter {
 
     /// Groups the nodes that one request should reach; the first of each group gets it. A node that needs a restart gets
     /// none and joins the first group.
-    private List<List<Integer>> together(List<PlannedNode> nodes) {
+    private List<List<Integer>> nodeGroups(List<PlannedNode> nodes) {
         List<List<Integer>> groups = new ArrayList<>();
         List<Integer> restarted = new ArrayList<>();
         for (int n = 0; n < nodes.size(); n++) {
@@ -182,8 +182,8 @@ final class StepSplitter {
     }
 
     private void byName(String plugin, List<PlannedMount> mounts) {
-        // Sent even if nothing matches here, because another node may know more. The checks tell
-        // the user what to expect.
+        // Sent even if nothing matches here, because another node may have more mounts. The checks
+        // tell the user what to expect.
         ordered.addAll(mounts);
         add(
                 Step.Role.BY_NAME,

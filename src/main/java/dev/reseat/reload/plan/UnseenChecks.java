@@ -56,8 +56,7 @@ record UnseenChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) 
                 unseen.put(n.name(), n.unseen());
             }
         }
-        // A standby that doesn't tell its name is one of the listed nodes, so only the plan's names
-        // are true of them.
+        // An unnamed standby can be any of the listed nodes, so use only the plan's names.
         boolean unnamed = plan.nodes().stream().anyMatch(PlannedNode::unnamedStandby);
         List<String> planned = List.copyOf(unseen.keySet());
         List<String> beside = new ArrayList<>();

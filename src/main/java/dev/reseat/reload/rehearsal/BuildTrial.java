@@ -51,7 +51,7 @@ final class BuildTrial {
         this.waiting = new ArrayList<>(nodes);
     }
 
-    /// The version with which the throw-away mount begins.
+    /// The version with which the temporary mount begins.
     String firstVersion() {
         return first.version();
     }
@@ -154,8 +154,8 @@ final class BuildTrial {
             List.copyOf(waiting).forEach(node -> end(node, outcome(mounted, requests, node)));
             return;
         }
-        // A node that learns of the mount and its new version at once would start only the new one,
-        // and restart if it fails.
+        // A node that learns of the mount and its new version at once would start only the new
+        // version. If that fails, the node restarts.
         error =
                 TemporaryMountRequests.error(mounted)
                         .or(() -> requests.awaitStarted(reached))

@@ -69,8 +69,7 @@ final class RehearsalLog implements AutoCloseable {
                         List.of(),
                         List.of());
         this.log = records.begin(plan);
-        // After a write error it goes on, because a full disk must not keep the mount from being
-        // removed.
+        // Continue after a write error: a full disk must not prevent the mount's removal.
         this.recorder = new EventRecorder(ReloadRun.of(plan), log, clock, _ -> {});
     }
 

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What is known so far about where new builds start.
+/// The results so far of starting new builds, by node.
 ///
 /// @param left why a temporary mount is still there or nothing was tried, as a sentence; empty if neither is so
 public record RehearsalResult(List<Trial> trials, String left) {
@@ -32,7 +32,7 @@ public record RehearsalResult(List<Trial> trials, String left) {
         }
     }
 
-    /// Whether a build starts on a node.
+    /// The result of starting one build on one node.
     public sealed interface Outcome {}
 
     /// Not tried yet. If the node was asked, nothing speaks against a start.

@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/// Changes one throw-away mount on the servers. Changes to the whole cluster go to the active node.
+/// Changes one temporary mount on the servers. Changes to the whole cluster go to the active node.
 ///
 /// A standby of OpenBao 2.7.2 ends its whole process when something writes to a mount, or unmounts it, that is down there. So
 /// whatever fails goes back to the first version at once, and nothing that is down is unmounted.

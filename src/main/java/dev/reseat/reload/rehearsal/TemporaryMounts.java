@@ -3,7 +3,7 @@ package dev.reseat.reload.rehearsal;
 import java.io.IOException;
 import java.util.List;
 
-/// The throw-away mounts that may still exist. Remembers them on disk, so that a later start can remove them after a crash.
+/// The temporary mounts that may still exist. Remembers them on disk, so that a later start can remove them after a crash.
 public interface TemporaryMounts {
     List<TemporaryMount> all();
 

@@ -47,8 +47,7 @@ final class CommandParts {
     /// The CLI encodes the path itself, and takes the query as an argument of its own.
     static List<String> cliArguments(PlannedRequest wire) {
         String path = wire.path().substring("/v1/".length());
-        // The CLI would take a mount whose name begins with a dash for an option. It ignores the
-        // slash.
+        // The CLI takes a leading dash for an option, and ignores a slash before it.
         Stream<String> place =
                 Stream.of((path.startsWith("-") ? "/" + path : path).split("\\?"))
                         .map(part -> URLDecoder.decode(part, StandardCharsets.UTF_8));

@@ -113,8 +113,7 @@ public final class Cells {
         this.totals = totals;
     }
 
-    /// Creates the cells before anything is sent. They are waiting, or not seen if the plan says that the node can't be
-    /// read.
+    /// Creates the cells before anything is sent. They are waiting, or unknown if the plan says that the node can't be read.
     static Cells of(ReloadPlan plan) {
         List<Cell> cells =
                 plan.nodes().stream()
@@ -157,7 +156,7 @@ public final class Cells {
         return row(mount).counts();
     }
 
-    /// Number of mounts that are proved or done without proof at every node.
+    /// Number of mounts that are verified or unverified at every node.
     public int mountsDone() {
         return totals.mountsDone();
     }

@@ -77,7 +77,7 @@ public record ConnectionResults(List<AtNode> all, List<String> untold) {
         return engines;
     }
 
-    /// Drops the checks that later ones replace. Where standbys run no plugins, only one node counts at a time.
+    /// Drops the checks that later ones replace. If standbys run no plugins, only one node counts at a time.
     private static Collection<ConnectionsChecked> newest(ReloadRun run) {
         boolean moves = run.plan().changesSettings();
         Map<Object, ConnectionsChecked> newest = new LinkedHashMap<>();

@@ -11,7 +11,7 @@ import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.traits.ServerTraits;
 import java.util.Optional;
 
-/// Decides the state of a cell from its evidence. Pure, and the only place that returns *proved*.
+/// Decides the state of a cell from its evidence. Pure, and the only place that returns *verified*.
 public final class Judge {
     private static final String NO_SHA =
             "this node reports no sha256 for the plugin, so it couldn’t start it";
@@ -56,7 +56,7 @@ public final class Judge {
                     asked && d.noBackend() ? cause(planned, step, how) : Optional.empty();
             boolean logHasCause = d.noBackend() && !cell.log().cause().isEmpty();
             String words = named.orElse(logHasCause ? "" : d.words());
-            return new CellState.Down(quoting(words, node, cell));
+            return new CellState.Down(withLoggedCause(words, node, cell));
         }
         if (coreRestarted(cell) && how instanceof StepState.Ended) {
             String cause = cell.log().cause();
@@ -71,7 +71,7 @@ public final class Judge {
         }
         CellState state = byAnswer(planned, node, cell, step, how);
         if (state instanceof CellState.Failed(String words)) {
-            return new CellState.Failed(quoting(words, node, cell));
+            return new CellState.Failed(withLoggedCause(words, node, cell));
         }
         return state.bad() ? state : cell.tests().failure(planned).orElse(state);
     }
@@ -98,7 +98,7 @@ public final class Judge {
     }
 
     /// Adds the cause from the node's own log.
-    private String quoting(String words, int node, Cell cell) {
+    private String withLoggedCause(String words, int node, Cell cell) {
         String cause = cell.log().cause();
         if (words.contains(cause)) {
             return words;
@@ -187,8 +187,7 @@ public final class Judge {
             return new CellState.Reloading();
         }
         if (failed(seen)) {
-            // If an earlier reload had failed, unchanged values only mean that this one has no
-            // result yet.
+            // After an earlier failure, unchanged values only mean that there is no result yet.
             return seen.equals(cell.before())
                     ? new CellState.Reloading()
                     : new CellState.Failed(NO_SHA);
@@ -239,8 +238,8 @@ public final class Judge {
         }
         // The server names each mount of a list that failed, so the others were reloaded.
         boolean spared = asked && named.complete();
-        // Standbys also follow a reload whose initialization failed at the active node, and hide
-        // their own failure.
+        // Standbys also follow a reload whose initialization failed at the active node. They don't
+        // report their own failure.
         boolean cleared = named.complete() && named.cause(planned).isEmpty();
         boolean suspect =
                 heals()

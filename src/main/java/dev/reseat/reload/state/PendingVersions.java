@@ -27,7 +27,7 @@ public record PendingVersions(List<Entry> entries) {
     /// @param pending true if the mount doesn't run that version yet
     public record Entry(MountPath mount, String version, By by, boolean pending) {}
 
-    /// Who has set the version.
+    /// The origin of the setting.
     public enum By {
         /// It was set before the run, or after its end.
         EARLIER,

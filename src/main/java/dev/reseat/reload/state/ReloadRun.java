@@ -130,8 +130,8 @@ public final class ReloadRun {
         return cells;
     }
 
-    /// The nodes that the cells are about, in the plan's order. Where standbys run no plugins, this is the active node,
-    /// whichever it is.
+    /// The nodes that the cells are about, in the plan's order. If standbys run
+    /// no plugins, this is the active node, whichever it is.
     public List<PlannedNode> nodes() {
         return nodes;
     }
@@ -217,7 +217,7 @@ public final class ReloadRun {
         return status().map(ReloadStatus::errors).orElse(0L);
     }
 
-    /// Why no further step will be sent. Empty unless the run was stopped.
+    /// Returns the event after which no further step is sent. Empty unless the run was stopped.
     public Optional<ReloadEvent.Stopped> stopped() {
         return Optional.ofNullable(latest.stopped());
     }
@@ -268,7 +268,7 @@ public final class ReloadRun {
         return Optional.ofNullable(latest.closed()).map(ReloadEvent.Closed::verdict);
     }
 
-    /// When the run had its verdict. Later checks don't change that.
+    /// Returns the time of the verdict. Later checks don't change that.
     public Optional<Instant> endedAt() {
         return Optional.ofNullable(latest.closed()).map(ReloadEvent::at);
     }

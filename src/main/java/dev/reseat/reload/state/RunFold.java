@@ -73,7 +73,8 @@ final class RunFold {
             case ReloadEvent.TakenOver e ->
                     plan.followsActive() ? anotherIsActive(e) : run.unchangedBy(e);
             case ReloadEvent.Stopped e ->
-                    (e.cause() == ReloadEvent.Cause.CRASH ? withoutOut(e) : run).unchangedBy(e);
+                    (e.cause() == ReloadEvent.Cause.CRASH ? loseOpenRequests(e) : run)
+                            .unchangedBy(e);
             case ReloadEvent.Closed e -> run.with(ended(e), run.steps(), e);
         };
     }
@@ -156,8 +157,8 @@ final class RunFold {
         return new CellState.Reloading();
     }
 
-    /// Where a version is set first, standbys can start it before the reload: OpenBao 2.7.1 does, and 2.7.2 where a failure
-    /// has just restarted its core. So the first reading and the first probe count.
+    /// If a version is set first, standbys can start it before the reload: OpenBao 2.7.1 does, and 2.7.2 where
+    /// a failure has just restarted its core. So the first reading and the first probe count.
     private Cell before(Cell old, PluginBuild seen) {
         PluginBuild first = old.before();
         return old.withBefore(first == null || plan.choice().version() == null ? seen : first);
@@ -170,7 +171,7 @@ final class RunFold {
     }
 
     /// After a crash, treats a request that was in flight as a lost answer.
-    private ReloadRun withoutOut(ReloadEvent event) {
+    private ReloadRun loseOpenRequests(ReloadEvent event) {
         ReloadRun next = run;
         for (Step s : plan.steps()) {
             if (run.steps().get(s.number()) instanceof StepState.Out) {
@@ -185,7 +186,7 @@ final class RunFold {
         return next;
     }
 
-    /// Marks cells that were still reloading as not seen, because nothing is read after the verdict.
+    /// Marks cells that were still reloading as unknown, because nothing is read after the verdict.
     private Cells ended(ReloadEvent.Closed event) {
         CellState unknown = new CellState.Unknown("not checked, because the reload stopped early");
         return run.cells()
@@ -235,8 +236,7 @@ final class RunFold {
                 event instanceof ReloadEvent.Read
                         && plan.nodes().get(place.node()).unseen() == null;
         if (given.settled() && state instanceof CellState.Reloading) {
-            // Don't reopen a decided cell. Keep its state, or decide it again after a new
-            // reading.
+            // A decided cell never reopens. Only a new reading can change its state.
             state = reading ? givenUp(place, changed, "by a later reading") : given;
         }
         Cell judged = reading ? changed.as(state).by(event) : changed.to(state, event);

@@ -80,7 +80,7 @@ public record ReloadResults(
                     unanswered.add(failure(run, p, Sign.UNANSWERED, p.cell().state().detail()));
                 }
             } else if (!run.cannotSave(p.place()) && !tainted(p)) {
-                // Those have states of their own, and no reload helps them.
+                // No reload helps a mount that can't save or is tainted.
                 failure(run, p, explained.contains(run.stepOf(p.place()))).ifPresent(failed::add);
             }
         }
@@ -105,7 +105,7 @@ public record ReloadResults(
         return found;
     }
 
-    /// The same binary shows no start. There, only the words tell.
+    /// A restart of the same binary is invisible, so only the error text can show it.
     private static boolean mayHaveStarted(Placed p, FailedReload failure) {
         return p.mount().changes()
                 ? failure.showed().stream().anyMatch(failure::tried)
@@ -131,7 +131,7 @@ public record ReloadResults(
         }
         boolean done = run.answer(run.stepOf(p.place())).orElse(null) instanceof Answer.Done;
         return p.cell().state() instanceof CellState.Unknown
-                // The token or the route may never show more than the server's word.
+                // With this token or route, the server's answer may be the only evidence.
                 ? done && asked(run, p) && p.cell().responds() && !run.behind(p.place())
                 : run.confirmed(p.place());
     }

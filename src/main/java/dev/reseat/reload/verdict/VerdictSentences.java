@@ -437,7 +437,7 @@ final class VerdictSentences {
                 .filter(s -> !s.untold().isEmpty() && !plan.stepsDown())
                 .ifPresent(s -> other.accept("Unclear: " + Plurals.some(s.untold()) + "."));
         if (word == Verdict.Word.PARTIAL || word == Verdict.Word.FAILED) {
-            away().ifPresent(other);
+            uncheckedNodes().ifPresent(other);
         }
         run.stopped().filter(s -> !told(s)).ifPresent(s -> other.accept(s.why()));
         boolean saidNoActive = detail == Verdict.Detail.UNCONFIRMED && onlyActiveMissing();
@@ -470,7 +470,7 @@ final class VerdictSentences {
                                 .formatted(Plurals.some(nodes)));
     }
 
-    /// Where standbys run no plugins, other sentences name a new active node.
+    /// If standbys run no plugins, other sentences name a new active node.
     private Optional<ReloadEvent.TakenOver> newActive() {
         return run.takenOver().filter(_ -> !plan.stepsDown() && !plan.followsActive());
     }
@@ -543,8 +543,8 @@ final class VerdictSentences {
                 : Optional.of("No longer mounted: " + where(gone) + ".");
     }
 
-    /// Names the nodes that told nothing, where the verdict is about something graver.
-    private Optional<String> away() {
+    /// Names the nodes that couldn't be checked, if the verdict is about something worse.
+    private Optional<String> uncheckedNodes() {
         Set<String> unseen = new LinkedHashSet<>();
         touched.stream()
                 .filter(p -> !run.confirmed(p) && !bad(p) && !run.behind(p))

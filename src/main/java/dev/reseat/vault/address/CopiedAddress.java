@@ -55,7 +55,7 @@ final class CopiedAddress {
     private static final Pattern SETTING =
             Pattern.compile("(?i)^[^/?#]*?(addr|url|host|server)\\w{0,40}+[\"']?\\s*+(=|:\\s)");
 
-    /// What follows the address in links of chats (`<address|name>`) and Markdown (`[address](address)`).
+    /// The text after the address in links of chats (`<address|name>`) and Markdown (`[address](address)`).
     private static final Pattern NAME = Pattern.compile("(\\||]\\().*");
 
     /// Matches a further address. Mail programs put the real one into a link of their own.
@@ -111,7 +111,7 @@ final class CopiedAddress {
     static String namespaceIn(String copied) {
         String url = withPage(copied);
         String open = parameter(url);
-        // Where the browser asks for a token, only the page to open next has it.
+        // On a sign-in page, only the address of the next page has it.
         return open.isEmpty() ? parameter(decoded(url)) : open;
     }
 
@@ -152,8 +152,7 @@ final class CopiedAddress {
                     NAME.matcher(text.substring(beginning.end()).replace('\\', '/'))
                             .replaceFirst("");
             boolean command = !BEGINNINGS.matcher(text.substring(0, beginning.start())).matches();
-            // Other arguments follow in a command. Elsewhere, a blank may be a mistake within the
-            // address.
+            // In a command, a blank ends the address. Elsewhere it may be a typing mistake.
             return beginning.group(1) + "://" + (command ? rest.split("[\\s\"'`<>]", 2)[0] : rest);
         }
         String value = SETTING.matcher(text).replaceFirst("");

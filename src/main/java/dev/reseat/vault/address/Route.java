@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// How to reach a cluster, apart from its first address.
+/// The settings for reaching a cluster, apart from its first address.
 ///
 /// @param others more addresses of the same cluster, to try in this order
 /// @param proxy null for the environment's choice, [Proxy#NO_PROXY] for none; never used for this computer

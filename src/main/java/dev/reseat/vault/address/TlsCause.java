@@ -1,6 +1,6 @@
 package dev.reseat.vault.address;
 
-/// The reason for a failed TLS connection, as far as it decides which setting cures it.
+/// The reason for a failed TLS connection, as far as it decides which setting fixes it.
 public enum TlsCause {
     UNKNOWN_AUTHORITY,
     /// The server's certificate doesn't cover its address.

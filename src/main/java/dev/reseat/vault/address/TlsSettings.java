@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// How a connection proves the server's identity, and its own.
+/// The TLS settings with which a connection checks the server's identity and proves its own.
 ///
 /// @param caCertificate a PEM file or folder that replaces the computer's trusted authorities; null to use those
 /// @param own the client certificate; null for none

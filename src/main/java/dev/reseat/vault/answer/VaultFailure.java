@@ -8,8 +8,9 @@ import dev.reseat.vault.address.Tunnel;
 import java.time.Duration;
 import java.util.Optional;
 
-/// Why a request to a server got no useful answer. [#what()] and [#advice()] describe each case to the user; the server's
-/// own text is kept if there is any. A `clause` says what happened, without a period, and a `cure` what to do, as a sentence.
+/// The reason why a request to a server got no useful answer. [#what()] and [#advice()]
+/// describe each case to the user; the server's own text is kept if there is any. A `clause`
+/// says what happened, without a period, and a `cure` what to do, as a sentence.
 public sealed interface VaultFailure {
     /// A server's answer to every request in a namespace that doesn't exist.
     String NO_NAMESPACE = "namespace not found";

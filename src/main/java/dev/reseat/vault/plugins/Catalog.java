@@ -57,8 +57,8 @@ public final class Catalog {
                 builtins.put(new Key(p.type(), p.name(), ""), p);
                 rows.putIfAbsent(new Key(p.type(), p.name(), ""), p);
             } else {
-                // The highest version comes last. Pre-releases count, builtins don't (observed with
-                // OpenBao 2.7.2).
+                // The highest version comes last. Pre-releases count, but builtins don't (observed
+                // with OpenBao 2.7.2).
                 rows.put(new Key(p.type(), p.name(), Mount.LATEST), p);
             }
         }
@@ -198,12 +198,12 @@ public final class Catalog {
         return pins.stream().filter(p -> !p.version().isEmpty()).distinct().toList();
     }
 
-    /// Why the pins could not be read, as a clause for the user. Empty if they were read.
+    /// Says why the pins could not be read, as a clause for the user. Empty if they were read.
     public Optional<String> pinsUnread() {
         return pinsUnread;
     }
 
-    /// Why the pin of a plugin is unknown, as a clause for the user. Empty if it is known.
+    /// Says why the pin of a plugin is unknown, as a clause for the user. Empty if it is known.
     public Optional<String> pinUnread(PluginType type, String name) {
         return pinned.containsKey(new Key(type, name, "")) ? Optional.empty() : pinsUnread;
     }

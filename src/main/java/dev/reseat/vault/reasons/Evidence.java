@@ -58,7 +58,7 @@ record Evidence(ClusterSnapshot snapshot, Assessed assessed, NodeReports words) 
                 && next().filter(n -> n.version().equals(running().get().version())).isPresent();
     }
 
-    /// Why the pins could not be read. Empty if they were read, and also if the catalog was not.
+    /// Says why the pins could not be read. Empty if they were read, and also if the catalog was not.
     Optional<String> pinsUnread() {
         return snapshot.catalog()
                 .known()

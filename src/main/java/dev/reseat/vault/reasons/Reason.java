@@ -3,7 +3,7 @@ package dev.reseat.vault.reasons;
 /// One step of the reasoning about what a mount runs. It matches the expectation, explains a deviation, or can't be
 /// observed.
 public record Reason(Kind kind, About about, String sentence) {
-    /// What a step says about a deviation.
+    /// The bearing of a step on a deviation.
     public enum Kind {
         /// It matches the expectation.
         PASSES,

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/// What the user has to do while a sign-in waits.
+/// An action or input of the user for which a sign-in waits.
 public sealed interface SignInQuestion {
     /// Sign in on a web page. An answer is needed only if the browser can't reach Reseat: the address where it ended.
     ///

@@ -108,7 +108,7 @@ public record Node(
                 name, apiAddress, asked, role, seal, version, lastEcho, why, clusterAddress, way);
     }
 
-    /// Why it could not be reached directly. Empty if it answered.
+    /// Returns the reason why it could not be reached directly. Empty if it answered.
     public Optional<VaultFailure> failure() {
         return Optional.ofNullable(trouble);
     }

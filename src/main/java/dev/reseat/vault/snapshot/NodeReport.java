@@ -58,8 +58,7 @@ public record NodeReport(Node node, Said said) {
                 : Optional.empty();
     }
 
-    /// Why the node has reported nothing of its own, as a clause for the user. Empty if it has, and while the answer is
-    /// pending.
+    /// Says why the node has no report of its own, as a clause for the user. Empty if it has, and while the answer is pending.
     public Optional<String> whyMissing() {
         return switch (said) {
             case Said.Awaited _ -> Optional.empty();

@@ -68,7 +68,7 @@ final class NodeStates {
         return found;
     }
 
-    /// Only an answer is health: each node that runs plugins needs a row, and each row a probe with a clear answer.
+    /// Only an answer counts as healthy. Each node that runs plugins needs a row, and each row a probe with a clear answer.
     private Optional<Unanswered> unanswered(List<Row> reported) {
         Map<String, String> reasons = new LinkedHashMap<>();
         List<Row> open = where(reported, r -> !r.unanswered().isEmpty());
@@ -131,7 +131,7 @@ final class NodeStates {
                     "It was down when the active node took over. It responds again, but can’t save anything until"
                             + " another node is active. Without another node, restart the server.");
         }
-        // The lists of the nodes can be older than the mount table. They count only if they agree
+        // The lists of the nodes can be older than the mount table. They count only if both agree
         // about the active node.
         boolean current =
                 reported.stream().anyMatch(r -> active(r) && r.running().equals(mount.running()));

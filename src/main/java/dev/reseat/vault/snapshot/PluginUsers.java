@@ -166,7 +166,7 @@ public final class PluginUsers {
                         .map(engine -> "not all connections of " + engine + " have been read"));
     }
 
-    /// Only a connection may not report what it runs on a server with pins.
+    /// On a server with pins, only a database connection can fail to report what it runs.
     private Optional<String> unreadPin(Plugin row) {
         return catalog.filter(_ -> row.type() == PluginType.DATABASE && !row.builtin())
                 .flatMap(c -> c.pinUnread(row.type(), row.name()))

@@ -131,9 +131,8 @@ class RunnerDamageTest {
     }
 
     @Test
-    void neighboursThatCannotStartAgainSpoilAVerifiedReload() throws Exception {
-        ReloadPlan plan =
-                withNeighbour(Plans.changing(BAO_2_6, ReloadScope.LOCAL, Pace.CAREFUL, 2));
+    void neighborsThatCannotStartAgainSpoilAVerifiedReload() throws Exception {
+        ReloadPlan plan = withNeighbor(Plans.changing(BAO_2_6, ReloadScope.LOCAL, Pace.CAREFUL, 2));
         ScriptedCluster cluster = stage.cluster(plan);
         cluster.probes((_, mount, _) ->
                 !mount.equals("docs-0/") && !cluster.sends().isEmpty() ? DOWN : SERVES);
@@ -151,9 +150,8 @@ class RunnerDamageTest {
 
     /// A write to a mount that is down can end its server (OpenBao 2.7.2).
     @Test
-    void aNeighbourThatWasDownCountsUntilItAnswers() throws Exception {
-        ReloadPlan plan =
-                withNeighbour(Plans.changing(BAO_2_6, ReloadScope.LOCAL, Pace.CAREFUL, 2));
+    void aNeighborThatWasDownCountsUntilItAnswers() throws Exception {
+        ReloadPlan plan = withNeighbor(Plans.changing(BAO_2_6, ReloadScope.LOCAL, Pace.CAREFUL, 2));
         AtomicInteger asked = new AtomicInteger();
         ScriptedCluster cluster = stage.cluster(plan);
         cluster.probes((_, mount, _) ->
@@ -168,9 +166,8 @@ class RunnerDamageTest {
     }
 
     @Test
-    void aNeighbourThatWasDownBeforeIsNotBlamedOnTheReload() throws Exception {
-        ReloadPlan plan =
-                withNeighbour(Plans.changing(BAO_2_6, ReloadScope.LOCAL, Pace.CAREFUL, 1));
+    void aNeighborThatWasDownBeforeIsNotBlamedOnTheReload() throws Exception {
+        ReloadPlan plan = withNeighbor(Plans.changing(BAO_2_6, ReloadScope.LOCAL, Pace.CAREFUL, 1));
 
         ReloadRun run =
                 stage.run(
@@ -201,9 +198,8 @@ class RunnerDamageTest {
     }
 
     @Test
-    void aNeighbourWhoseStartFailedAndThatAnswersIsNotCalledDown() throws Exception {
-        ReloadPlan plan =
-                withNeighbour(Plans.changing(BAO_2_6, ReloadScope.LOCAL, Pace.CAREFUL, 1));
+    void aNeighborWhoseStartFailedAndThatAnswersIsNotCalledDown() throws Exception {
+        ReloadPlan plan = withNeighbor(Plans.changing(BAO_2_6, ReloadScope.LOCAL, Pace.CAREFUL, 1));
         AtomicInteger asked = new AtomicInteger();
         ScriptedCluster cluster = stage.cluster(plan);
         cluster.probes((_, mount, _) ->
@@ -221,7 +217,7 @@ class RunnerDamageTest {
         assertTrue(told.startsWith("near/ on bao-0 answers, but its start failed: "), told);
     }
 
-    private static ReloadPlan withNeighbour(ReloadPlan p) {
+    private static ReloadPlan withNeighbor(ReloadPlan p) {
         return Plans.with(
                 p, p.choice(), p.mounts(), p.steps(), List.of(location("near/")), p.checks());
     }

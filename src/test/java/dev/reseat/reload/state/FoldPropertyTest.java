@@ -170,7 +170,7 @@ class FoldPropertyTest {
         return a == null || (b != null && b.isAfter(a)) ? b : a;
     }
 
-    /// Checks the conditions for *proved* from the events alone, without the fold:
+    /// Checks the conditions for *verified* from the events alone, without the fold:
     ///
     /// - The node's newest own reading is the expected build. It differs from the last one before the step, or the mount had
     ///   no backend before the step and answers now.

@@ -175,7 +175,7 @@ class VerdictsTest {
                                 .read(OLD)),
                 row(
                         Word.VERIFIED,
-                        "every cell proved",
+                        "every cell verified",
                         global(BAO_2_7)
                                 .read(OLD)
                                 .read(0, 1, OLD)
@@ -189,7 +189,7 @@ class VerdictsTest {
                                 .inspected()),
                 row(
                         Word.ACCEPTED,
-                        "every cell proved, but the run ended before its last look",
+                        "every cell verified, but the run ended before its last look",
                         local(1).read(OLD).step(0, DONE).serving(NEW)),
                 row(
                         Word.ACCEPTED,
@@ -213,7 +213,7 @@ class VerdictsTest {
                                         ReloadEvent.Cause.PERSON, "Stopped by you before step 2.")),
                 row(
                         Word.PARTIAL,
-                        "first step proved, the second refused",
+                        "first step verified, the second refused",
                         local(9).read(OLD).step(0, DONE).read(NEW).step(1, REFUSED)));
     }
 
