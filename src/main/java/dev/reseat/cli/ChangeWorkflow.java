@@ -424,13 +424,10 @@ final class ChangeWorkflow {
         }
         boolean saved =
                 ReportSaver.deliver(call, new Journal.Stored(run.plan(), all), options.report);
-        boolean whole = done && covers(run.plan());
-        return out.end(
-                ReportSaver.FORMAT,
-                !whole
-                        ? ExitCode.ATTENTION
-                        : saved && progress.notRecorded().isEmpty()
-                                ? ExitCode.DONE
-                                : ExitCode.STUCK);
+        if (!done || !covers(run.plan())) {
+            return out.end(ReportSaver.FORMAT, ExitCode.ATTENTION);
+        }
+        boolean recorded = saved && progress.notRecorded().isEmpty();
+        return out.end(ReportSaver.FORMAT, recorded ? ExitCode.DONE : ExitCode.STUCK);
     }
 }

@@ -133,6 +133,7 @@ final class Connector {
         Namespace own = new Namespace(used.namespace());
         Namespace other = new Namespace(variable.value());
         if (!own.equals(other)) {
+            String option = ShellCommand.quoted(ShellCommand.word(other), environment.windows());
             output.note(
                     "The connection %s keeps its namespace %s, although %s is %s. To work there, add: --namespace %s"
                             .formatted(
@@ -140,8 +141,7 @@ final class Connector {
                                     own.label(),
                                     variable.from(),
                                     other.label(),
-                                    ShellCommand.quoted(
-                                            ShellCommand.word(other), environment.windows())));
+                                    option));
         }
     }
 

@@ -210,11 +210,11 @@ record NameLookup(Assessment now) {
 
     private static void need(String what, Part<?> list) throws CommandFailure {
         Optional<VaultFailure> why =
-                list instanceof Part.Partial<?> p
-                        ? Optional.of(p.why())
-                        : list instanceof Part.Unreadable<?> u
-                                ? Optional.of(u.why())
-                                : Optional.empty();
+                switch (list) {
+                    case Part.Partial<?> partial -> Optional.of(partial.why());
+                    case Part.Unreadable<?> unreadable -> Optional.of(unreadable.why());
+                    default -> Optional.empty();
+                };
         if (why.isPresent()) {
             throw new CommandFailure(
                     CommandFailure.Code.UNREAD,

@@ -127,12 +127,12 @@ final class StatusCommand extends Subcommand {
         String state = text(node, "state");
         String why = text(node, "why");
         int unknown = node.path("unknown").size();
-        String trouble =
-                !down.isEmpty()
-                        ? "down there: " + Plurals.some(down)
-                        : why.isEmpty() && unknown > 0
-                                ? "unknown there: " + Plurals.of(unknown, "mount")
-                                : why;
+        String trouble = why;
+        if (!down.isEmpty()) {
+            trouble = "down there: " + Plurals.some(down);
+        } else if (why.isEmpty() && unknown > 0) {
+            trouble = "unknown there: " + Plurals.of(unknown, "mount");
+        }
         return Map.entry(
                 !down.isEmpty() || state.equals("DOWN")
                         ? Tone.BAD

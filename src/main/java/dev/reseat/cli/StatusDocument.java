@@ -98,16 +98,16 @@ final class StatusDocument {
             String version = p.build().version();
             if (!p.builtin()) {
                 PluginUsers.Users users = all.of(p);
+                boolean pinned =
+                        catalog.flatMap(c -> c.pin(p.type(), p.name()))
+                                .filter(pin -> pin.version().equals(version))
+                                .isPresent();
                 to.addObject()
                         .put("name", p.name())
                         .put("type", p.type().word())
                         .put("version", version)
                         .put("sha256", p.build().sha256())
-                        .put(
-                                "pinned",
-                                catalog.flatMap(c -> c.pin(p.type(), p.name()))
-                                        .filter(pin -> pin.version().equals(version))
-                                        .isPresent())
+                        .put("pinned", pinned)
                         .put("usedBy", users.running().size())
                         .put("neededBy", users.needing().size())
                         .put("unknown", users.unknown());

@@ -81,11 +81,13 @@ public record GuardedSignIn(
     }
 
     /// Returns empty if the expected cluster has answered, or a sealed node, which tells no ID.
-    public Optional<OtherCluster> doubt(Greeting.Met met) {
-        return met.seal().closed() ? Optional.empty() : doubt(met.clusterId(), met.clusterName());
+    public Optional<OtherCluster> unexpectedCluster(Greeting.Met met) {
+        return met.seal().closed()
+                ? Optional.empty()
+                : unexpectedCluster(met.clusterId(), met.clusterName());
     }
 
-    private Optional<OtherCluster> doubt(String id, String name) {
+    private Optional<OtherCluster> unexpectedCluster(String id, String name) {
         ClusterIdentity found = identity(id);
         // Accepting a server without an ID gives a new connection nothing to remember.
         List<ClusterIdentity> expected =
@@ -149,7 +151,7 @@ public record GuardedSignIn(
                     return new Failed(new VaultFailure.Sealed(tried, met.seal()));
                 }
                 case Greeting.Met met -> {
-                    Optional<OtherCluster> other = doubt(met);
+                    Optional<OtherCluster> other = unexpectedCluster(met);
                     if (other.isPresent()) {
                         return other.get();
                     }
@@ -188,7 +190,7 @@ public record GuardedSignIn(
                     new Entered(in.cluster(), used.knowing(identity(in.clusterId())), markedLike);
             case Outcome.Failed(VaultFailure.OtherCluster other)
                     when avoided.contains(other.id()) ->
-                    doubt(other.id(), other.name())
+                    unexpectedCluster(other.id(), other.name())
                             .<Result>map(stop -> stop)
                             .orElseGet(() -> signIn(server, login, asker, other.id(), Set.of()));
             case Outcome.Failed(VaultFailure.OtherCluster other) -> {

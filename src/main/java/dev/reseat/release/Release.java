@@ -159,7 +159,7 @@ public final class Release {
         } else if (named.size() == 1) {
             return named.getFirst();
         }
-        throw new ReleaseException(Code.UNDECIDED, doubt(compiled, foreign));
+        throw new ReleaseException(Code.UNDECIDED, whyUndecided(compiled, foreign));
     }
 
     private static boolean namedAfter(Program program, String plugin) {
@@ -170,7 +170,7 @@ public final class Release {
                 "(?:.*[-_.])?" + Pattern.quote(wanted) + "(?:[-_.](?:v?\\d|linux).*|\\.\\w+)?");
     }
 
-    private String doubt(List<Program> compiled, List<Program> foreign) {
+    private String whyUndecided(List<Program> compiled, List<Program> foreign) {
         Program first = programs.getFirst();
         if (!first.present()) {
             return first.shippedAs()

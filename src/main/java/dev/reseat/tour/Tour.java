@@ -386,16 +386,14 @@ public final class Tour {
     private void progress(TourStage stage) throws Stuck {
         awaitState(
                 "something is proved or the run has ended",
-                state ->
-                        state.run()
-                                .map(RunView::run)
-                                .filter(r ->
-                                        r.verdict().isPresent()
-                                                || r.cells().counts().verified() > 0)
-                                .isPresent());
+                state -> state.run().map(RunView::run).filter(Tour::hasResults).isPresent());
         stage.widePicture("board-progress");
         stage.press("shell-go-evidence");
         stage.widePicture("progress");
+    }
+
+    private static boolean hasResults(ReloadRun run) {
+        return run.verdict().isPresent() || run.cells().counts().verified() > 0;
     }
 
     /// Waits without a time limit, because the run has its own.

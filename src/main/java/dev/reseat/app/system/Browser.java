@@ -17,16 +17,18 @@ public record Browser(List<List<String>> programs) {
 
     public static Browser of(String system) {
         String os = system.toLowerCase(Locale.ROOT);
+        if (os.contains("win")) {
+            return new Browser(List.of(List.of("rundll32", "url.dll,FileProtocolHandler")));
+        }
+        if (os.contains("mac")) {
+            return new Browser(List.of(List.of("/usr/bin/open")));
+        }
         return new Browser(
-                os.contains("win")
-                        ? List.of(List.of("rundll32", "url.dll,FileProtocolHandler"))
-                        : os.contains("mac")
-                                ? List.of(List.of("/usr/bin/open"))
-                                : List.of(
-                                        List.of("xdg-open"),
-                                        List.of("firefox"),
-                                        List.of("google-chrome"),
-                                        List.of("chromium")));
+                List.of(
+                        List.of("xdg-open"),
+                        List.of("firefox"),
+                        List.of("google-chrome"),
+                        List.of("chromium")));
     }
 
     /// Blocks for a few seconds at most.

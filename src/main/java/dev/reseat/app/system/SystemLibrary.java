@@ -50,19 +50,14 @@ public record SystemLibrary(String file, String debian, String fedora) {
         if (missing.isEmpty()) {
             return Optional.empty();
         }
+        String files = missing.stream().map(SystemLibrary::file).collect(Collectors.joining(", "));
+        String debian =
+                missing.stream().map(SystemLibrary::debian).collect(Collectors.joining(" "));
+        String fedora =
+                missing.stream().map(SystemLibrary::fedora).collect(Collectors.joining(" "));
         return Optional.of(
                 "%s %s missing. Debian, Ubuntu: sudo apt install %s. Fedora: sudo dnf install %s."
-                        .formatted(
-                                missing.stream()
-                                        .map(SystemLibrary::file)
-                                        .collect(Collectors.joining(", ")),
-                                missing.size() == 1 ? "is" : "are",
-                                missing.stream()
-                                        .map(SystemLibrary::debian)
-                                        .collect(Collectors.joining(" ")),
-                                missing.stream()
-                                        .map(SystemLibrary::fedora)
-                                        .collect(Collectors.joining(" "))));
+                        .formatted(files, missing.size() == 1 ? "is" : "are", debian, fedora));
     }
 
     /// Reading the index takes a millisecond, loading the libraries a tenth of a second.

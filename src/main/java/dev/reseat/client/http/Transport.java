@@ -142,8 +142,8 @@ public final class Transport implements AutoCloseable {
         if (certified.isEmpty()) {
             return tunneled;
         }
-        // All hosts have one IP address here. With a custom verifier, OkHttp still shares no
-        // connection between them.
+        // All hosts have one IP address here.
+        // A custom verifier keeps OkHttp from sharing a connection between them.
         HostnameVerifier names = client.hostnameVerifier();
         HostnameVerifier anyCertified =
                 (_, session) ->

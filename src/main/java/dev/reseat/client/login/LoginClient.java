@@ -89,13 +89,9 @@ public record LoginClient(
         }
         JsonNode auth = ask(login);
         JsonNode factor = auth.path("mfa_requirement");
-        Token token =
-                new Token(
-                        (factor.isObject()
-                                        ? new SecondFactor(this, factor, login.factor()).auth()
-                                        : auth)
-                                .path("client_token")
-                                .asString(""));
+        JsonNode issued =
+                factor.isObject() ? new SecondFactor(this, factor, login.factor()).auth() : auth;
+        Token token = new Token(issued.path("client_token").asString(""));
         if (token.isEmpty()) {
             throw refused("", "the server issued no token", "See the server’s log.", "");
         }

@@ -167,24 +167,25 @@ final class NodeRoutes {
             return misrouted(asked, "several nodes", Optional.empty());
         }
 
-        return identity.filter(id -> id.excludes(asked))
-                .map(t ->
-                        misrouted(
-                                asked,
-                                t.active()
-                                        ? "the active node"
-                                        : t.hostname().isEmpty() ? "a standby" : t.hostname(),
-                                identity))
-                .orElse(asked);
+        if (identity.isEmpty() || !identity.get().excludes(asked)) {
+            return asked;
+        }
+        return misrouted(asked, describe(identity.get()), identity);
+    }
+
+    private static String describe(Identity identity) {
+        if (identity.active()) {
+            return "the active node";
+        }
+        return identity.hostname().isEmpty() ? "a standby" : identity.hostname();
     }
 
     private static Node misrouted(Node n, String reached, Optional<Identity> identity) {
-        NodeRole role =
-                identity.map(t ->
-                                t.leader().equals(n.clusterAddress())
-                                        ? NodeRole.ACTIVE
-                                        : NodeRole.STANDBY)
-                        .orElse(NodeRole.UNKNOWN);
+        NodeRole role = NodeRole.UNKNOWN;
+        if (identity.isPresent()) {
+            boolean leads = identity.get().leader().equals(n.clusterAddress());
+            role = leads ? NodeRole.ACTIVE : NodeRole.STANDBY;
+        }
         return n.answered(n.apiAddress(), role, SealStatus.UNKNOWN, n.version())
                 .routed(n.apiAddress(), Way.NONE)
                 .failed(

@@ -72,7 +72,9 @@ public final class ServerPreview {
                             }
                         });
         Optional<GuardedSignIn.OtherCluster> other =
-                greeting instanceof SignIn.Greeting.Met met ? guarded.doubt(met) : Optional.empty();
+                greeting instanceof SignIn.Greeting.Met met
+                        ? guarded.unexpectedCluster(met)
+                        : Optional.empty();
         return other.map(Problem::of)
                 .map(ServerDescription::of)
                 .orElseGet(() -> ServerDescription.of(greeting, server, clock));
