@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// What the user has agreed to. Whatever changes a server needs one.
+/// The user's consent to a plan. Every change of a server needs one.
 ///
 /// @param reviewed true if the user has seen this very plan. Otherwise the user agrees to whichever plan its choice gives when it
 ///     is sent, as an unattended reload does.

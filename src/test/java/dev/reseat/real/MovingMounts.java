@@ -91,7 +91,7 @@ record MovingMounts(RaftCluster cluster, ReloadScope scope) {
         });
     }
 
-    /// The pin moves all mounts at once; each is then reloaded and proved.
+    /// The pin moves all mounts at once; each is then reloaded and verified.
     void pinnedThereAndBackAndUnpinned() throws IOException {
         with(operator -> {
             ReloadChoice pin = Plans.moving(choice(null), NEXT.version(), Pinning.SET);
@@ -129,7 +129,7 @@ record MovingMounts(RaftCluster cluster, ReloadScope scope) {
         return run;
     }
 
-    /// Only the first mount is set to a version that nobody has proved yet.
+    /// Only the first mount is set to a version that nobody has verified yet.
     void oneNodeThatCannotStartIt() throws IOException {
         with(operator -> {
             ServerNode broken = cluster.nodes().getLast();

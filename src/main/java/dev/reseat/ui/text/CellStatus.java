@@ -30,7 +30,7 @@ public enum CellStatus {
         this.tone = tone;
     }
 
-    /// Converts the state of a cell. After the verdict, cells that are still awaited count as not seen.
+    /// Converts the state of a cell. After the verdict, cells that are still awaited count as unknown.
     static CellStatus of(ReloadRun run, CellState state) {
         boolean over = run.verdict().isPresent();
         return switch (state) {

@@ -6,8 +6,8 @@ import dev.reseat.reload.state.ReloadRun;
 
 /// Progress of a run. Counts nodes if one request covers several of them or they take turns, otherwise mounts.
 ///
-/// @param done how many are proved, or done without proof
-/// @param words the unit; also says if some are done without proof
+/// @param done how many are verified or unverified
+/// @param words the unit; also says if some are unverified
 public record RunCount(int done, int all, String words) {
     /// Counts a run in linear time over its nodes.
     public static RunCount of(ReloadRun run) {

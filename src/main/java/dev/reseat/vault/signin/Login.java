@@ -3,7 +3,7 @@ package dev.reseat.vault.signin;
 import dev.reseat.vault.address.Namespace;
 import org.jspecify.annotations.Nullable;
 
-/// What the user enters to get a token.
+/// The user's input for getting a token.
 ///
 /// @param mount path of the auth method without `auth/`, such as `oidc`; empty if the method has none
 /// @param name the user name, role or role ID; empty for none
