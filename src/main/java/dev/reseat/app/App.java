@@ -194,7 +194,7 @@ final class App implements AutoCloseable {
         made.whenPainted(
                 "ready",
                 () -> {
-                    first.model().connect().look();
+                    first.model().connect().previewServer();
                     threads.background()
                             .execute(() -> {
                                 addIcons(made);
@@ -312,7 +312,7 @@ final class App implements AutoCloseable {
                 windows.isEmpty() ? Optional.empty() : Optional.of(windows.getLast());
         AppWindow made = make();
         last.ifPresentOrElse(
-                l -> made.model().lookLike(l.model()), () -> restoreLook(made.model()));
+                l -> made.model().shareAppearance(l.model()), () -> restoreLook(made.model()));
         Window window = made.stage(Settings.of(settingsFile.all()));
         made.addContent(window);
         last.ifPresent(l -> l.positionNewWindow(window));

@@ -117,7 +117,7 @@ final class Window {
             made.applyCss();
             made.focusForm();
         }
-        first.handOn(scene);
+        first.replayKeys(scene);
     }
 
     /// Acts when the current content is on the screen.

@@ -318,7 +318,7 @@ public final class Tour {
 
     private ReloadPlan choose(List<MountPath> paths) throws Stuck {
         out.accept("Choosing " + listed(paths));
-        models.run(() -> model.choice().set(paths));
+        models.run(() -> model.selection().set(paths));
         return awaitPlan();
     }
 

@@ -90,7 +90,7 @@ class AdviceInPracticeTest {
                             new TourStage(window.stage(), Platform::runLater, app.model(), folder));
             Toolkit.run(() -> app.model().connect().startPractice(server.id(), day.id()));
             user.stage.await("the cluster is read", () -> OpenProgram.hasRead(app.model()));
-            user.stage.run(() -> app.model().choice().set(MOUNTS));
+            user.stage.run(() -> app.model().selection().set(MOUNTS));
             user.send();
 
             List<String> pressed = user.followAdvice(copies);

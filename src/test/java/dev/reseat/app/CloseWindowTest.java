@@ -76,7 +76,7 @@ class CloseWindowTest {
     private void reload(String... mounts) {
         program.signIn(server.address(), practice.token());
         Toolkit.run(() ->
-                program.model().choice().set(Stream.of(mounts).map(MountPath::auth).toList()));
+                program.model().selection().set(Stream.of(mounts).map(MountPath::auth).toList()));
         press("#reload-review");
         press("#reload-confirm-send");
         Eyes.until("the request is out", () -> server.reloads() == 1);

@@ -49,7 +49,7 @@ class DetachedRunTest {
         program = new OpenProgram(folder, Map.of());
         program.signIn(server.address(), practice.token());
         ReloadModel reload = program.app.reload();
-        Toolkit.run(() -> program.model().choice().set(Set.of(mounts)));
+        Toolkit.run(() -> program.model().selection().set(Set.of(mounts)));
         until(() -> reload.stateProperty().get() instanceof ReloadState.Planning);
         Toolkit.run(() -> {
             reload.review();

@@ -140,7 +140,7 @@ final class MarkedSession {
 
     /// Registers a version with a secret in its environment. The server refuses it and repeats what was sent.
     void register() throws ModelThread.Stuck {
-        stage.run(() -> app.model().choice().set(List.of(MountPath.auth("corp"))));
+        stage.run(() -> app.model().selection().set(List.of(MountPath.auth("corp"))));
         stage.press("reload-version-new");
         type("version-number", "v9.0.0");
         type("version-sum", "ab".repeat(32));
@@ -161,7 +161,7 @@ final class MarkedSession {
         stage.run(() -> {
             Assessment seen = app.model().snapshots().shownProperty().get().orElseThrow();
             app.model()
-                    .choice()
+                    .selection()
                     .set(
                             seen.mounts().stream()
                                     .filter(Assessment.Assessed::needsReload)

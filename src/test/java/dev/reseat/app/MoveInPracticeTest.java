@@ -56,7 +56,7 @@ class MoveInPracticeTest {
             stage.await("the cluster is read", () -> OpenProgram.hasRead(app.model()));
             stage.run(() ->
                     app.model()
-                            .choice()
+                            .selection()
                             .set(List.of(MountPath.auth("corp"), MountPath.auth("corp-ci"))));
             stage.press("reload-version-new");
             stage.press("version-choose");

@@ -43,7 +43,7 @@ class PracticeCopyTest {
                 PracticeCluster.start(SimulatedServer.OPENBAO_2_7_2, BadDay.ALL_WELL)) {
             WindowModel model = program.model();
             program.signIn(real.activeAddress().toString(), real.token());
-            Toolkit.run(() -> model.choice().set(List.of(new MountPath("auth/corp/"))));
+            Toolkit.run(() -> model.selection().set(List.of(new MountPath("auth/corp/"))));
             until(() -> plan(program.app.reload().stateProperty().get()).isPresent());
             ReloadPlan planned = plan(program.app.reload().stateProperty().get()).orElseThrow();
 

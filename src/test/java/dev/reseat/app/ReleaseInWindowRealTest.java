@@ -131,7 +131,7 @@ class ReleaseInWindowRealTest {
             });
             stage.await("the cluster is read", () -> OpenProgram.hasRead(app.model()));
 
-            stage.run(() -> app.model().choice().set(List.of(MountPath.secret("published"))));
+            stage.run(() -> app.model().selection().set(List.of(MountPath.secret("published"))));
             stage.press("reload-version-new");
             stage.press("version-choose");
             stage.press("version-save");

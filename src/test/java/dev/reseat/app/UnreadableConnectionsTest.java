@@ -42,7 +42,7 @@ class UnreadableConnectionsTest {
                         Await.PATIENCE,
                         app.model().snapshots().shownProperty(),
                         OpenProgram::complete);
-                models.run(() -> app.model().choice().set(List.of(new MountPath("one/"))));
+                models.run(() -> app.model().selection().set(List.of(new MountPath("one/"))));
                 ReloadState.Planning planned =
                         (ReloadState.Planning)
                                 models.await(

@@ -137,7 +137,7 @@ class WindowAndCommandTest {
                 Await.PATIENCE,
                 app.model().snapshots().shownProperty(),
                 OpenProgram::complete);
-        models.run(() -> app.model().choice().set(MOUNTS));
+        models.run(() -> app.model().selection().set(MOUNTS));
         ReloadState.Planning planned =
                 (ReloadState.Planning)
                         models.await(
@@ -199,7 +199,7 @@ class WindowAndCommandTest {
                     app.model().connect().signIn();
                     app.model()
                             .connectionProperty()
-                            .subscribe(() -> app.model().choice().set(MOUNTS));
+                            .subscribe(() -> app.model().selection().set(MOUNTS));
                 });
                 compare(app, models, user);
                 user.json(RELOAD + " --yes");

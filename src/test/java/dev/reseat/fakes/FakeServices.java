@@ -122,7 +122,7 @@ public final class FakeServices {
                 host.clock(),
                 host.remembered(),
                 host.files(),
-                host.past(),
+                host.history(),
                 host.connections(),
                 host.connectionFiles(),
                 host.windows(),

@@ -73,7 +73,7 @@ class ClipboardTest {
     /// The token of the connection is `s.sample`, as the person's environment offers it.
     @Test
     void aRequestIsPastedWithoutTheToken() {
-        Toolkit.run(() -> shown.model().choice().set(Set.of(MountPath.auth("corp"))));
+        Toolkit.run(() -> shown.model().selection().set(Set.of(MountPath.auth("corp"))));
         // by key, because the link may be scrolled out of sight
         Node steps = shown.node("#reload-details");
         Toolkit.run(() -> steps.requestFocus());

@@ -112,7 +112,7 @@ class SavingTest {
     void aReportIsOfferedAsAPageForATicket() throws IOException {
         List<FileQuestion.Asked> asked = saveAs("ticket.md", 0);
         shown.go(Screen.MOUNTS);
-        Toolkit.run(() -> shown.model().choice().set(Set.of(MountPath.auth("corp"))));
+        Toolkit.run(() -> shown.model().selection().set(Set.of(MountPath.auth("corp"))));
         hands.click(shown.node("#reload-review"));
         hands.click(shown.node("#reload-confirm-send"));
         Eyes.until("a run", () -> !shown.runs().started().isEmpty());

@@ -57,7 +57,7 @@ class SmallWindowTest {
     @Test
     void withThePlanOfAReloadOnEveryScreen() {
         shown = new Shown(SampleCluster.full()).go(Screen.MOUNTS);
-        Toolkit.run(() -> shown.model().choice().set(Set.of(MountPath.auth("corp"))));
+        Toolkit.run(() -> shown.model().selection().set(Set.of(MountPath.auth("corp"))));
         shown.node("#reload-review");
         shrink();
         for (Screen place : List.of(Screen.BOARD, Screen.MOUNTS, Screen.PLUGINS, Screen.NODES)) {

@@ -43,7 +43,7 @@ class TabKeyTest {
 
     @Test
     void tabLeavesTheBoardAndShiftTabComesBackTheSameWay() {
-        Toolkit.run(() -> shown.model().choice().set(Set.of(MountPath.auth("corp"))));
+        Toolkit.run(() -> shown.model().selection().set(Set.of(MountPath.auth("corp"))));
         shown.node("#reload-review");
         List<Node> there = new ArrayList<>();
         there.add(keyboard());

@@ -75,7 +75,7 @@ class TableMouseTest {
         hands.click(row(3), KeyCode.CONTROL);
         Eyes.until("without one", () -> selected().equals(Set.of(2, 4)));
         hands.keys(KeyCode.SPACE);
-        Eyes.until("both are chosen", () -> shown.model().choice().mounts().size() == 2);
+        Eyes.until("both are chosen", () -> shown.model().selection().mounts().size() == 2);
     }
 
     @Test
@@ -83,14 +83,14 @@ class TableMouseTest {
         open();
         Node third = row(3);
         hands.click(Toolkit.on(() -> third.lookup(".tick")));
-        Eyes.until("one is chosen", () -> shown.model().choice().mounts().size() == 1);
+        Eyes.until("one is chosen", () -> shown.model().selection().mounts().size() == 1);
         assertTrue(
-                shown.model().choice().mounts().stream()
+                shown.model().selection().mounts().stream()
                         .allMatch(m -> m.toString().contains(path(3).replace("auth/", ""))),
-                () -> shown.model().choice().mounts() + " is not " + path(3));
+                () -> shown.model().selection().mounts() + " is not " + path(3));
         hands.doubleClick(Hands.middle(row(6)));
         Eyes.until("the details", () -> Shown.look("#details-close").isPresent());
-        assertEquals(1, Toolkit.on(() -> shown.model().choice().mounts().size()));
+        assertEquals(1, Toolkit.on(() -> shown.model().selection().mounts().size()));
     }
 
     @Test
@@ -103,7 +103,7 @@ class TableMouseTest {
         Eyes.until("no menu", () -> !menuIsOpen());
         hands.menu(Hands.middle(row(4)));
         hands.click(shown.node("#mounts-toggle"));
-        Eyes.until("it is chosen", () -> shown.model().choice().mounts().size() == 1);
+        Eyes.until("it is chosen", () -> shown.model().selection().mounts().size() == 1);
         Eyes.until("no menu any more", () -> !menuIsOpen());
     }
 

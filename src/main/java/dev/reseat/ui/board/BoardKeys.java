@@ -7,13 +7,13 @@ import javafx.scene.input.KeyEvent;
 /// Keyboard shortcuts of the board. Letters and digits start typing in the filter.
 final class BoardKeys {
     private final BoardState board;
-    private final BoardKeyboard walk;
+    private final BoardKeyboard keyboard;
     private final Consumer<String> search;
 
     /// @param search passes the typed text to the filter
-    BoardKeys(BoardSurface surface, BoardKeyboard walk, Consumer<String> search) {
+    BoardKeys(BoardSurface surface, BoardKeyboard keyboard, Consumer<String> search) {
         this.board = surface.state();
-        this.walk = walk;
+        this.keyboard = keyboard;
         this.search = search;
         surface.setOnKeyPressed(this::pressed);
         surface.setOnKeyTyped(this::typed);
@@ -22,17 +22,17 @@ final class BoardKeys {
     private void pressed(KeyEvent e) {
         boolean used =
                 switch (e.getCode()) {
-                    case UP -> done(() -> walk.along(-1));
-                    case DOWN -> done(() -> walk.along(1));
-                    case LEFT -> done(walk::left);
-                    case RIGHT -> done(walk::right);
-                    case PAGE_UP -> done(() -> walk.page(-1));
-                    case PAGE_DOWN -> done(() -> walk.page(1));
-                    case HOME -> done(() -> walk.along(Integer.MIN_VALUE));
-                    case END -> done(() -> walk.along(Integer.MAX_VALUE));
+                    case UP -> done(() -> keyboard.along(-1));
+                    case DOWN -> done(() -> keyboard.along(1));
+                    case LEFT -> done(keyboard::left);
+                    case RIGHT -> done(keyboard::right);
+                    case PAGE_UP -> done(() -> keyboard.page(-1));
+                    case PAGE_DOWN -> done(() -> keyboard.page(1));
+                    case HOME -> done(() -> keyboard.along(Integer.MIN_VALUE));
+                    case END -> done(() -> keyboard.along(Integer.MAX_VALUE));
                     case SPACE -> done(() -> space(e.isShiftDown()));
-                    case ENTER -> done(() -> board.focused().ifPresent(walk::enter));
-                    case F8 -> done(() -> walk.nextProblem(e.isShiftDown() ? -1 : 1));
+                    case ENTER -> done(() -> board.focused().ifPresent(keyboard::enter));
+                    case F8 -> done(() -> keyboard.nextProblem(e.isShiftDown() ? -1 : 1));
                     case A -> e.isShortcutDown() && done(() -> all(e.isShiftDown()));
                     case ESCAPE -> back();
                     default -> false;
@@ -51,18 +51,18 @@ final class BoardKeys {
         board.focused()
                 .ifPresent(e -> {
                     if (shift) {
-                        board.choosing().plugin();
+                        board.selection().plugin();
                     } else {
-                        board.choosing().toggle(e);
+                        board.selection().toggle(e);
                     }
                 });
     }
 
     private void all(boolean none) {
         if (none) {
-            board.model().choice().clear();
+            board.model().selection().clear();
         } else {
-            board.model().chooseShown();
+            board.model().selectShown();
         }
     }
 

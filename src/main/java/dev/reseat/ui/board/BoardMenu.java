@@ -19,13 +19,13 @@ import javafx.scene.input.ContextMenuEvent;
 final class BoardMenu {
     private final BoardSurface surface;
     private final BoardState board;
-    private final BoardKeyboard walk;
+    private final BoardKeyboard keyboard;
     private final ContextMenu menu = new ContextMenu();
 
-    BoardMenu(BoardSurface surface, BoardKeyboard walk) {
+    BoardMenu(BoardSurface surface, BoardKeyboard keyboard) {
         this.surface = surface;
         this.board = surface.state();
-        this.walk = walk;
+        this.keyboard = keyboard;
         surface.setOnContextMenuRequested(this::requested);
     }
 
@@ -42,7 +42,7 @@ final class BoardMenu {
 
     private List<MenuItem> items(Element element) {
         List<MenuItem> items = new ArrayList<>();
-        items.add(item("enter", enter(element), () -> walk.enter(element)));
+        items.add(item("enter", enter(element), () -> keyboard.enter(element)));
         items.add(item("copy", "board.menu.copy", () -> TextClipboard.copy(element.label())));
         filter(element)
                 .map(text ->
@@ -52,14 +52,14 @@ final class BoardMenu {
                                 () -> board.model().filterProperty().set(text)))
                 .ifPresent(items::add);
         if (!element.paths().isEmpty()) {
-            BoardSelection choosing = board.choosing();
+            BoardSelection choosing = board.selection();
             items.add(new SeparatorMenuItem());
             items.add(item("toggle", "board.menu.toggle", () -> choosing.toggle(element)));
             if (element.plugin().isPresent()) {
                 items.add(item("plugin", "board.choose.plugin", choosing::plugin));
             }
         }
-        items.add(item("due", "board.choose.due", () -> board.model().choose(MountFilter.DUE)));
+        items.add(item("due", "board.choose.due", () -> board.model().select(MountFilter.DUE)));
         return items;
     }
 

@@ -12,13 +12,13 @@ final class BoardMouse {
 
     private final BoardSurface surface;
     private final BoardState board;
-    private final BoardKeyboard walk;
+    private final BoardKeyboard keyboard;
     private boolean onStrip;
 
-    BoardMouse(BoardSurface surface, BoardKeyboard walk) {
+    BoardMouse(BoardSurface surface, BoardKeyboard keyboard) {
         this.surface = surface;
         this.board = surface.state();
-        this.walk = walk;
+        this.keyboard = keyboard;
         surface.setOnMouseMoved(e -> surface.point(e.getX(), e.getY()));
         surface.setOnMouseExited(_ -> surface.point(-1, -1));
         surface.setOnMousePressed(this::pressed);
@@ -29,7 +29,7 @@ final class BoardMouse {
 
     private void scrolled(ScrollEvent e) {
         if (e.isShortcutDown() || e.isControlDown()) {
-            board.model().look().zoom((int) Math.signum(e.getDeltaY()) * ZOOM_STEP);
+            board.model().settings().zoom((int) Math.signum(e.getDeltaY()) * ZOOM_STEP);
         } else {
             board.scroll(-e.getDeltaY() / surface.unit());
             surface.point(e.getX(), e.getY());
@@ -45,7 +45,7 @@ final class BoardMouse {
 
     private void dragged(MouseEvent e) {
         if (onStrip && e.isPrimaryButtonDown()) {
-            surface.strip().ifPresent(s -> board.centre(s.number(e.getY())));
+            surface.strip().ifPresent(s -> board.center(s.number(e.getY())));
         }
     }
 
@@ -59,21 +59,21 @@ final class BoardMouse {
     private void clicked(Element element, MouseEvent e) {
         boolean twice = e.getClickCount() == 2;
         if (e.isShiftDown()) {
-            board.choosing().to(element);
+            board.selection().to(element);
         } else if (e.isShortcutDown() || e.isControlDown()) {
-            board.choosing().toggle(element);
+            board.selection().toggle(element);
         } else if (element.turns()) {
-            walk.enter(element);
+            keyboard.enter(element);
         } else if (twice) {
             if (element instanceof Element.OfMount) {
                 // undo the selection change of the first click
-                board.choosing().toggle(element);
+                board.selection().toggle(element);
             }
-            walk.enter(element);
+            keyboard.enter(element);
         } else if (element instanceof Element.OfPlugin) {
-            board.choosing().only(element);
+            board.selection().only(element);
         } else {
-            board.choosing().toggle(element);
+            board.selection().toggle(element);
         }
         board.focus(element);
     }

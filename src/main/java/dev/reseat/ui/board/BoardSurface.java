@@ -36,8 +36,8 @@ final class BoardSurface extends Region {
     /// The smallest readable zoom. If the board is still too wide, a part of it is cut off.
     private static final int LEAST_PERCENT = 30;
 
-    private final BoardColors inks = new BoardColors(this::requestLayout);
-    private final TextMetrics letters = new TextMetrics();
+    private final BoardColors colors = new BoardColors(this::requestLayout);
+    private final TextMetrics metrics = new TextMetrics();
     private final Canvas canvas = new Canvas();
     private final ScrollBar bar = new ScrollBar();
     private final Tooltip tooltip = new Tooltip();
@@ -59,13 +59,13 @@ final class BoardSurface extends Region {
         bar.setOrientation(Orientation.VERTICAL);
         bar.valueProperty().addListener((_, _, now) -> barMoved(now.doubleValue()));
         canvas.setMouseTransparent(true);
-        getChildren().addAll(inks, canvas, bar);
-        getChildren().addAll(letters.samples());
-        letters.samples().forEach(l -> l.fontProperty().addListener((_, _, _) -> requestLayout()));
+        getChildren().addAll(colors, canvas, bar);
+        getChildren().addAll(metrics.samples());
+        metrics.samples().forEach(l -> l.fontProperty().addListener((_, _, _) -> requestLayout()));
         focusedProperty().addListener((_, _, _) -> changed());
         // changes are skipped while the board isn't in a scene
         sceneProperty().addListener((_, _, _) -> changed());
-        model.choice().mountsProperty().addListener((_, _, _) -> changed());
+        model.selection().mountsProperty().addListener((_, _, _) -> changed());
         model.shownProperty().addListener((_, _, _) -> board.renew());
         model.changedProperty().addListener((_, _, _) -> changed());
         model.runProperty()
@@ -76,14 +76,14 @@ final class BoardSurface extends Region {
                         board.renew();
                     }
                 });
-        model.look().denseProperty().addListener((_, _, _) -> board.renew());
-        model.look().zoomProperty().addListener((_, _, _) -> zoomed());
+        model.settings().denseProperty().addListener((_, _, _) -> board.renew());
+        model.settings().zoomProperty().addListener((_, _, _) -> zoomed());
         zoomed();
     }
 
     WritableImage picture() {
         SnapshotParameters how = new SnapshotParameters();
-        how.setFill(inks.of(BoardColor.GROUND));
+        how.setFill(colors.of(BoardColor.GROUND));
         return canvas.snapshot(how, null);
     }
 
@@ -93,7 +93,7 @@ final class BoardSurface extends Region {
 
     /// Screen pixels per layout unit.
     double unit() {
-        return letters.size() / 13;
+        return metrics.size() / 13;
     }
 
     Columns columns() {
@@ -107,22 +107,27 @@ final class BoardSurface extends Region {
 
     /// Applies the user's zoom, but limits it to the width of the window, because the board doesn't scroll horizontally.
     private void zoom() {
-        int wish = board.model().look().zoomProperty().get();
+        int wanted = board.model().settings().zoomProperty().get();
         // whole percents, so that resizing the window doesn't create a font for each pixel
-        double room = Math.floor(100 * Columns.largest(getWidth()) / textUnit());
-        board.model().look().room(getWidth() > 0 ? (int) room : BoardSettings.LARGEST);
-        letters.zoom(getWidth() > 0 ? Math.clamp(room, LEAST_PERCENT, wish) / 100 : wish / 100.0);
+        double available = Math.floor(100 * Columns.largest(getWidth()) / textUnit());
+        board.model()
+                .settings()
+                .limitZoom(getWidth() > 0 ? (int) available : BoardSettings.LARGEST);
+        metrics.zoom(
+                getWidth() > 0
+                        ? Math.clamp(available, LEAST_PERCENT, wanted) / 100
+                        : wanted / 100.0);
     }
 
     /// Screen pixels per layout unit without zoom.
     private double textUnit() {
-        return letters.unzoomed() / 13;
+        return metrics.unzoomed() / 13;
     }
 
     /// Sets the zoom so that the longest column just fits.
     void fit() {
         double tall = board.scrolled().height() + board.scrolled().range();
-        board.model().look().fit(getHeight(), tall * textUnit());
+        board.model().settings().fit(getHeight(), tall * textUnit());
     }
 
     Optional<Minimap> strip() {
@@ -147,7 +152,8 @@ final class BoardSurface extends Region {
             return;
         }
         Optional<Element> focused = board.focused();
-        String said = focused.map(reasons::spoken).orElse(Messages.text("board.say.nothing"));
+        String said =
+                focused.map(reasons::accessibleText).orElse(Messages.text("board.say.nothing"));
         if (!said.equals(getAccessibleText())) {
             setAccessibleRoleDescription(focused.map(AccessibleText::role).orElse(null));
             setAccessibleText(said);
@@ -155,7 +161,7 @@ final class BoardSurface extends Region {
             notifyAccessibleAttributeChanged(AccessibleAttribute.ROLE_DESCRIPTION);
             notifyAccessibleAttributeChanged(AccessibleAttribute.TEXT);
         }
-        say();
+        showTooltip();
         requestLayout();
     }
 
@@ -163,11 +169,11 @@ final class BoardSurface extends Region {
         tick = strip().filter(s -> s.band().has(x)).map(s -> reasons.of(s, y)).orElse("");
         board.point(at(x, y));
         // the hovered element stays the same between minimap ticks, so update the tooltip here
-        say();
+        showTooltip();
     }
 
     /// Shows a tooltip with the state of the hovered element.
-    private void say() {
+    private void showTooltip() {
         String why = board.pointedAt().map(reasons::of).orElse(tick);
         if (why.isEmpty()) {
             tooltip.hide();
@@ -188,9 +194,9 @@ final class BoardSurface extends Region {
     protected void layoutChildren() {
         zoom();
         double unit = unit();
-        CardWidths room = new CardWidths(columns(), letters);
-        if (!room.equals(board.room()) || board.scrolled().height() != getHeight() / unit) {
-            board.resize(getHeight() / unit, room);
+        CardWidths available = new CardWidths(columns(), metrics);
+        if (!available.equals(board.widths()) || board.scrolled().height() != getHeight() / unit) {
+            board.resize(getHeight() / unit, available);
         }
         canvas.setWidth(getWidth());
         canvas.setHeight(getHeight());
@@ -210,7 +216,8 @@ final class BoardSurface extends Region {
         bar.setBlockIncrement(scrolled.height() * 0.9);
         bar.setValue(scrolled.offset());
         following = false;
-        BoardCanvas brush = new BoardCanvas(canvas.getGraphicsContext2D(), inks::of, letters, unit);
+        BoardCanvas brush =
+                new BoardCanvas(canvas.getGraphicsContext2D(), colors::of, metrics, unit);
         new BoardPainter(brush, board, columns(), isFocused()).paint(getWidth(), getHeight());
     }
 }

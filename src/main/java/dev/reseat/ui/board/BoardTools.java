@@ -39,8 +39,8 @@ final class BoardTools extends FlowPane {
     private final Node dropIcon = Icon.CLOSE.node(10);
     private final Button dropFacet = new Button();
     private final Button next = new Button(Messages.text("board.next"));
-    private final MenuItem chooseDown;
-    private final MenuButton choose;
+    private final MenuItem selectDown;
+    private final MenuButton selectMenu;
     private final ViewMenu view;
     private List<Integer> counts = BoardPicture.NOTHING.counts();
     private boolean groups;
@@ -52,7 +52,7 @@ final class BoardTools extends FlowPane {
                 new Segmented(
                         "board-by",
                         Grouping.ALL.stream().map(Grouping::id).toList(),
-                        model.look().groupingProperty());
+                        model.settings().groupingProperty());
         grouping.label(Grouping.ALL.stream().map(Grouping::label).toList());
         this.facets = new Segmented("board-facet", MountFilter.ids(), model.facetProperty());
         next.setId("board-next-problem");
@@ -74,17 +74,17 @@ final class BoardTools extends FlowPane {
         });
         chip.getStyleClass().add("filter-chip");
         chip.getChildren().setAll(dropFacet);
-        this.chooseDown =
-                item("choose-down", "board.choose.down", () -> model.choose(MountFilter.DOWN));
-        this.choose = choose(surface);
+        this.selectDown =
+                item("choose-down", "board.choose.down", () -> model.select(MountFilter.DOWN));
+        this.selectMenu = selectMenu(surface);
         this.view = new ViewMenu(surface, next);
         getStyleClass().add("board-tools");
-        getChildren().setAll(filter, chip, grouping, facets, next, choose, view.button());
-        model.facetProperty().subscribe(this::sayFacet);
+        getChildren().setAll(filter, chip, grouping, facets, next, selectMenu, view.button());
+        model.facetProperty().subscribe(this::showFacetChip);
     }
 
     /// Updates the chip, which drops the active facet, or leads to the mounts that are down.
-    private void sayFacet() {
+    private void showFacetChip() {
         boolean active = model.facet() != MountFilter.ALL;
         String text =
                 active
@@ -102,14 +102,14 @@ final class BoardTools extends FlowPane {
             facets.offer(f.place(), f.main() && f.offered(counts, model.facet()));
         }
         facets.label(MountFilter.titles(counts));
-        chooseDown.setVisible(down());
+        selectDown.setVisible(down());
         grouping.offer(Grouping.NAMESPACE.place(), model.all());
         groups = model.all() || counts.getFirst() > BoardPicture.FOLDS_ABOVE;
         next.setDisable(
                 picture.all().problems().isEmpty()
                         && picture.assessment().filter(NodeCard::anyProblem).isEmpty());
         view.show(counts, groups);
-        sayFacet();
+        showFacetChip();
     }
 
     @Override
@@ -149,21 +149,21 @@ final class BoardTools extends FlowPane {
         return Stream.of(
                         beside,
                         chip(beside) ? List.of(chip) : List.<Region>of(),
-                        List.of(choose, view.button()))
+                        List.of(selectMenu, view.button()))
                 .flatMap(List::stream)
                 .mapToDouble(n -> -Math.ceil(n.prefWidth(-1)) - getHgap())
                 .reduce(getWidth(), Double::sum);
     }
 
-    private MenuButton choose(BoardSurface surface) {
-        MenuItem due = item("choose-due", "board.choose.due", () -> model.choose(MountFilter.DUE));
-        chooseDown.setVisible(false);
-        MenuItem shown = item("choose-shown", "board.choose.shown", model::chooseShown);
+    private MenuButton selectMenu(BoardSurface surface) {
+        MenuItem due = item("choose-due", "board.choose.due", () -> model.select(MountFilter.DUE));
+        selectDown.setVisible(false);
+        MenuItem shown = item("choose-shown", "board.choose.shown", model::selectShown);
         MenuItem plugin =
-                item("choose-plugin", "board.choose.plugin", surface.state().choosing()::plugin);
-        MenuItem none = item("choose-none", "board.choose.none", model.choice()::clear);
+                item("choose-plugin", "board.choose.plugin", surface.state().selection()::plugin);
+        MenuItem none = item("choose-none", "board.choose.none", model.selection()::clear);
         MenuButton menu = menu("board-choose", Icon.CHECK, "board.choose");
-        menu.getItems().setAll(chooseDown, due, plugin, shown, new SeparatorMenuItem(), none);
+        menu.getItems().setAll(selectDown, due, plugin, shown, new SeparatorMenuItem(), none);
         return menu;
     }
 

@@ -20,22 +20,22 @@ public final class BoardView extends VBox implements Page {
     private final BoardModel model;
     private final BoardSurface surface;
     private final FilterField filter;
-    private final BoardKeyboard walk;
+    private final BoardKeyboard keyboard;
     private final BoardTools tools;
     private final StageCard stageCard;
     private final CardStack stage = new CardStack("board-stage-line", this::focusContent);
     private final EmptyState empty = new EmptyState(Icon.BOARD);
 
-    public BoardView(BoardModel model, Runnable closeRun, Runnable openEvidence) {
+    public BoardView(BoardModel model, Runnable closeRun, Runnable openResults) {
         this.model = model;
         this.surface = new BoardSurface(model);
         this.filter = new FilterField("board-filter", model.filterProperty(), this::focusContent);
-        this.walk = new BoardKeyboard(surface.state());
-        this.tools = new BoardTools(model, surface, walk, filter);
-        this.stageCard = new StageCard(surface.state(), closeRun, openEvidence);
-        new BoardMouse(surface, walk);
-        new BoardMenu(surface, walk);
-        new BoardKeys(surface, walk, this::search);
+        this.keyboard = new BoardKeyboard(surface.state());
+        this.tools = new BoardTools(model, surface, keyboard, filter);
+        this.stageCard = new StageCard(surface.state(), closeRun, openResults);
+        new BoardMouse(surface, keyboard);
+        new BoardMenu(surface, keyboard);
+        new BoardKeys(surface, keyboard, this::search);
         getStyleClass().add("page");
         // nodes behind it can be clicked
         empty.setMouseTransparent(true);
@@ -67,7 +67,7 @@ public final class BoardView extends VBox implements Page {
         // hide it by opacity, so that it keeps the focus
         surface.setOpacity(nothing ? 0 : 1);
         if (surface.isFocused()) {
-            walk.begin();
+            keyboard.begin();
         }
     }
 
@@ -88,7 +88,7 @@ public final class BoardView extends VBox implements Page {
     /// Moves the focus to the next mount with a problem, or with -1 to the one before.
     public void nextProblem(int step) {
         surface.requestFocus();
-        walk.nextProblem(step);
+        keyboard.nextProblem(step);
     }
 
     /// Continues text typed on the board in the filter field.
@@ -112,6 +112,6 @@ public final class BoardView extends VBox implements Page {
     @Override
     public void focusContent() {
         surface.requestFocus();
-        walk.begin();
+        keyboard.begin();
     }
 }

@@ -35,8 +35,8 @@ public final class LegendView extends VBox {
         return Stream.of(line(glyph.node(tone), key));
     }
 
-    private static Label line(Node mark, String key) {
-        StackPane icon = new StackPane(mark);
+    private static Label line(Node symbol, String key) {
+        StackPane icon = new StackPane(symbol);
         icon.getStyleClass().add("mark-box");
         Label line = new Label(Messages.text(key), icon);
         line.setWrapText(true);

@@ -21,11 +21,11 @@ final class PictureMenu {
                     .withZone(ZoneOffset.UTC);
 
     private final BoardSurface surface;
-    private final UiServices host;
+    private final UiServices services;
 
     PictureMenu(BoardSurface surface) {
         this.surface = surface;
-        this.host = surface.state().model().host();
+        this.services = surface.state().model().services();
     }
 
     List<MenuItem> items() {
@@ -42,17 +42,17 @@ final class PictureMenu {
                 surface,
                 new FileQuestion.Asked(
                         Messages.text("board.picture.title"),
-                        NAME.format(host.clock().instant()),
+                        NAME.format(services.clock().instant()),
                         List.of(png)),
                 to ->
-                        host.notifications()
-                                .sayAfter(
+                        services.notifications()
+                                .showResultOf(
                                         () -> write(image, to),
                                         Messages.text("board.picture.failed")));
     }
 
     private String write(WritableImage image, FileQuestion.Answer to) {
-        String trouble = host.files().write(to.file(), Png.bytes(image), to.confirmed());
+        String trouble = services.files().write(to.file(), Png.bytes(image), to.confirmed());
         return trouble.isEmpty() ? Messages.text("board.picture.saved", to.file()) : trouble;
     }
 
@@ -60,7 +60,7 @@ final class PictureMenu {
         ClipboardContent content = new ClipboardContent();
         content.putImage(surface.picture());
         boolean copied = Clipboard.getSystemClipboard().setContent(content);
-        host.notifications()
-                .say(Messages.text(copied ? "board.picture.copied" : "board.picture.notCopied"));
+        services.notifications()
+                .show(Messages.text(copied ? "board.picture.copied" : "board.picture.notCopied"));
     }
 }

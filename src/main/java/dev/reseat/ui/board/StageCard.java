@@ -16,13 +16,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// The line above the board during a reload: progress and mounts that are down, then the verdict until the user closes it.
-record StageCard(BoardState board, Runnable close, Runnable openEvidence) {
+record StageCard(BoardState board, Runnable close, Runnable openResults) {
     Card of(RunView shown) {
         BadgeText now = shown.run().verdict().isPresent() ? verdict(shown) : progress(shown);
         List<Action> actions = new ArrayList<>();
         board.reloading().map(this::find).ifPresent(actions::add);
         String results = Messages.text("reload.evidence");
-        actions.add(Action.link("board-stage-evidence", results, openEvidence));
+        actions.add(Action.link("board-stage-evidence", results, openResults));
         if (shown.over()) {
             actions.add(Action.plain("board-stage-done", Messages.text("reload.done"), close));
         }

@@ -38,7 +38,7 @@ final class ViewMenu {
                 choices(
                         "by",
                         Grouping.ALL.stream().map(Grouping::id).toList(),
-                        model.look().groupingProperty());
+                        model.settings().groupingProperty());
         label(groupings, Grouping.ALL.stream().map(Grouping::label).toList());
         MenuItem next = BoardTools.item("menu-next-problem", "board.next.menu", beside::fire);
         next.disableProperty().bind(beside.disableProperty());
@@ -56,7 +56,7 @@ final class ViewMenu {
     }
 
     /// Creates radio items followed by a separator.
-    private static List<MenuItem> choices(String id, List<String> ids, IntegerProperty chosen) {
+    private static List<MenuItem> choices(String id, List<String> ids, IntegerProperty selected) {
         List<MenuItem> items = new ArrayList<>();
         ToggleGroup group = new ToggleGroup();
         for (int i = 0; i < ids.size(); i++) {
@@ -64,8 +64,8 @@ final class ViewMenu {
             RadioMenuItem item = new RadioMenuItem();
             item.setId("board-menu-" + id + "-" + ids.get(i));
             item.setToggleGroup(group);
-            item.setOnAction(_ -> chosen.set(number));
-            chosen.subscribe(now -> item.setSelected(now.intValue() == number));
+            item.setOnAction(_ -> selected.set(number));
+            selected.subscribe(now -> item.setSelected(now.intValue() == number));
             items.add(item);
         }
         items.add(new SeparatorMenuItem());
@@ -75,13 +75,14 @@ final class ViewMenu {
     private List<MenuItem> usual() {
         CheckMenuItem dense = new CheckMenuItem(Messages.text("board.dense"));
         dense.setId("board-dense");
-        dense.selectedProperty().bindBidirectional(model.look().denseProperty());
+        dense.selectedProperty().bindBidirectional(model.settings().denseProperty());
         return List.of(
                 dense,
                 new SeparatorMenuItem(),
-                BoardTools.item("larger", "board.larger", () -> model.look().zoom(ZOOM_STEP)),
-                BoardTools.item("smaller", "board.smaller", () -> model.look().zoom(-ZOOM_STEP)),
-                BoardTools.item("usual", "board.usual", model.look()::usual),
+                BoardTools.item("larger", "board.larger", () -> model.settings().zoom(ZOOM_STEP)),
+                BoardTools.item(
+                        "smaller", "board.smaller", () -> model.settings().zoom(-ZOOM_STEP)),
+                BoardTools.item("usual", "board.usual", model.settings()::usual),
                 BoardTools.item("fit", "board.fit", surface::fit),
                 new SeparatorMenuItem(),
                 BoardTools.item("fold-all", "board.foldAll", surface.state()::foldAll),

@@ -49,13 +49,13 @@ public final class ChangesModel {
 
     private record Shown(ChangeLog log, List<ChangeLine> lines) {}
 
-    /// @param host its clock sets when a list begins, and the time zone for display
-    public ChangesModel(CurrentSnapshot snapshots, UiServices host) {
-        this.clock = host.clock();
-        this.threads = host.threads();
-        this.lastSeen = host.lastSeen();
+    /// @param services its clock sets when a list begins, and the time zone for display
+    public ChangesModel(CurrentSnapshot snapshots, UiServices services) {
+        this.clock = services.clock();
+        this.threads = services.threads();
+        this.lastSeen = services.lastSeen();
         this.changed = snapshots.changed();
-        this.shown = new FxValue<>(new Shown(ChangeLog.NONE, List.of()), host.threads().fx());
+        this.shown = new FxValue<>(new Shown(ChangeLog.NONE, List.of()), services.threads().fx());
         snapshots.follow(this::follow);
         shown.property().addListener((_, _, _) -> tick());
         changed.explainedBy(this::what);

@@ -33,7 +33,8 @@ public final class ChangesView extends Popover {
         this.jump = jump;
         setId("changes");
         getStyleClass().add("changes-ground");
-        list.setCellFactory(_ -> new LineCell<>(ChangesView::line, ChangesView::spoken, this::go));
+        list.setCellFactory(
+                _ -> new LineCell<>(ChangesView::line, ChangesView::accessibleText, this::go));
         list.setOnKeyPressed(e -> {
             if (e.getCode() == KeyCode.ENTER) {
                 go(list.getSelectionModel().getSelectedItem());
@@ -105,7 +106,7 @@ public final class ChangesView extends Popover {
                 "list-line", item.icon().node(), title, what, PanelWidgets.space(), time);
     }
 
-    private static String spoken(ChangeLine item) {
+    private static String accessibleText(ChangeLine item) {
         return Messages.text("changes.say", item.title(), item.what(), item.time());
     }
 }

@@ -213,7 +213,7 @@ final class SnapshotComparison {
 
     /// Skips the leader, which the nodes already show, and the lag, which changes on every read.
     private void members(Raft was, Raft is) {
-        Set<Subject> told = found.stream().map(Change::subject).collect(Collectors.toSet());
+        Set<Subject> reported = found.stream().map(Change::subject).collect(Collectors.toSet());
         Map<String, Node> nodes = new HashMap<>();
         for (Assessment a : List.of(before, now)) {
             a.snapshot().nodes().known().orElse(List.of()).stream()
@@ -229,7 +229,7 @@ final class SnapshotComparison {
                     Node node = nodes.get(s.address());
                     Subject subject = Subject.of(s, node);
                     add(subject, Aspect.ROLE, votes(o), votes(s));
-                    if (node == null || !told.contains(Subject.of(node))) {
+                    if (node == null || !reported.contains(Subject.of(node))) {
                         String health = health(is, s);
                         String earlier = health(was, o);
                         if (!health.isEmpty() && !earlier.isEmpty()) {

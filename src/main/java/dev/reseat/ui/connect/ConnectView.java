@@ -119,14 +119,14 @@ public final class ConnectView extends HBox {
         card.setId("connect-use-environment");
         card.setAccessibleText(Messages.text("connect.environment.use"));
         card.setOnAction(_ -> model.useOffer());
-        markWhileUsed(card, badge);
+        highlightWhileUsed(card, badge);
         return card;
     }
 
     /// Highlights the card while the form contains its address, unless that belongs to a saved connection.
-    private void markWhileUsed(Button card, Node badge) {
+    private void highlightWhileUsed(Button card, Node badge) {
         Sourced<String> address = model.form().offer().address();
-        Runnable mark =
+        Runnable highlight =
                 () -> {
                     boolean used =
                             address != null
@@ -136,10 +136,10 @@ public final class ConnectView extends HBox {
                     card.pseudoClassStateChanged(PseudoClass.getPseudoClass("used"), used);
                     badge.setVisible(used);
                 };
-        model.form().address().subscribe(mark);
-        model.saved().selectedProperty().subscribe(mark);
-        model.form().route().through().subscribe(mark);
-        mark.run();
+        model.form().address().subscribe(highlight);
+        model.saved().selectedProperty().subscribe(highlight);
+        model.form().route().through().subscribe(highlight);
+        highlight.run();
     }
 
     private List<String> offered(EnvironmentDefaults offer) {

@@ -73,7 +73,7 @@ final class ConnectionCards extends VBox {
         saved.deletedProperty().addListener(new WeakInvalidationListener(changed));
         windows.connections().addListener(new WeakMapChangeListener<>(used));
         filter.addListener((_, _, _) -> show());
-        model.saved().selectedProperty().addListener((_, _, _) -> mark());
+        model.saved().selectedProperty().addListener((_, _, _) -> highlightSelected());
         show();
     }
 
@@ -90,7 +90,7 @@ final class ConnectionCards extends VBox {
                 .get()
                 .ifPresent(d -> getChildren().add(Math.min(d.place(), found.size()), undo(d)));
         Visibility.show(this, !getChildren().isEmpty());
-        mark();
+        highlightSelected();
         showStates();
         count.set(saved.all().size());
     }
@@ -146,7 +146,7 @@ final class ConnectionCards extends VBox {
                 .forEach(Node::requestFocus);
     }
 
-    private void mark() {
+    private void highlightSelected() {
         Optional<SavedConnection> selected = model.saved().selectedProperty().get();
         for (Node card : getChildren()) {
             card.pseudoClassStateChanged(
@@ -171,7 +171,7 @@ final class ConnectionCards extends VBox {
         Visibility.show(way, !route.direct());
         Button card = new SourceCard(new PairPane(name, badge), place, way, about, state);
         card.setUserData(connection);
-        String spoken =
+        String accessibleText =
                 Stream.of(
                                 connection.name(),
                                 route.kubernetes() ? "" : connection.address(),
@@ -182,7 +182,10 @@ final class ConnectionCards extends VBox {
         card.accessibleTextProperty()
                 .bind(
                         state.textProperty()
-                                .map(words -> words.isEmpty() ? spoken : spoken + ", " + words));
+                                .map(words ->
+                                        words.isEmpty()
+                                                ? accessibleText
+                                                : accessibleText + ", " + words));
         String key = number > 0 ? Messages.text("connect.saved.key", number) : "";
         PanelWidgets.explain(card, key);
         card.setOnAction(_ -> open(connection));

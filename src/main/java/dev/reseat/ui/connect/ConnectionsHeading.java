@@ -60,7 +60,7 @@ final class ConnectionsHeading extends VBox {
         Label result = PanelWidgets.muted("");
         result.setId("connect-files-result");
         result.textProperty().bind(transfer.resultProperty());
-        Visibility.whileSaying(result);
+        Visibility.whileNotEmpty(result);
         getChildren().setAll(few, result, trouble());
         model.saved().selectedProperty().addListener((_, _, _) -> transfer.clear());
         cards.countProperty()
@@ -75,7 +75,7 @@ final class ConnectionsHeading extends VBox {
         Label trouble = PanelWidgets.words("", "card", Tone.DANGER.styleClass());
         trouble.setId("connect-connections-trouble");
         trouble.textProperty().bind(model.saved().all().troubleProperty());
-        Visibility.whileSaying(trouble);
+        Visibility.whileNotEmpty(trouble);
         return trouble;
     }
 

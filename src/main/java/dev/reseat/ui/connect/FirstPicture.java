@@ -21,12 +21,12 @@ import javafx.scene.paint.Color;
 /// needs no stylesheet, control or font, because those take the longest at startup. Keeps keys that the user types meanwhile.
 public final class FirstPicture extends BorderPane {
     /// Copies of the stylesheets' colors, which aren't loaded yet. A test compares them.
-    record Colours(Color ground, Color side, Color line) {
-        static final Colours LIGHT = of("#f6f8fa", "#ffffff", "#d1d9e0");
-        static final Colours DARK = of("#0d1117", "#151b23", "#3d444d");
+    record Colors(Color ground, Color side, Color line) {
+        static final Colors LIGHT = of("#f6f8fa", "#ffffff", "#d1d9e0");
+        static final Colors DARK = of("#0d1117", "#151b23", "#3d444d");
 
-        private static Colours of(String ground, String side, String line) {
-            return new Colours(Color.web(ground), Color.web(side), Color.web(line));
+        private static Colors of(String ground, String side, String line) {
+            return new Colors(Color.web(ground), Color.web(side), Color.web(line));
         }
     }
 
@@ -39,20 +39,20 @@ public final class FirstPicture extends BorderPane {
 
     /// @param dark selects the dark colors
     public FirstPicture(boolean dark) {
-        Colours colours = dark ? Colours.DARK : Colours.LIGHT;
+        Colors colors = dark ? Colors.DARK : Colors.LIGHT;
         Region side = new Region();
         ConnectView.keepWidth(side, widthProperty());
         side.setBackground(
                 new Background(
-                        fill(colours.line(), Insets.EMPTY),
-                        fill(colours.side(), new Insets(0, 1, 0, 0))));
+                        fill(colors.line(), Insets.EMPTY),
+                        fill(colors.side(), new Insets(0, 1, 0, 0))));
         Region rest = new Region();
         HBox.setHgrow(rest, Priority.ALWAYS);
         Region edge = new Region();
         edge.setMinHeight(3);
         setTop(edge);
         setCenter(new HBox(side, rest));
-        setBackground(new Background(fill(colours.ground(), Insets.EMPTY)));
+        setBackground(new Background(fill(colors.ground(), Insets.EMPTY)));
     }
 
     /// Creates a scene that records typed keys.
@@ -62,12 +62,12 @@ public final class FirstPicture extends BorderPane {
         return scene;
     }
 
-    private static BackgroundFill fill(Color colour, Insets insets) {
-        return new BackgroundFill(colour, CornerRadii.EMPTY, insets);
+    private static BackgroundFill fill(Color color, Insets insets) {
+        return new BackgroundFill(color, CornerRadii.EMPTY, insets);
     }
 
     /// Replays the recorded keys to the focused node of the scene.
-    public void handOn(Scene scene) {
+    public void replayKeys(Scene scene) {
         scene.removeEventFilter(KeyEvent.ANY, keep);
         for (KeyEvent key : typed) {
             Node owner = scene.getFocusOwner();

@@ -78,7 +78,7 @@ public final class FormView extends VBox {
         // Otherwise the next thing typed, a token, could land in a field that shows it.
         model.form().whenFilled(this::focusFirst);
         PauseTransition quiet = new PauseTransition(QUIET);
-        quiet.setOnFinished(_ -> model.look());
+        quiet.setOnFinished(_ -> model.previewServer());
         TlsForm tls = model.form().tls();
         Stream.of(
                         model.form().address(),
@@ -116,23 +116,23 @@ public final class FormView extends VBox {
         if (cards.stream().noneMatch(card -> card.title().equals(brief))) {
             parts.add(brief);
         }
-        cards.forEach(card -> parts.add(card.spoken()));
+        cards.forEach(card -> parts.add(card.accessibleText()));
         return String.join(" ", parts);
     }
 
     /// Returns the card that says why a sign-in failed or will fail. Empty if there is none.
     Optional<Node> problemCard() {
-        boolean foreseen = model.preview().property().get().problem().isPresent();
+        boolean previewFailed = model.preview().property().get().problem().isPresent();
         return Stream.concat(
                         trouble.getChildren().stream(),
-                        server.getChildren().stream().filter(_ -> foreseen))
+                        server.getChildren().stream().filter(_ -> previewFailed))
                 .findFirst();
     }
 
     /// Changes the form. Signs in again if that has failed before.
-    private void use(FormFix remedy) {
+    private void use(FormFix fix) {
         boolean again = problem.isPresent();
-        remedy.change().accept(model.form());
+        fix.change().accept(model.form());
         if (again) {
             model.signIn();
         }
@@ -199,7 +199,7 @@ public final class FormView extends VBox {
         actions.setAlignment(Pos.CENTER_LEFT);
         model.busyProperty()
                 .subscribe(busy -> {
-                    boolean here = busy && !model.practisingProperty().get();
+                    boolean here = busy && !model.practicingProperty().get();
                     signIn.setText(Messages.text(here ? "connect.busy" : "connect.signIn.button"));
                     turn(actions, here);
                 });
@@ -226,11 +226,11 @@ public final class FormView extends VBox {
         PanelWidgets.explain(keep, Messages.text("connect.keep.about"));
         model.form().keepSecret().subscribe(keep::setSelected);
         keep.setOnAction(_ -> {
-            boolean wished = keep.isSelected();
+            boolean wanted = keep.isSelected();
             // The tick follows only if the keychain can be used.
-            keep.setSelected(!wished);
+            keep.setSelected(!wanted);
             if (!model.busyProperty().get()) {
-                model.saved().keepSecret(wished);
+                model.saved().keepSecret(wanted);
             }
         });
         Visibility.fade(keep, model.busyProperty());

@@ -28,21 +28,21 @@ public final class HelperLinesView extends VBox {
         this.stack = new CardStack("banners", left);
         getChildren().add(stack);
         prompts.linesProperty()
-                .subscribe(told -> {
-                    stack.show(told.lines().isEmpty() ? List.of() : List.of(card(told)));
-                    Visibility.show(this, !told.lines().isEmpty());
+                .subscribe(output -> {
+                    stack.show(output.lines().isEmpty() ? List.of() : List.of(card(output)));
+                    Visibility.show(this, !output.lines().isEmpty());
                 });
     }
 
     /// Only a link asks something of the user. A failure has a banner of its own.
-    private Card card(TunnelPrompts.Told told) {
-        String text = String.join("\n", told.lines());
+    private Card card(TunnelPrompts.Output output) {
+        String text = String.join("\n", output.lines());
         List<String> links = LINK.matcher(text).results().map(MatchResult::group).toList();
         Card card =
                 Card.banner(
                                 "helper-lines",
                                 links.isEmpty() ? Tone.NEUTRAL : Tone.ATTENTION,
-                                Messages.text("connect.helper.says", told.program()))
+                                Messages.text("connect.helper.says", output.program()))
                         .with(new TextLine(TextLine.Mark.CODE, text));
         if (!links.isEmpty()) {
             String link = links.getLast();

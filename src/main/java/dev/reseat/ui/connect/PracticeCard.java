@@ -37,7 +37,7 @@ final class PracticeCard extends VBox {
         Button start = new Button();
         model.busyProperty()
                 .subscribe(busy -> {
-                    boolean here = busy && model.practisingProperty().get();
+                    boolean here = busy && model.practicingProperty().get();
                     start.setText(
                             Messages.text(
                                     here ? "connect.practice.busy" : "connect.practice.start"));

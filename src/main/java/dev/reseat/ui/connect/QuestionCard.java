@@ -41,7 +41,7 @@ final class QuestionCard extends VBox {
                 button("connect-question-cancel", "connect.cancel", () -> answer.cancel(false));
         switch (question) {
             case SignInQuestion.OpenPage page -> {
-                say(
+                showParts(
                         Messages.text("connect.browser"),
                         about("connect.browser.port", page.portOwner()),
                         browser(page.link(), cancel),
@@ -51,7 +51,7 @@ final class QuestionCard extends VBox {
             }
             case SignInQuestion.AwaitPage page -> {
                 String elsewhere = page.code().isEmpty() ? "" : page.link();
-                say(
+                showParts(
                         Messages.text("connect.browser"),
                         about("connect.browser.code", page.code(), "strong"),
                         about("connect.browser.elsewhere", elsewhere),
@@ -88,7 +88,7 @@ final class QuestionCard extends VBox {
         return button("connect-unencrypted", "connect.unencrypted.go", () -> answer.complete(""));
     }
 
-    private void say(String title, Node... parts) {
+    private void showParts(String title, Node... parts) {
         what.setText(title);
         getChildren().setAll(what);
         getChildren().addAll(parts);
@@ -96,7 +96,7 @@ final class QuestionCard extends VBox {
 
     /// Also moves the focus to the first field or button.
     private void ask(String title, Node... parts) {
-        say(title, parts);
+        showParts(title, parts);
         TabStops.in(this).getFirst().requestFocus();
     }
 

@@ -38,20 +38,20 @@ final class RouteFields extends VBox {
     private final FieldErrors errors;
     private final TextField address;
     private final Node ways;
-    private final Runnable chosen;
+    private final Runnable onSelect;
 
     // Most people need neither, and each control delays the start.
     private final Lazy<TextField> bastion = new Lazy<>(this::bastion);
     private final Lazy<Node> kubernetes = new Lazy<>(this::kubernetes);
     private final Lazy<Node> environment = new Lazy<>(this::environment);
 
-    /// @param chosen runs after the user has selected a way or an environment
-    RouteFields(ConnectModel model, FieldErrors errors, Runnable chosen) {
+    /// @param onSelect runs after the user has selected a way or an environment
+    RouteFields(ConnectModel model, FieldErrors errors, Runnable onSelect) {
         super(10);
         this.model = model;
         this.route = model.form().route();
         this.errors = errors;
-        this.chosen = chosen;
+        this.onSelect = onSelect;
         address = FieldRow.code(model, "connect-address", model.form().address());
         address.setPromptText(Messages.text("connect.address.example"));
         errors.check(address, () -> ServerAddress.problemWith(model.form().address().get()));
@@ -63,7 +63,7 @@ final class RouteFields extends VBox {
                         route.through().map(_ -> route.typed().through()),
                         way -> {
                             model.reachThrough(way);
-                            chosen.run();
+                            onSelect.run();
                         });
         choice.label(
                 List.of(
@@ -165,9 +165,9 @@ final class RouteFields extends VBox {
     /// Adds the telling part of a long name, which even a whole line can cut off.
     private String contextLabel() {
         String context = route.context().get().strip();
-        String telling = ContextName.telling(context, model.form().contexts().get());
+        String distinctPart = ContextName.telling(context, model.form().contexts().get());
         return Messages.text("connect.kubernetes.context")
-                + (telling.equals(context) ? "" : " · " + telling);
+                + (distinctPart.equals(context) ? "" : " · " + distinctPart);
     }
 
     private NameChoice name(
@@ -195,7 +195,7 @@ final class RouteFields extends VBox {
                         model.environmentProperty(),
                         selected -> {
                             model.environmentProperty().set(selected);
-                            chosen.run();
+                            onSelect.run();
                         });
         choice.label(labels);
         choice.getStyleClass().add("narrow-segments");

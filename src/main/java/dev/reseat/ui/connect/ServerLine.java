@@ -20,12 +20,12 @@ import javafx.util.Duration;
 /// click misses what is below.
 final class ServerLine extends HBox {
     /// How long a server may take before the step that it has to answer is named.
-    private static final Duration PATIENCE = Duration.seconds(1);
+    private static final Duration SLOW_AFTER = Duration.seconds(1);
 
     private final ConnectModel model;
     private final Circle lamp = new Circle(4.5);
     private final Label text = PanelWidgets.muted("");
-    private final PauseTransition patience = new PauseTransition(PATIENCE);
+    private final PauseTransition slowTimer = new PauseTransition(SLOW_AFTER);
 
     ServerLine(ConnectModel model) {
         this.model = model;
@@ -33,7 +33,7 @@ final class ServerLine extends HBox {
         getStyleClass().add("server-line");
         setAlignment(Pos.BASELINE_LEFT);
         getChildren().setAll(lamp, text);
-        patience.setOnFinished(_ -> text.textProperty().bind(model.preview().waitingProperty()));
+        slowTimer.setOnFinished(_ -> text.textProperty().bind(model.preview().waitingProperty()));
         model.preview().property().subscribe(this::show);
         model.form().address().subscribe(_ -> show(model.preview().property().get()));
         model.problemProperty().subscribe(_ -> show(model.preview().property().get()));
@@ -52,9 +52,9 @@ final class ServerLine extends HBox {
         text.textProperty().unbind();
         text.setText(
                 nowhere && sentence.isEmpty() ? Messages.text("connect.address.unset") : sentence);
-        patience.stop();
+        slowTimer.stop();
         if (server.equals(ServerPreview.LOOKING)) {
-            patience.play();
+            slowTimer.play();
         }
     }
 }

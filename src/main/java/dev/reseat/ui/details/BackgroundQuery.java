@@ -24,9 +24,9 @@ abstract class BackgroundQuery<T> {
     private static final int AT_ONCE = 8;
 
     /// Debounce time in milliseconds, for when the user moves quickly through items by key.
-    private static final long CALM = 150;
+    private static final long DEBOUNCE_MILLIS = 150;
 
-    final UiServices host;
+    final UiServices services;
     private final T nothing;
     private final ReadOnlyObjectWrapper<T> shown;
     private CountDownLatch over = new CountDownLatch(1);
@@ -43,8 +43,8 @@ abstract class BackgroundQuery<T> {
     }
 
     /// @param nothing the value before the first query
-    BackgroundQuery(UiServices host, T nothing) {
-        this.host = host;
+    BackgroundQuery(UiServices services, T nothing) {
+        this.services = services;
         this.nothing = nothing;
         this.shown = new ReadOnlyObjectWrapper<>(nothing);
     }
@@ -58,22 +58,24 @@ abstract class BackgroundQuery<T> {
 
     /// Runs several requests in parallel.
     ///
-    /// @param calmly debounces: waits a moment if the previous query has only just begun
+    /// @param debounce debounces: waits a moment if the previous query has only just begun
     /// @param shows creates the value to show, at once and as answers arrive; runs on the FX thread
-    final <A> void ask(boolean calmly, List<Supplier<A>> questions, Function<Answers<A>, T> shows) {
-        long calm = calmly && sinceBegun().toMillis() < 2 * CALM ? CALM : 0;
-        begunAt = host.clock().instant();
+    final <A> void ask(
+            boolean debounce, List<Supplier<A>> questions, Function<Answers<A>, T> shows) {
+        long delay =
+                debounce && sinceBegun().toMillis() < 2 * DEBOUNCE_MILLIS ? DEBOUNCE_MILLIS : 0;
+        begunAt = services.clock().instant();
         over.countDown();
         over = new CountDownLatch(1);
         Round<A> round = new Round<>(questions, shows, over);
         round.show();
         for (int i = 0; i < Math.min(AT_ONCE, questions.size()); i++) {
-            host.threads().background().execute(() -> round.work(calm));
+            services.threads().background().execute(() -> round.work(delay));
         }
     }
 
     final Duration sinceBegun() {
-        return Duration.between(begunAt, host.clock().instant());
+        return Duration.between(begunAt, services.clock().instant());
     }
 
     final void set(T value) {
@@ -108,9 +110,9 @@ abstract class BackgroundQuery<T> {
             this.answers = new ArrayList<>(Collections.nCopies(questions.size(), Optional.empty()));
         }
 
-        void work(long calm) {
+        void work(long delay) {
             try {
-                boolean left = ended.await(calm, TimeUnit.MILLISECONDS);
+                boolean left = ended.await(delay, TimeUnit.MILLISECONDS);
                 for (int i = next.getAndIncrement();
                         i < questions.size() && !left;
                         i = next.getAndIncrement()) {
@@ -137,7 +139,7 @@ abstract class BackgroundQuery<T> {
                 answers.set(which, answer);
                 answered++;
             }
-            host.threads().fx().execute(this::show);
+            services.threads().fx().execute(this::show);
         }
 
         void show() {

@@ -13,7 +13,7 @@ interface DetailsContent {
         return opened.name();
     }
 
-    BadgeText mark();
+    BadgeText badge();
 
     /// Returns what the panel shows: the answer first, then the evidence, the facts last.
     List<Card> cards(Panel panel);

@@ -43,7 +43,7 @@ public final class DetailsModel implements DetailsActions {
     private static final Duration AGES = Duration.ofSeconds(10);
 
     final NodeReportsModel reports;
-    final MountHistory past;
+    final MountHistory history;
     final RawJsonModel raw;
     final TestReadModel testRead;
     final TestReadModel pluginRead;
@@ -76,36 +76,36 @@ public final class DetailsModel implements DetailsActions {
             Selection selection,
             CurrentSnapshot snapshots,
             DetailsHistory opening,
-            UiServices host) {
+            UiServices services) {
         this.selection = selection;
         this.snapshots = snapshots;
         this.opening = opening;
-        this.clock = host.clock();
-        this.notifications = host.notifications();
-        this.shown = new FxValue<>(Optional.empty(), host.threads().fx());
+        this.clock = services.clock();
+        this.notifications = services.notifications();
+        this.shown = new FxValue<>(Optional.empty(), services.threads().fx());
         this.latest =
                 new LatestOnlyWorker<>(
-                        host.threads().background(),
+                        services.threads().background(),
                         q -> shown.publish(Optional.of(new Shown(q.opened(), q.content()))));
-        this.reports = new NodeReportsModel(host);
-        this.uptime = new Uptime(host);
-        this.past = new MountHistory(host);
-        this.raw = new RawJsonModel(host);
-        this.testRead = new TestReadModel(host);
-        this.pluginRead = new TestReadModel(host, this::samePlugin);
-        this.route = new NodeRouteModel(host.remembered(), () -> host().routesChanged());
+        this.reports = new NodeReportsModel(services);
+        this.uptime = new Uptime(services);
+        this.history = new MountHistory(services);
+        this.raw = new RawJsonModel(services);
+        this.testRead = new TestReadModel(services);
+        this.pluginRead = new TestReadModel(services, this::samePlugin);
+        this.route = new NodeRouteModel(services.remembered(), () -> host().routesChanged());
         opening.openedProperty()
                 .addListener((_, _, _) -> {
                     raw.forget();
                     unfolded.clear();
-                    look();
+                    update();
                 });
-        snapshots.shownProperty().addListener((_, _, _) -> look());
+        snapshots.shownProperty().addListener((_, _, _) -> update());
         reports.property().addListener((_, _, _) -> ask());
         uptime.property().addListener((_, _, _) -> ask());
     }
 
-    private void look() {
+    private void update() {
         Optional<MountPath> mount =
                 openMount().filter(m -> assessment().flatMap(a -> a.mount(m)).isPresent());
         if (mount.isPresent()) {
@@ -117,7 +117,7 @@ public final class DetailsModel implements DetailsActions {
         openNode()
                 .ifPresentOrElse(n -> uptime.show(n, snapshot(), connection.get()), uptime::forget);
         route.show(openNode(), connection.get());
-        past.show(
+        history.show(
                 connection
                         .get()
                         .flatMap(on ->
@@ -195,13 +195,13 @@ public final class DetailsModel implements DetailsActions {
 
     /// Reads the history again. Call this when a run has started or ended.
     public void journalHasChanged() {
-        past.again();
+        history.again();
     }
 
     @Override
     public Optional<NextStep> wayBack(Assessed mount, NodeReports words) {
         List<PluginBuild> ranWell =
-                Stream.concat(words.byBuild().keySet().stream(), past.get().ranWell().stream())
+                Stream.concat(words.byBuild().keySet().stream(), history.get().ranWell().stream())
                         .distinct()
                         .toList();
         return assessment().flatMap(now -> NextStep.revive(now, mount, ranWell));
@@ -213,7 +213,7 @@ public final class DetailsModel implements DetailsActions {
                 .flatMap(s ->
                         Stream.concat(
                                 s.content().cards(panel).stream(),
-                                Stream.of(past.get().card(panel))))
+                                Stream.of(history.get().card(panel))))
                 .filter(c -> !c.empty())
                 .toList();
     }
@@ -232,7 +232,7 @@ public final class DetailsModel implements DetailsActions {
 
     private void copy() {
         TextClipboard.copy(text());
-        notifications.say(Messages.text("details.copied"));
+        notifications.show(Messages.text("details.copied"));
     }
 
     /// Everything that the cards can say about the item, for a ticket or a chat.
@@ -241,7 +241,7 @@ public final class DetailsModel implements DetailsActions {
         return shown.get().stream()
                 .flatMap(s ->
                         Stream.concat(
-                                Stream.of(s.name() + ": " + s.content().mark().word()),
+                                Stream.of(s.name() + ": " + s.content().badge().word()),
                                 s.content().cards(whole).stream()
                                         .filter(c -> !c.empty())
                                         .map(Card::text)
@@ -266,7 +266,7 @@ public final class DetailsModel implements DetailsActions {
 
     @Override
     public void copyReport(RunId run) {
-        past.copyReport(run);
+        history.copyReport(run);
     }
 
     @Override
@@ -275,7 +275,11 @@ public final class DetailsModel implements DetailsActions {
     }
 
     void whenChanged(Runnable action) {
-        List.of(shown.property(), reports.property(), past.property(), selection.mountsProperty())
+        List.of(
+                        shown.property(),
+                        reports.property(),
+                        history.property(),
+                        selection.mountsProperty())
                 .forEach(p -> p.addListener((_, _, _) -> action.run()));
         unfolded.addListener((SetChangeListener<String>) _ -> action.run());
     }

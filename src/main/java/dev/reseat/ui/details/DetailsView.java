@@ -94,9 +94,9 @@ public final class DetailsView extends VBox {
                         scroll.setVvalue(0);
                     }
                     title.setText(s.name());
-                    badge.show(content.mark().word(), content.mark().tone());
+                    badge.show(content.badge().word(), content.badge().tone());
                     setAccessibleText(
-                            Messages.text("details.say", s.name(), content.mark().word()));
+                            Messages.text("details.say", s.name(), content.badge().word()));
                     List<Card> all = model.cards();
                     int above = above(content, all);
                     own.show(all.subList(0, above));

@@ -19,7 +19,7 @@ import java.util.Optional;
 ///
 /// @param name its raft id
 /// @param why why it isn't a node, and the source of these facts
-record MemberFacts(String name, BadgeText mark, List<Fact> facts, String why)
+record MemberFacts(String name, BadgeText badge, List<Fact> facts, String why)
         implements DetailsContent {
     static Optional<MemberFacts> of(ClusterSnapshot snapshot, NodeAddress address) {
         return snapshot.raft()

@@ -14,7 +14,7 @@ import java.util.Optional;
 /// The content for an item that isn't in the snapshot: awaited, unreadable or gone.
 ///
 /// @param sentence why, and what the user can do
-record MissingItem(BadgeText mark, String title, String sentence) implements DetailsContent {
+record MissingItem(BadgeText badge, String title, String sentence) implements DetailsContent {
     static MissingItem of(DetailsTarget opened, ClusterSnapshot snapshot) {
         List<Part<?>> parts = where(opened, snapshot);
         if (parts.stream().anyMatch(p -> p instanceof Part.Awaited<?>)) {

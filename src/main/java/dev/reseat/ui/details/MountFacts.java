@@ -40,7 +40,7 @@ import java.util.stream.Stream;
 /// @param first true if no other mount is in graver trouble
 record MountFacts(
         Assessed assessed,
-        BadgeText mark,
+        BadgeText badge,
         List<Fact> facts,
         Reasoning reasoning,
         NodeReports words,

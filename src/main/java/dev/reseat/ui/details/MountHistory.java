@@ -64,11 +64,11 @@ final class MountHistory extends BackgroundQuery<MountHistory.Result> {
         }
 
         private static Fact row(Panel panel, Journal.Summary run) {
-            BadgeText mark = VerdictBadge.of(run);
+            BadgeText badge = VerdictBadge.of(run);
             String id = run.run().value();
             String when = panel.date(run.begunAt());
-            String said = mark.word() + " · " + run.what();
-            return Fact.state("details-run-" + id, when, mark.tone(), said, run.sentence())
+            String said = badge.word() + " · " + run.what();
+            return Fact.state("details-run-" + id, when, badge.tone(), said, run.sentence())
                     .with(
                             Action.link(
                                     "details-run-" + id,
@@ -81,8 +81,8 @@ final class MountHistory extends BackgroundQuery<MountHistory.Result> {
         }
     }
 
-    MountHistory(UiServices host) {
-        super(host, Result.NOTHING);
+    MountHistory(UiServices services) {
+        super(services, Result.NOTHING);
     }
 
     /// Returns the journal query for an item on the connected cluster.
@@ -105,7 +105,7 @@ final class MountHistory extends BackgroundQuery<MountHistory.Result> {
 
     private Result read(TouchedItem what) {
         try {
-            List<Journal.Summary> runs = host.past().touching(what, MOST);
+            List<Journal.Summary> runs = services.history().touching(what, MOST);
             return new Result(Optional.of(what), true, runs, "", ranWell(what, runs));
         } catch (JournalException e) {
             LOG.log(System.Logger.Level.WARNING, "the journal could not be asked", e);
@@ -116,7 +116,7 @@ final class MountHistory extends BackgroundQuery<MountHistory.Result> {
 
     private List<PluginBuild> ranWell(TouchedItem what, List<Journal.Summary> runs) {
         return what.kind().equals("mount")
-                ? host.past()
+                ? services.history()
                         .runs(runs.subList(0, Math.min(WHOLE, runs.size())))
                         .flatMap(run -> run.ranWell(new MountPath(what.name())).stream())
                         .distinct()
@@ -142,14 +142,17 @@ final class MountHistory extends BackgroundQuery<MountHistory.Result> {
     }
 
     void copyReport(RunId run) {
-        host.notifications().sayAfter(() -> copied(run), Messages.text("report.failed"));
+        services.notifications().showResultOf(() -> copied(run), Messages.text("report.failed"));
     }
 
     private String copied(RunId run) {
         try {
             Optional<String> report =
-                    host.past().read(run).map(r -> host.past().report(r, ReportFormat.MARKDOWN));
-            report.ifPresent(text -> host.threads().fx().execute(() -> TextClipboard.copy(text)));
+                    services.history()
+                            .read(run)
+                            .map(r -> services.history().report(r, ReportFormat.MARKDOWN));
+            report.ifPresent(
+                    text -> services.threads().fx().execute(() -> TextClipboard.copy(text)));
             return Messages.text(report.isPresent() ? "report.copied" : "past.gone");
         } catch (JournalException e) {
             LOG.log(System.Logger.Level.WARNING, "a report could not be made", e);

@@ -33,7 +33,7 @@ import java.util.stream.Stream;
 /// @param heal the reload that repairs what is down here
 record NodeFacts(
         Node node,
-        BadgeText mark,
+        BadgeText badge,
         List<Fact> facts,
         String word,
         List<Assessed> bad,
@@ -136,11 +136,11 @@ record NodeFacts(
         String own = own();
         String mounts = mounts();
         Optional<VaultFailure> why = node.failure();
-        boolean explained = why.isPresent() || mark.tone() == Tone.NEUTRAL;
+        boolean explained = why.isPresent() || badge.tone() == Tone.NEUTRAL;
         Card card =
                 Card.headline("details-why", Tone.NEUTRAL, own.isEmpty() ? mounts : own)
                         .with(
-                                TextLine.plain(explained ? mark.why() : ""),
+                                TextLine.plain(explained ? badge.why() : ""),
                                 new TextLine(
                                         TextLine.Mark.QUOTE,
                                         why.map(VaultFailure::words).orElse("")),
@@ -157,7 +157,7 @@ record NodeFacts(
                             accept,
                             () -> panel.model().host().accept(node.apiAddress())));
         }
-        if (node.unrouted() && !mark.bad()) {
+        if (node.unrouted() && !badge.bad()) {
             return card.with(TextLine.muted(Messages.text("details.route.ways")))
                     .with(
                             Action.recommended(
@@ -180,9 +180,9 @@ record NodeFacts(
             return Messages.text("details.node.withheld");
         }
         if (node.failure().isPresent()) {
-            return Messages.text("details.node.why", mark.word());
+            return Messages.text("details.node.why", badge.word());
         }
-        return bad.isEmpty() && mark.bad() ? Messages.text("details.node.late", mark.why()) : "";
+        return bad.isEmpty() && badge.bad() ? Messages.text("details.node.late", badge.why()) : "";
     }
 
     private String mounts() {

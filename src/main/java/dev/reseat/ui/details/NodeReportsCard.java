@@ -36,8 +36,8 @@ final class NodeReportsCard {
 
     /// The state of a mount at a node.
     ///
-    /// @param told false if the node can't report on it, which is normal for that node
-    private record State(Tone tone, String text, boolean told) {
+    /// @param reported false if the node can't report on it, which is normal for that node
+    private record State(Tone tone, String text, boolean reported) {
         State(Tone tone, String text) {
             this(tone, text, true);
         }
@@ -104,7 +104,7 @@ final class NodeReportsCard {
     }
 
     private static int rank(State state) {
-        return state.told() ? RANK.indexOf(state.tone()) : RANK.size();
+        return state.reported() ? RANK.indexOf(state.tone()) : RANK.size();
     }
 
     private Fact together(String id, String who, State state) {

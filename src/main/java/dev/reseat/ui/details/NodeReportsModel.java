@@ -33,8 +33,8 @@ final class NodeReportsModel extends BackgroundQuery<Optional<NodeReportsModel.R
     /// @param asking true if more will follow
     record Result(MountPath mount, NodeReports words, boolean asking) {}
 
-    NodeReportsModel(UiServices host) {
-        super(host, Optional.empty());
+    NodeReportsModel(UiServices services) {
+        super(services, Optional.empty());
     }
 
     /// The reports so far, if the item is the mount that they are about.
@@ -82,10 +82,11 @@ final class NodeReportsModel extends BackgroundQuery<Optional<NodeReportsModel.R
         connection.ifPresent(c -> request(mount, snapshot, c, false));
     }
 
-    private void request(MountPath mount, ClusterSnapshot snapshot, Connection on, boolean calmly) {
+    private void request(
+            MountPath mount, ClusterSnapshot snapshot, Connection on, boolean debounce) {
         List<NodeReport> known = known(mount, snapshot).all();
         ask(
-                calmly,
+                debounce,
                 known.stream().map(w -> question(w, mount, on.cluster())).toList(),
                 a -> Optional.of(new Result(mount, words(known, a.all()), a.going())));
     }
@@ -96,7 +97,7 @@ final class NodeReportsModel extends BackgroundQuery<Optional<NodeReportsModel.R
                         ? no
                         : new Said.Read(
                                 cluster.readMount(known.node().asked(), mount),
-                                host.clock().instant());
+                                services.clock().instant());
     }
 
     private static NodeReports words(List<NodeReport> known, List<Optional<Said>> answers) {

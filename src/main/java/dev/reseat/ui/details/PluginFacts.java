@@ -44,7 +44,7 @@ import java.util.stream.Stream;
 /// @param versioned true if the server can keep a new version beside the others
 record PluginFacts(
         DetailsTarget.OfPlugin plugin,
-        BadgeText mark,
+        BadgeText badge,
         String pin,
         List<Version> versions,
         List<Assessed> mounts,
@@ -110,7 +110,7 @@ record PluginFacts(
                         plugin,
                         rows.isEmpty() && unnamed(mounts)
                                 ? new BadgeText(Messages.text("board.unnamed"), Tone.NEUTRAL, "")
-                                : mark(rows, catalog.isPresent()),
+                                : badge(rows, catalog.isPresent()),
                         pin,
                         rows.stream().map(r -> Version.of(r, users.of(r), pin, catalog)).toList(),
                         mounts,
@@ -144,7 +144,7 @@ record PluginFacts(
                 : mount.needsReload() ? 1 : MountBadge.of(mount.state()).isPresent() ? 2 : 3;
     }
 
-    private static BadgeText mark(List<Plugin> rows, boolean known) {
+    private static BadgeText badge(List<Plugin> rows, boolean known) {
         if (rows.isEmpty()) {
             return known
                     ? new BadgeText(Messages.text("mounts.state.noCatalogRow"), Tone.DANGER, "")

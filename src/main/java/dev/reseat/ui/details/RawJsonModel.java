@@ -18,8 +18,8 @@ final class RawJsonModel extends BackgroundQuery<RawJsonModel.Result> {
         static final Result NOTHING = new Result(Optional.empty(), List.of(), false);
     }
 
-    RawJsonModel(UiServices host) {
-        super(host, Result.NOTHING);
+    RawJsonModel(UiServices services) {
+        super(services, Result.NOTHING);
     }
 
     void read(DetailsTarget of, List<RawJsonTopic> topics, Optional<Connection> on) {

@@ -51,7 +51,7 @@ final class RawPart extends VBox {
         search.setAccessibleText(Messages.text("details.raw.search"));
         search.setMinWidth(0);
         HBox.setHgrow(search, Priority.ALWAYS);
-        search.textProperty().addListener((_, _, _) -> look());
+        search.textProperty().addListener((_, _, _) -> find());
         search.addEventFilter(KeyEvent.KEY_PRESSED, this::pressed);
         places.setId("details-raw-places");
         places.setMinWidth(Region.USE_PREF_SIZE);
@@ -82,8 +82,8 @@ final class RawPart extends VBox {
         e.consume();
     }
 
-    private void look() {
-        finder.look(text.getText(), search.getText());
+    private void find() {
+        finder.find(text.getText(), search.getText());
         go(0);
     }
 
@@ -96,13 +96,13 @@ final class RawPart extends VBox {
                         : Messages.text("details.raw.places", finder.number(), finder.count()));
     }
 
-    private void show(RawJsonModel.Result told) {
-        boolean here = told.of().isPresent();
-        boolean waits = told.going() && told.answers().isEmpty();
-        RawText raw = here && !waits ? RawText.of(told.answers()) : new RawText("", List.of());
+    private void show(RawJsonModel.Result result) {
+        boolean here = result.of().isPresent();
+        boolean waits = result.going() && result.answers().isEmpty();
+        RawText raw = here && !waits ? RawText.of(result.answers()) : new RawText("", List.of());
         String ask =
                 Messages.text(
-                        told.going()
+                        result.going()
                                 ? "details.nodes.asking"
                                 : here ? "details.nodes.again" : "details.raw.ask");
         card.show(
@@ -113,7 +113,7 @@ final class RawPart extends VBox {
         Visibility.show(text, !raw.json().isEmpty());
         if (!raw.json().equals(text.getText())) {
             text.setText(raw.json());
-            look();
+            find();
         }
     }
 }

@@ -36,15 +36,15 @@ final class TestReadModel extends BackgroundQuery<TestReadModel.Shown> {
         static final Shown NOTHING = new Shown(Optional.empty(), "", Tone.NEUTRAL, false);
     }
 
-    TestReadModel(UiServices host) {
-        this(host, _ -> List.of());
+    TestReadModel(UiServices services) {
+        this(services, _ -> List.of());
     }
 
     /// @param others lists the mounts that get the same read as a mount
-    TestReadModel(UiServices host, Function<MountPath, List<MountPath>> others) {
-        super(host, Shown.NOTHING);
+    TestReadModel(UiServices services, Function<MountPath, List<MountPath>> others) {
+        super(services, Shown.NOTHING);
         this.others = others;
-        reads = new SavedTestReads(host.remembered());
+        reads = new SavedTestReads(services.remembered());
     }
 
     /// Shows another mount. Keeps the result of the last attempt if it is the same one.
@@ -76,14 +76,15 @@ final class TestReadModel extends BackgroundQuery<TestReadModel.Shown> {
         if (path.isEmpty()) {
             reads.share(
                     subject.on(), subject.mount(), Optional.empty(), others.apply(subject.mount()));
-            say(subject, Messages.text("details.test.none"), Tone.NEUTRAL);
+            showResult(subject, Messages.text("details.test.none"), Tone.NEUTRAL);
             return;
         }
         Optional<TestRead> read = TestRead.of(subject.mount(), path);
         if (read.isEmpty()) {
-            say(subject, Messages.text("details.test.outside", subject.mount()), Tone.DANGER);
+            showResult(
+                    subject, Messages.text("details.test.outside", subject.mount()), Tone.DANGER);
         } else if (!read.get().harmless(subject.mount())) {
-            say(subject, Messages.text("details.test.effects"), Tone.DANGER);
+            showResult(subject, Messages.text("details.test.effects"), Tone.DANGER);
         } else {
             newest.put(subject, read.get());
             NodeAddress node =
@@ -104,7 +105,7 @@ final class TestReadModel extends BackgroundQuery<TestReadModel.Shown> {
         return result;
     }
 
-    private void say(Subject subject, String sentence, Tone tone) {
+    private void showResult(Subject subject, String sentence, Tone tone) {
         set(new Shown(Optional.of(subject), sentence, tone, false));
     }
 

@@ -13,7 +13,7 @@ final class TextSearch {
     /// Starts a new search.
     ///
     /// @param wanted the search text; empty finds nothing
-    void look(String text, String wanted) {
+    void find(String text, String wanted) {
         int how = Pattern.LITERAL | Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE;
         places =
                 wanted.isEmpty()

@@ -82,8 +82,8 @@ final class Uptime extends BackgroundQuery<Optional<Uptime.Result>> {
         }
     }
 
-    Uptime(UiServices host) {
-        super(host, Optional.empty());
+    Uptime(UiServices services) {
+        super(services, Optional.empty());
     }
 
     /// Requests the start time if another node is shown. With a use-limited token, waits for the user to ask.
@@ -117,12 +117,12 @@ final class Uptime extends BackgroundQuery<Optional<Uptime.Result>> {
                         == 1;
     }
 
-    private void request(NodeAddress node, Connection on, boolean calmly) {
+    private void request(NodeAddress node, Connection on, boolean debounce) {
         about = Optional.of(node);
         Optional<Result> before = get();
         Supplier<Result> question =
-                () -> new Result(node, on.cluster().readStart(node), host.clock().instant());
-        ask(calmly, List.of(question), a -> a.first().or(() -> before));
+                () -> new Result(node, on.cluster().readStart(node), services.clock().instant());
+        ask(debounce, List.of(question), a -> a.first().or(() -> before));
     }
 
     /// Clears the start time and ignores an answer that is still awaited.

@@ -16,7 +16,7 @@ public final class EmptyState extends VBox {
         sentence.getStyleClass().add("muted");
         sentence.setWrapText(true);
         sentence.setMaxWidth(300);
-        Visibility.whileSaying(sentence);
+        Visibility.whileNotEmpty(sentence);
         getChildren().setAll(icon.node(28), title, sentence);
     }
 

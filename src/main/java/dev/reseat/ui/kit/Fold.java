@@ -37,7 +37,7 @@ public final class Fold extends VBox {
         this.content = new Lazy<>(content);
         this.link = link;
         getStyleClass().add("fold");
-        Visibility.whileSaying(summary);
+        Visibility.whileNotEmpty(summary);
         link.setOnAction(_ -> open(!isOpen()));
         link.setAccessibleHelp(Messages.text("fold.closed"));
     }

@@ -9,12 +9,12 @@ import org.jspecify.annotations.Nullable;
 /// A list cell that is never wider than its list, so that long text is truncated.
 public final class LineCell<T> extends ListCell<T> {
     private final Function<T, Node> line;
-    private final Function<T, String> spoken;
+    private final Function<T, String> accessibleText;
 
-    /// @param spoken describes an item for screen readers
-    public LineCell(Function<T, Node> line, Function<T, String> spoken, Consumer<T> click) {
+    /// @param accessibleText describes an item for screen readers
+    public LineCell(Function<T, Node> line, Function<T, String> accessibleText, Consumer<T> click) {
         this.line = line;
-        this.spoken = spoken;
+        this.accessibleText = accessibleText;
         setPrefWidth(0);
         setOnMouseClicked(_ -> {
             T item = getItem();
@@ -28,6 +28,6 @@ public final class LineCell<T> extends ListCell<T> {
     protected void updateItem(@Nullable T item, boolean empty) {
         super.updateItem(item, empty);
         setGraphic(item == null ? null : line.apply(item));
-        setAccessibleText(item == null ? null : spoken.apply(item));
+        setAccessibleText(item == null ? null : accessibleText.apply(item));
     }
 }

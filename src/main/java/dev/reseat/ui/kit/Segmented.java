@@ -12,13 +12,13 @@ import javafx.scene.layout.Priority;
 /// A row of toggle buttons of which one is on, bound to its index. The arrow keys move between them.
 public final class Segmented extends HBox {
     private final List<ToggleButton> buttons = new ArrayList<>();
-    private final IntegerProperty chosen;
+    private final IntegerProperty selected;
 
     /// @param idPrefix each node id is this prefix, a dash and one of `ids`
     /// @param ids short words, one per segment
-    /// @param chosen index of the selected segment, bound in both directions
-    public Segmented(String idPrefix, List<String> ids, IntegerProperty chosen) {
-        this.chosen = chosen;
+    /// @param selected index of the selected segment, bound in both directions
+    public Segmented(String idPrefix, List<String> ids, IntegerProperty selected) {
+        this.selected = selected;
         getStyleClass().add("segmented");
         setMinWidth(USE_PREF_SIZE);
         ToggleGroup group = new ToggleGroup();
@@ -26,8 +26,8 @@ public final class Segmented extends HBox {
             buttons.add(segment(idPrefix + "-" + ids.get(i), i, group));
         }
         getChildren().setAll(buttons);
-        chosen.addListener((_, _, now) -> select(now.intValue()));
-        select(chosen.get());
+        selected.addListener((_, _, now) -> select(now.intValue()));
+        select(selected.get());
     }
 
     private ToggleButton segment(String id, int number, ToggleGroup group) {
@@ -36,7 +36,7 @@ public final class Segmented extends HBox {
         button.setToggleGroup(group);
         button.getStyleClass().setAll("segment");
         button.setOnAction(_ -> {
-            chosen.set(number);
+            selected.set(number);
             select(number);
         });
         button.setOnKeyPressed(e -> {
@@ -46,7 +46,7 @@ public final class Segmented extends HBox {
                 next += step;
             }
             if (step != 0 && next >= 0 && next < buttons.size()) {
-                chosen.set(next);
+                selected.set(next);
                 buttons.get(next).requestFocus();
                 e.consume();
             }

@@ -47,15 +47,15 @@ public final class SteadyCaret extends TextFieldSkin {
 
     /// Also called by the skin itself on each caret move.
     @Override
-    public void setCaretAnimating(boolean wished) {
+    public void setCaretAnimating(boolean animating) {
         super.setCaretAnimating(false);
     }
 
     @Override
     protected void layoutChildren(double x, double y, double width, double height) {
-        double room = end.prefWidth(-1);
-        super.layoutChildren(x, y, width - room, height);
-        layoutInArea(end, x + width - room, y, room, height, 0, HPos.CENTER, VPos.CENTER);
+        double endWidth = end.prefWidth(-1);
+        super.layoutChildren(x, y, width - endWidth, height);
+        layoutInArea(end, x + width - endWidth, y, endWidth, height, 0, HPos.CENTER, VPos.CENTER);
     }
 
     /// Finds the caret, which the skin keeps in its own group beside the text.

@@ -15,8 +15,8 @@ public final class SteadyChoice<T> {
 
     /// Creates it without items.
     ///
-    /// @param chosen receives only what the user chooses
-    public SteadyChoice(String id, Consumer<T> chosen) {
+    /// @param onSelect receives only what the user chooses
+    public SteadyChoice(String id, Consumer<T> onSelect) {
         box = PanelWidgets.prepared(new WrappingChoice<Item<T>>(), id, Item::text);
         // An HBox asks for the height at the preferred width, even if it is wider.
         box.setPrefWidth(1000);
@@ -25,7 +25,7 @@ public final class SteadyChoice<T> {
             if (!updating && item != null) {
                 // The choice brings a newer update.
                 waiting = null;
-                chosen.accept(item.value());
+                onSelect.accept(item.value());
             }
         });
         box.showingProperty()

@@ -20,7 +20,7 @@ public final class Visibility {
     }
 
     /// Shows a label or button only while it has a text.
-    public static void whileSaying(Labeled words) {
+    public static void whileNotEmpty(Labeled words) {
         words.visibleProperty().bind(words.textProperty().isNotEmpty());
         words.managedProperty().bind(words.visibleProperty());
     }

@@ -21,7 +21,7 @@ final class WrappingChoice<T> extends ChoiceBox<T> {
     }
 
     /// Returns the width for the value, beside the arrow.
-    private double room(double width) {
+    private double valueWidth(double width) {
         return width - snappedLeftInset() - snappedRightInset() - whole.getFont().getSize();
     }
 
@@ -32,8 +32,10 @@ final class WrappingChoice<T> extends ChoiceBox<T> {
 
     @Override
     protected double computePrefHeight(double width) {
-        double room = room(width);
-        return snappedTopInset() + whole.prefHeight(room > 0 ? room : -1) + snappedBottomInset();
+        double available = valueWidth(width);
+        return snappedTopInset()
+                + whole.prefHeight(available > 0 ? available : -1)
+                + snappedBottomInset();
     }
 
     @Override
@@ -44,6 +46,6 @@ final class WrappingChoice<T> extends ChoiceBox<T> {
     @Override
     protected void layoutChildren() {
         super.layoutChildren();
-        whole.resizeRelocate(snappedLeftInset(), 0, room(getWidth()), getHeight());
+        whole.resizeRelocate(snappedLeftInset(), 0, valueWidth(getWidth()), getHeight());
     }
 }

@@ -24,19 +24,19 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param connection the database connection; null for a mount
 /// @param next the build of its next start, as text
-/// @param stateMark the badge of its state; null if it is in order
+/// @param stateBadge the badge of its state; null if it is in order
 /// @param namespace its namespace while all are shown; otherwise empty, because then all rows have the same
 public record MountRow(
         Assessed assessed,
         @Nullable DatabaseConnection connection,
         String next,
-        @Nullable BadgeText stateMark,
+        @Nullable BadgeText stateBadge,
         String namespace)
         implements Row {
     /// Creates the row of a database connection. Its next build comes from the catalog. It never needs a reload itself, because
     /// only its engine can be reloaded.
     MountRow with(DatabaseConnection connection, Part<Catalog> catalog) {
-        String told = connection.running();
+        String reported = connection.running();
         Mount shown =
                 new Mount(
                         connection.engine(),
@@ -44,7 +44,7 @@ public record MountRow(
                         "",
                         "",
                         connection.version(),
-                        told == null ? null : new PluginBuild(told, ""),
+                        reported == null ? null : new PluginBuild(reported, ""),
                         "");
         String next =
                 connection.next(catalog) instanceof NextStart.Row row
@@ -146,7 +146,7 @@ public record MountRow(
         if (connection != null) {
             return "";
         }
-        return stateMark == null ? Messages.text("mounts.state.inOrder") : stateMark.word();
+        return stateBadge == null ? Messages.text("mounts.state.inOrder") : stateBadge.word();
     }
 
     /// The state without the nodes that it is about, for the filter.
@@ -160,11 +160,11 @@ public record MountRow(
     }
 
     String state() {
-        return stateMark == null ? "" : stateMark.word();
+        return stateBadge == null ? "" : stateBadge.word();
     }
 
-    Optional<BadgeText> mark() {
-        return Optional.ofNullable(stateMark);
+    Optional<BadgeText> badge() {
+        return Optional.ofNullable(stateBadge);
     }
 
     /// The color of the next build, which warns if it differs from the running one.

@@ -51,8 +51,8 @@ public final class MountsModel {
 
     private final TableModel<MountRow> table;
 
-    public MountsModel(CurrentSnapshot snapshots, UiServices host) {
-        this.table = new TableModel<>("mounts", columns(), facets(), views(), host);
+    public MountsModel(CurrentSnapshot snapshots, UiServices services) {
+        this.table = new TableModel<>("mounts", columns(), facets(), views(), services);
         ShownMounts shown = snapshots.mounts();
         shown.allProperty().subscribe(all -> table.columns().offer("namespace", all));
         shown.follow(this::follow);
@@ -75,7 +75,7 @@ public final class MountsModel {
                         .cells(TableCells.code(MountRow::next, MountRow::nextTone))
                         .uncut(),
                 Column.words("state", "mounts.state", 142, MountRow::state)
-                        .cells(TableCells.badge(MountRow::mark))
+                        .cells(TableCells.badge(MountRow::badge))
                         .filtered(MountRow::stateKind, Comparator.naturalOrder())
                         .worded(STATES)
                         .written(MountRow::stateWord),

@@ -106,7 +106,7 @@ record AllNamespacesFacts(
                 Messages.text(
                         "namespaces.all.kind",
                         rest == 0 ? names : Messages.text("node.more", names, rest),
-                        some.getFirst().kind().mark().word());
+                        some.getFirst().kind().badge().word());
         return new Notice(sentence, first.advice(), Tone.ATTENTION);
     }
 }

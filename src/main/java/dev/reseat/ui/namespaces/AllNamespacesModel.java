@@ -30,7 +30,7 @@ public final class AllNamespacesModel {
 
     private final ReadOnlyObjectProperty<Optional<Connection>> connection;
     private final ShownMounts shown;
-    private final UiServices host;
+    private final UiServices services;
     private final BooleanSupplier reloading;
     private final FxValue<AllNamespacesFacts> facts;
     private final ReadOnlyStringWrapper summary = new ReadOnlyStringWrapper("");
@@ -47,13 +47,13 @@ public final class AllNamespacesModel {
     public AllNamespacesModel(
             ReadOnlyObjectProperty<Optional<Connection>> connection,
             ShownMounts shown,
-            UiServices host,
+            UiServices services,
             BooleanSupplier reloading) {
         this.connection = connection;
         this.shown = shown;
-        this.host = host;
+        this.services = services;
         this.reloading = reloading;
-        this.facts = new FxValue<>(AllNamespacesFacts.NOTHING, host.threads().fx());
+        this.facts = new FxValue<>(AllNamespacesFacts.NOTHING, services.threads().fx());
         shown.follow(a ->
                 facts.publish(
                         a.flatMap(Assessment::all)
@@ -109,7 +109,7 @@ public final class AllNamespacesModel {
         Reading reading = begin(Optional.of(AllNamespaces.AWAITED));
         reading.underWay = true;
         Cluster from = here.namespace().equals(top) ? here : here.in(top);
-        host.threads().background().execute(() -> read(from, reading));
+        services.threads().background().execute(() -> read(from, reading));
     }
 
     private void read(Cluster from, Reading reading) {
@@ -152,7 +152,7 @@ public final class AllNamespacesModel {
         AllNamespacesFacts now = facts.get();
         String age =
                 now.since()
-                        .map(at -> Durations.text(at, host.clock().instant()))
+                        .map(at -> Durations.text(at, services.clock().instant()))
                         .map(ago ->
                                 beforeReload ? Messages.text("namespaces.all.before", ago) : ago)
                         .orElse("");

@@ -60,7 +60,7 @@ public final class NamespacesModel {
     }
 
     /// Reads the namespaces again: from the root if the token allows it, otherwise from the current one.
-    public void look() {
+    public void refresh() {
         filter.set("");
         Optional<Cluster> cluster = connection.get().map(Connection::cluster);
         if (cluster.isEmpty() || !offered()) {

@@ -42,7 +42,8 @@ public final class NamespacesView extends SearchPopover<NamespaceRow> {
         list.setId("namespaces-list");
         list.setAccessibleText(Messages.text("namespaces.title"));
         label(Messages.text("namespaces.prompt"), Messages.text("namespaces.nothing"));
-        list.setCellFactory(_ -> new LineCell<>(this::line, NamespacesView::spoken, this::take));
+        list.setCellFactory(
+                _ -> new LineCell<>(this::line, NamespacesView::accessibleText, this::take));
         VBox.setVgrow(list, Priority.ALWAYS);
         VBox box =
                 PanelWidgets.column(
@@ -69,7 +70,7 @@ public final class NamespacesView extends SearchPopover<NamespaceRow> {
         label.setWrapText(true);
         label.getStyleClass().add("muted");
         label.textProperty().bind(text);
-        Visibility.whileSaying(label);
+        Visibility.whileNotEmpty(label);
         return label;
     }
 
@@ -91,7 +92,7 @@ public final class NamespacesView extends SearchPopover<NamespaceRow> {
 
     public void open() {
         if (model.offered()) {
-            model.look();
+            model.refresh();
             open(field);
             selectCurrent();
         }
@@ -119,7 +120,7 @@ public final class NamespacesView extends SearchPopover<NamespaceRow> {
         }
     }
 
-    private static String spoken(NamespaceRow row) {
+    private static String accessibleText(NamespaceRow row) {
         return Messages.text(
                 row.current() ? "namespaces.say.current" : "namespaces.say",
                 row.namespace().label(),

@@ -44,9 +44,9 @@ public final class NodesModel {
     private final InstantSource clock;
     private volatile Optional<Assessment> assessment = Optional.empty();
 
-    public NodesModel(CurrentSnapshot snapshots, UiServices host) {
-        this.clock = host.clock();
-        this.table = new TableModel<>("nodes", columns(), facets(), views(), host);
+    public NodesModel(CurrentSnapshot snapshots, UiServices services) {
+        this.clock = services.clock();
+        this.table = new TableModel<>("nodes", columns(), facets(), views(), services);
         snapshots.mounts().follow(this::follow);
     }
 

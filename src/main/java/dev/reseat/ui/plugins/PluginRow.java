@@ -51,15 +51,15 @@ public record PluginRow(
                         : plugin.type() == PluginType.DATABASE
                                 ? Messages.text("plugins.connections", running)
                                 : String.valueOf(running);
-        return trouble.mark(0).map(BadgeText::word).orElse(count);
+        return trouble.badge(0).map(BadgeText::word).orElse(count);
     }
 
     /// The color of the number of mounts if some are in trouble.
     Optional<Tone> mountsTone() {
-        return trouble.mark(0).map(BadgeText::tone);
+        return trouble.badge(0).map(BadgeText::tone);
     }
 
-    Optional<BadgeText> kindMark() {
+    Optional<BadgeText> kindBadge() {
         return Optional.of(
                 declared
                         ? new BadgeText(
@@ -70,7 +70,7 @@ public record PluginRow(
     }
 
     /// The badge for a deprecated or removed plugin.
-    Optional<BadgeText> deprecationMark() {
+    Optional<BadgeText> deprecationBadge() {
         return switch (plugin.deprecation()) {
             case "", "supported" -> Optional.empty();
             case "removed" -> Optional.of(new BadgeText("removed", Tone.DANGER, ""));
@@ -78,7 +78,7 @@ public record PluginRow(
         };
     }
 
-    Optional<BadgeText> pinMark() {
+    Optional<BadgeText> pinBadge() {
         return pinned
                 ? Optional.of(
                         new BadgeText(

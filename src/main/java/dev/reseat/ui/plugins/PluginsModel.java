@@ -46,8 +46,8 @@ public final class PluginsModel {
 
     private final TableModel<PluginRow> table;
 
-    public PluginsModel(CurrentSnapshot snapshots, UiServices host) {
-        this.table = new TableModel<>("plugins", columns(), facets(), views(), host);
+    public PluginsModel(CurrentSnapshot snapshots, UiServices services) {
+        this.table = new TableModel<>("plugins", columns(), facets(), views(), services);
         table.data().showFacet(USED);
         snapshots.follow(this::follow);
     }
@@ -60,7 +60,7 @@ public final class PluginsModel {
                         .uncut(),
                 Column.version("version", "plugins.version", 146, PluginRow::version).uncut(),
                 Column.words("kind", "plugins.kind", 78, PluginRow::kind)
-                        .cells(TableCells.badge(PluginRow::kindMark))
+                        .cells(TableCells.badge(PluginRow::kindBadge))
                         .filtered()
                         .worded(KINDS)
                         .field("builtin")
@@ -76,8 +76,8 @@ public final class PluginsModel {
                                 "pinned",
                                 "plugins.pin",
                                 80,
-                                (PluginRow r) -> r.pinMark().map(BadgeText::word).orElse(""))
-                        .cells(TableCells.badge(PluginRow::pinMark))
+                                (PluginRow r) -> r.pinBadge().map(BadgeText::word).orElse(""))
+                        .cells(TableCells.badge(PluginRow::pinBadge))
                         .hidden()
                         .filtered()
                         .worded(PINNED)
@@ -87,7 +87,7 @@ public final class PluginsModel {
                                 "plugins.deprecation",
                                 110,
                                 (PluginRow r) -> r.plugin().deprecation())
-                        .cells(TableCells.badge(PluginRow::deprecationMark))
+                        .cells(TableCells.badge(PluginRow::deprecationBadge))
                         .filtered()
                         .field("deprecation_status"),
                 Column.quiet(

@@ -23,7 +23,7 @@ public final class CopyModel {
     private final CurrentSnapshot snapshots;
     private final ReadOnlyObjectProperty<Optional<Connection>> connection;
     private final Practice practice;
-    private final UiServices host;
+    private final UiServices services;
     private final ReadOnlyObjectWrapper<Optional<Asked>> asked =
             new ReadOnlyObjectWrapper<>(Optional.empty());
     private final ReadOnlyStringWrapper saved = new ReadOnlyStringWrapper("");
@@ -40,11 +40,11 @@ public final class CopyModel {
             CurrentSnapshot snapshots,
             ReadOnlyObjectProperty<Optional<Connection>> connection,
             Practice practice,
-            UiServices host) {
+            UiServices services) {
         this.snapshots = snapshots;
         this.connection = connection;
         this.practice = practice;
-        this.host = host;
+        this.services = services;
         connection.addListener((_, _, _) -> close());
     }
 
@@ -65,7 +65,7 @@ public final class CopyModel {
         if (shown.isEmpty() || on.isEmpty()) {
             return;
         }
-        host.threads()
+        services.threads()
                 .ask(
                         () -> practice.copy(shown.get()),
                         copy -> show(on, new Asked(on.get().name(), copy, plan)));
@@ -85,17 +85,19 @@ public final class CopyModel {
         Optional<Asked> dialog = asked.get();
         close();
         dialog.ifPresent(a ->
-                host.windows().practise(new PracticeStart(a.name(), a.copy(), faults, a.plan())));
+                services.windows()
+                        .practise(new PracticeStart(a.name(), a.copy(), faults, a.plan())));
     }
 
     void save(FileQuestion.Answer to, boolean names) {
         asked.get()
-                .ifPresent(a -> host.threads().ask(() -> write(a.copy(), names, to), saved::set));
+                .ifPresent(
+                        a -> services.threads().ask(() -> write(a.copy(), names, to), saved::set));
     }
 
     private String write(Practice.Copy copy, boolean names, FileQuestion.Answer to) {
         try {
-            String trouble = host.files().write(to.file(), copy.file(names), to.confirmed());
+            String trouble = services.files().write(to.file(), copy.file(names), to.confirmed());
             return trouble.isEmpty() ? Messages.text("copy.saved", to.file()) : trouble;
         } catch (IOException e) {
             return Messages.text("copy.unsaved", String.valueOf(e.getMessage()));

@@ -83,7 +83,7 @@ public final class LiveConnection {
     /// Shows the connection in another environment, which decides how reloads are confirmed.
     ///
     /// @param ownNodes see [Connection#ownNodes()]
-    public void regardAs(Environment other, Set<NodeAddress> ownNodes) {
+    public void setEnvironment(Environment other, Set<NodeAddress> ownNodes) {
         current.ifPresent(was -> {
             setCurrent(Optional.of(was.as(other).owning(ownNodes)));
             connection.set(current);

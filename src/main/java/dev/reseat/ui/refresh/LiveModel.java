@@ -22,8 +22,8 @@ public final class LiveModel {
     private final BooleanSupplier lineHeld;
     private final ReadOnlyObjectWrapper<LiveState> state =
             new ReadOnlyObjectWrapper<>(new LiveState.Paused());
-    private RefreshSchedule tempo = RefreshSchedule.FRESH;
-    private WindowVisibility attention = WindowVisibility.LOOKED_AT;
+    private RefreshSchedule schedule = RefreshSchedule.FRESH;
+    private WindowVisibility visibility = WindowVisibility.FOCUSED;
     private boolean connected;
     private boolean paused;
     private boolean reloading;
@@ -48,7 +48,7 @@ public final class LiveModel {
 
     /// Starts over for another namespace of the same connection. A pause stays.
     public void enter() {
-        tempo = RefreshSchedule.FRESH;
+        schedule = RefreshSchedule.FRESH;
         reading = false;
         show();
     }
@@ -59,7 +59,7 @@ public final class LiveModel {
     }
 
     private void forget() {
-        tempo = RefreshSchedule.FRESH;
+        schedule = RefreshSchedule.FRESH;
         connected = false;
         paused = false;
         reading = false;
@@ -77,7 +77,8 @@ public final class LiveModel {
             return;
         }
         Instant now = clock.instant();
-        Optional<RefreshScope> due = paused ? Optional.empty() : tempo.due(now, attention, held());
+        Optional<RefreshScope> due =
+                paused ? Optional.empty() : schedule.due(now, visibility, held());
         due.or(() -> tokenEnds.filter(end -> isHalfOver(now, end)).map(_ -> RefreshScope.NODES))
                 .ifPresent(read);
     }
@@ -85,7 +86,7 @@ public final class LiveModel {
     /// Returns true if half the time from the last read until the token's end is over. Reading renews a token that can be renewed,
     /// so that a pause or a long wait after a failure doesn't sign the user out.
     private boolean isHalfOver(Instant now, Instant end) {
-        return tempo.nodes()
+        return schedule.nodes()
                 .map(RefreshResult::endedAt)
                 .filter(last -> now.isBefore(end) && !now.isBefore(last.plus(LEAST)))
                 .filter(last -> !now.isBefore(last.plus(Duration.between(last, end).dividedBy(2))))
@@ -110,7 +111,7 @@ public final class LiveModel {
         // a list that had to wait for a reload doesn't mean server trouble
         RefreshResult counted =
                 held() && ended.line().isEmpty() ? ended.withoutListTrouble() : ended;
-        tempo = tempo.after(counted);
+        schedule = schedule.after(counted);
         last.token()
                 .known()
                 .ifPresent(t -> {
@@ -120,7 +121,7 @@ public final class LiveModel {
         show();
     }
 
-    public void pauseOrGoOn() {
+    public void togglePause() {
         if (!connected) {
             return;
         }
@@ -129,8 +130,8 @@ public final class LiveModel {
         tick();
     }
 
-    public void attend(WindowVisibility now) {
-        attention = now;
+    public void setVisibility(WindowVisibility now) {
+        visibility = now;
         show();
     }
 
@@ -151,21 +152,23 @@ public final class LiveModel {
         if (held()) {
             return new LiveState.Held();
         }
-        Optional<RefreshResult> last = tempo.line() > 0 ? tempo.nodes() : tempo.all();
+        Optional<RefreshResult> last = schedule.line() > 0 ? schedule.nodes() : schedule.all();
         Optional<VaultFailure> trouble =
-                tempo.line() > 0
+                schedule.line() > 0
                         ? last.flatMap(RefreshResult::line)
-                        : tempo.lists() > 0 ? last.flatMap(RefreshResult::lists) : Optional.empty();
+                        : schedule.lists() > 0
+                                ? last.flatMap(RefreshResult::lists)
+                                : Optional.empty();
         if (trouble.isPresent()) {
             return failing(trouble.get());
         }
         if (usesLeft > 0) {
-            return new LiveState.Spared(usesLeft);
+            return new LiveState.FewTokenUses(usesLeft);
         }
         return new LiveState.Live(
-                tempo.allEvery(attention),
-                tempo.nodesEvery(attention),
-                tempo.all().map(RefreshResult::took).orElse(Duration.ZERO));
+                schedule.allEvery(visibility),
+                schedule.nodesEvery(visibility),
+                schedule.all().map(RefreshResult::took).orElse(Duration.ZERO));
     }
 
     private LiveState failing(VaultFailure why) {
@@ -173,9 +176,10 @@ public final class LiveModel {
         boolean over =
                 why instanceof VaultFailure.TokenRefused
                         && tokenEnds.filter(end -> !now.isBefore(end)).isPresent();
-        boolean whole = tempo.line() > 0;
+        boolean whole = schedule.line() > 0;
         boolean ends = usesLeft > 0 || (whole && why instanceof VaultFailure.TokenRefused);
-        Optional<Instant> next = ends ? Optional.empty() : Optional.of(tempo.next(now, attention));
+        Optional<Instant> next =
+                ends ? Optional.empty() : Optional.of(schedule.next(now, visibility));
         return new LiveState.Failing(why, over, whole, next);
     }
 

@@ -25,7 +25,7 @@ public sealed interface LiveState {
     record Held() implements LiveState {}
 
     /// The token has a limited number of uses, and every read would take some.
-    record Spared(int usesLeft) implements LiveState {}
+    record FewTokenUses(int usesLeft) implements LiveState {}
 
     /// The last read failed. The shown data is older.
     ///

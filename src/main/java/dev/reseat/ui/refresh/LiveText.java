@@ -41,7 +41,7 @@ public record LiveText(BadgeText pill, String little, String line) {
                 String held = Messages.text("live.held");
                 yield still(held, held, Tone.NEUTRAL, Messages.text("live.held.why"));
             }
-            case LiveState.Spared s ->
+            case LiveState.FewTokenUses s ->
                     still(
                             Messages.text("live.spared"),
                             Messages.text("live.spared.little"),

@@ -8,13 +8,13 @@ import java.util.Optional;
 ///
 /// @param line how often in a row nodes and token could not be read
 /// @param lists how often in a row catalog or mount tables failed while nodes and token were readable
-/// @param owed true if a full read is due as soon as possible, for example after reconnecting
+/// @param fullReadDue true if a full read is due as soon as possible, for example after reconnecting
 public record RefreshSchedule(
         Optional<RefreshResult> nodes,
         Optional<RefreshResult> all,
         int line,
         int lists,
-        boolean owed) {
+        boolean fullReadDue) {
     private static final Duration NODES = Duration.ofSeconds(10);
     private static final Duration ALL = Duration.ofSeconds(30);
     private static final Duration LONGEST = Duration.ofMinutes(5);
@@ -33,7 +33,7 @@ public record RefreshSchedule(
     public RefreshSchedule after(RefreshResult reading) {
         boolean whole = reading.depth() == RefreshScope.EVERYTHING;
         boolean cut = reading.line().isPresent();
-        boolean mended = line > 0 && !cut && !whole;
+        boolean recovered = line > 0 && !cut && !whole;
         int listsNow = lists;
         if (whole && !cut) {
             listsNow = reading.lists().isPresent() ? lists + 1 : 0;
@@ -43,34 +43,34 @@ public record RefreshSchedule(
                 whole ? Optional.of(reading) : all,
                 cut ? line + 1 : 0,
                 listsNow,
-                mended || (owed && !whole));
+                recovered || (fullReadDue && !whole));
     }
 
     /// Returns what is due now, if anything. After a connection failure, only nodes and token are read until that works again.
     ///
     /// @param held true during a reload, for which lists would wait
-    public Optional<RefreshScope> due(Instant now, WindowVisibility attention, boolean held) {
-        if (!held && line == 0 && (owed || passed(all, allEvery(attention), now))) {
+    public Optional<RefreshScope> due(Instant now, WindowVisibility visibility, boolean held) {
+        if (!held && line == 0 && (fullReadDue || passed(all, allEvery(visibility), now))) {
             return Optional.of(RefreshScope.EVERYTHING);
         }
-        return passed(nodes, nodesEvery(attention), now)
+        return passed(nodes, nodesEvery(visibility), now)
                 ? Optional.of(RefreshScope.NODES)
                 : Optional.empty();
     }
 
     /// Returns when the parts that failed are read again.
-    public Instant next(Instant now, WindowVisibility attention) {
-        Duration wait = line > 0 ? nodesEvery(attention) : allEvery(attention);
+    public Instant next(Instant now, WindowVisibility visibility) {
+        Duration wait = line > 0 ? nodesEvery(visibility) : allEvery(visibility);
         return (line > 0 ? nodes : all).map(r -> r.endedAt().plus(wait)).orElse(now);
     }
 
-    public Duration nodesEvery(WindowVisibility attention) {
+    public Duration nodesEvery(WindowVisibility visibility) {
         // A read that only waited for an answer was no load.
-        return every(NODES, line > 0 ? Optional.empty() : nodes, REST_NODES, line, attention);
+        return every(NODES, line > 0 ? Optional.empty() : nodes, REST_NODES, line, visibility);
     }
 
-    public Duration allEvery(WindowVisibility attention) {
-        return every(ALL, all, REST_ALL, lists, attention);
+    public Duration allEvery(WindowVisibility visibility) {
+        return every(ALL, all, REST_ALL, lists, visibility);
     }
 
     private static Duration every(
@@ -78,11 +78,11 @@ public record RefreshSchedule(
             Optional<RefreshResult> last,
             int rest,
             int failures,
-            WindowVisibility attention) {
-        Duration rested = last.map(r -> r.took().multipliedBy(rest)).orElse(usual);
-        Duration base = longer(usual, rested);
+            WindowVisibility visibility) {
+        Duration pause = last.map(r -> r.took().multipliedBy(rest)).orElse(usual);
+        Duration base = longer(usual, pause);
         Duration doubled =
-                base.multipliedBy(attention.patience())
+                base.multipliedBy(visibility.intervalFactor())
                         .multipliedBy(1L << Math.min(failures, MOST_DOUBLINGS));
         return failures == 0 || doubled.compareTo(LONGEST) <= 0 ? doubled : longer(base, LONGEST);
     }

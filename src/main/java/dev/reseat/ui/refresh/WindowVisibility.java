@@ -11,38 +11,39 @@ import javafx.stage.Window;
 
 /// Visibility of the window. The less visible it is, the less often it refreshes.
 public enum WindowVisibility {
-    LOOKED_AT(1),
+    FOCUSED(1),
     /// The window is visible, but another one has the focus.
-    BESIDE(3),
-    AWAY(10);
+    UNFOCUSED(3),
+    MINIMIZED(10);
 
-    private final int patience;
+    private final int intervalFactor;
 
-    WindowVisibility(int patience) {
-        this.patience = patience;
+    WindowVisibility(int intervalFactor) {
+        this.intervalFactor = intervalFactor;
     }
 
-    int patience() {
-        return patience;
+    int intervalFactor() {
+        return intervalFactor;
     }
 
     /// Reports the state of the window around a node, now and after each change. The window's own menus and dialogs don't count as
     /// losing the focus.
-    public static void follow(Node inside, Consumer<WindowVisibility> told) {
+    public static void follow(Node inside, Consumer<WindowVisibility> listener) {
         inside.sceneProperty()
                 .flatMap(Scene::windowProperty)
                 .flatMap(WindowVisibility::of)
-                .orElse(LOOKED_AT)
-                .subscribe(told);
+                .orElse(FOCUSED)
+                .subscribe(listener);
     }
 
     private static ObservableValue<WindowVisibility> of(Window window) {
         ObservableValue<WindowVisibility> shown =
-                window.focusedProperty().map(focused -> focused ? LOOKED_AT : BESIDE);
+                window.focusedProperty().map(focused -> focused ? FOCUSED : UNFOCUSED);
         ObservableValue<Boolean> minimized =
                 window instanceof Stage stage
                         ? stage.iconifiedProperty()
                         : new ReadOnlyBooleanWrapper();
-        return minimized.flatMap(away -> away ? new ReadOnlyObjectWrapper<>(AWAY) : shown);
+        return minimized.flatMap(
+                iconified -> iconified ? new ReadOnlyObjectWrapper<>(MINIMIZED) : shown);
     }
 }

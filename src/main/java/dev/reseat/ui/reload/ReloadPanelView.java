@@ -81,7 +81,7 @@ public final class ReloadPanelView extends VBox {
         model.stateProperty().subscribe(_ -> show());
         past.subscribe(_ -> show());
         model.connectionProperty().addListener((_, _, _) -> showRun());
-        model.later().busyProperty().addListener((_, _, _) -> showRun());
+        model.checkAgain().busyProperty().addListener((_, _, _) -> showRun());
         // the way back depends on what the mounts are set to since the run
         model.assessmentProperty().subscribe(_ -> showRun());
         model.nextSteps().listedProperty().subscribe(this::showRun);
@@ -102,7 +102,7 @@ public final class ReloadPanelView extends VBox {
                 past,
                 known,
                 here,
-                model.later().busyProperty().get(),
+                model.checkAgain().busyProperty().get(),
                 model.assessmentProperty().get(),
                 here && run.over() ? model.nextSteps().of(run.run(), known) : NextSteps.NONE);
     }
@@ -133,8 +133,8 @@ public final class ReloadPanelView extends VBox {
 
     private void show(RunSituation run) {
         title.setText(PlanSummary.run(run.run().plan()));
-        BadgeText mark = run.past() || run.view().over() ? VerdictBadge.of(run.run()) : RUNNING;
-        badge.show(mark.word(), mark.tone());
+        BadgeText text = run.past() || run.view().over() ? VerdictBadge.of(run.run()) : RUNNING;
+        badge.show(text.word(), text.tone());
         Visibility.show(badge, true);
         page.show(run);
         show(page);

@@ -36,13 +36,14 @@ public final class PaletteModel {
     record Found(String query, List<PaletteRow> rows) {}
 
     /// @param open opens an item of the snapshot
-    public PaletteModel(CurrentSnapshot snapshots, UiServices host, Consumer<DetailsTarget> open) {
+    public PaletteModel(
+            CurrentSnapshot snapshots, UiServices services, Consumer<DetailsTarget> open) {
         this.snapshots = snapshots;
-        this.preferences = host.remembered();
-        this.found = new FxValue<>(new Found("", List.of()), host.threads().fx());
+        this.preferences = services.remembered();
+        this.found = new FxValue<>(new Found("", List.of()), services.threads().fx());
         this.latest =
                 new LatestOnlyWorker<>(
-                        host.threads().background(),
+                        services.threads().background(),
                         q -> found.publish(new Found(q.typed(), new Search(q, open).rows())));
         this.recent = preferences.read(KEPT).map(kept -> kept.lines().toList()).orElse(List.of());
         query.addListener((_, _, _) -> ask());

@@ -35,7 +35,7 @@ public final class PaletteView extends SearchPopover<PaletteRow> {
         list.setCellFactory(_ -> new LineCell<>(this::line, PaletteView::words, this::take));
         show(PanelWidgets.column("palette", field, list));
         model.foundProperty().addListener((_, before, now) -> show(before, now));
-        list.getSelectionModel().selectedItemProperty().subscribe(this::say);
+        list.getSelectionModel().selectedItemProperty().subscribe(this::announce);
     }
 
     public void open() {
@@ -73,7 +73,7 @@ public final class PaletteView extends SearchPopover<PaletteRow> {
     }
 
     /// Describes the selected result for screen readers. The focus stays in the field.
-    private void say(@Nullable PaletteRow row) {
+    private void announce(@Nullable PaletteRow row) {
         field.setAccessibleHelp(row == null ? "" : words(row));
         field.notifyAccessibleAttributeChanged(AccessibleAttribute.HELP);
     }

@@ -20,7 +20,7 @@ public final class CurrentSnapshot {
     private final List<Consumer<Optional<Assessment>>> followers = new CopyOnWriteArrayList<>();
     private final FxValue<Optional<Assessment>> shown;
     private final LatestOnlyWorker<Taken> latest;
-    private final AtomicInteger era = new AtomicInteger();
+    private final AtomicInteger connectionNumber = new AtomicInteger();
     private final RecentChanges changed = new RecentChanges();
     private final ShownMounts mounts;
     private volatile Taken before = new Taken(0, Optional.empty());
@@ -30,10 +30,11 @@ public final class CurrentSnapshot {
     private FailedReloads failures = FailedReloads.NONE;
 
     /// The source of the failed reloads of one connection.
-    private record History(int era, Function<ClusterSnapshot, FailedReloads> failures) {}
+    private record History(
+            int connectionNumber, Function<ClusterSnapshot, FailedReloads> failures) {}
 
     /// A snapshot with the number of its connection, so that no data carries over to the next one.
-    private record Taken(int era, Optional<ClusterSnapshot> snapshot) {}
+    private record Taken(int connectionNumber, Optional<ClusterSnapshot> snapshot) {}
 
     public CurrentSnapshot(Threads threads) {
         this.shown = new FxValue<>(Optional.empty(), threads.fx());
@@ -45,19 +46,19 @@ public final class CurrentSnapshot {
 
     /// Accepts a complete or partial snapshot. Returns at once; callable on any thread.
     public void publish(ClusterSnapshot snapshot) {
-        latest.ask(new Taken(era.get(), Optional.of(snapshot)));
+        latest.ask(new Taken(connectionNumber.get(), Optional.of(snapshot)));
     }
 
     /// Adds the failed reloads to the present connection's assessments. No snapshot waits for them.
     ///
     /// @param source called in the background, where it may block
     public void recallWith(Function<ClusterSnapshot, FailedReloads> source) {
-        history = new History(era.get(), source);
+        history = new History(connectionNumber.get(), source);
     }
 
     /// Clears everything when the connection ends.
     public void clear() {
-        latest.ask(new Taken(era.incrementAndGet(), Optional.empty()));
+        latest.ask(new Taken(connectionNumber.incrementAndGet(), Optional.empty()));
     }
 
     /// Adds a follower that prepares a screen's rows in the background. It is called once per snapshot, in order, and with
@@ -80,16 +81,16 @@ public final class CurrentSnapshot {
     }
 
     private synchronized void assess(Taken taken) {
-        if (taken.era() != before.era()) {
+        if (taken.connectionNumber() != before.connectionNumber()) {
             // the worker skips `clear()` if the next connection's first snapshot follows at once
-            before = new Taken(taken.era(), Optional.empty());
+            before = new Taken(taken.connectionNumber(), Optional.empty());
             failures = FailedReloads.NONE;
             show(Optional.empty());
         }
         taken.snapshot()
                 .ifPresent(s -> {
                     ClusterSnapshot now = before.snapshot().map(b -> carried(b, s)).orElse(s);
-                    before = new Taken(taken.era(), Optional.of(now));
+                    before = new Taken(taken.connectionNumber(), Optional.of(now));
                     show(Optional.of(Assessment.after(assessed, now)));
                     recalling.ask(before);
                 });
@@ -97,15 +98,15 @@ public final class CurrentSnapshot {
 
     private void recall(Taken taken) {
         History source = history;
-        if (source.era() == taken.era()) {
+        if (source.connectionNumber() == taken.connectionNumber()) {
             taken.snapshot()
                     .map(source.failures())
-                    .ifPresent(found -> remember(taken.era(), found));
+                    .ifPresent(found -> remember(taken.connectionNumber(), found));
         }
     }
 
     private synchronized void remember(int of, FailedReloads found) {
-        if (of == before.era() && !found.equals(failures)) {
+        if (of == before.connectionNumber() && !found.equals(failures)) {
             failures = found;
             show(assessed);
         }

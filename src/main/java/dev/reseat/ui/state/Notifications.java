@@ -16,7 +16,7 @@ public final class Notifications {
     }
 
     /// Shows a sentence in place of the last one.
-    public void say(String sentence) {
+    public void show(String sentence) {
         text.set(sentence);
     }
 
@@ -27,7 +27,7 @@ public final class Notifications {
     /// Does work in the background and shows the sentence that it returns.
     ///
     /// @param failed shown if the work throws
-    public void sayAfter(Supplier<String> work, String failed) {
+    public void showResultOf(Supplier<String> work, String failed) {
         clear();
         threads.ask(
                 () -> {
@@ -38,7 +38,7 @@ public final class Notifications {
                         return failed;
                     }
                 },
-                this::say);
+                this::show);
     }
 
     public ReadOnlyStringProperty textProperty() {

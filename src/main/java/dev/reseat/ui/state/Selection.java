@@ -29,8 +29,8 @@ public final class Selection {
         show(new HashSet<>(paths));
     }
 
-    private void show(Set<MountPath> chosen) {
-        mounts.set(Collections.unmodifiableSet(chosen));
+    private void show(Set<MountPath> selected) {
+        mounts.set(Collections.unmodifiableSet(selected));
     }
 
     public void clear() {

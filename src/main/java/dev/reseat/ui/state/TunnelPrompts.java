@@ -16,9 +16,9 @@ public final class TunnelPrompts implements Prompts {
     private static final int LONGEST_LINE = 2_000;
 
     private final Deque<Question> open = new ArrayDeque<>();
-    private final Deque<String> told = new ArrayDeque<>();
+    private final Deque<String> recentLines = new ArrayDeque<>();
     private final FxValue<Optional<Question>> question;
-    private final FxValue<Told> lines;
+    private final FxValue<Output> lines;
     private boolean closed;
 
     /// A question that waits for the user.
@@ -29,13 +29,13 @@ public final class TunnelPrompts implements Prompts {
             String text, boolean secret, CompletableFuture<Optional<String>> answer) {}
 
     /// The newest lines of a program, oldest first.
-    public record Told(String program, List<String> lines) {
-        static final Told NOTHING = new Told("", List.of());
+    public record Output(String program, List<String> lines) {
+        static final Output NOTHING = new Output("", List.of());
     }
 
     public TunnelPrompts(Executor fx) {
         question = new FxValue<>(Optional.empty(), fx);
-        lines = new FxValue<>(Told.NOTHING, fx);
+        lines = new FxValue<>(Output.NOTHING, fx);
     }
 
     @Override
@@ -74,12 +74,12 @@ public final class TunnelPrompts implements Prompts {
     @Override
     public synchronized void tell(String program, String line) {
         String text = line.substring(0, Math.min(line.length(), LONGEST_LINE)).strip();
-        if (!text.isEmpty() && !told.contains(text)) {
-            told.add(text);
-            if (told.size() > MOST_LINES) {
-                told.removeFirst();
+        if (!text.isEmpty() && !recentLines.contains(text)) {
+            recentLines.add(text);
+            if (recentLines.size() > MOST_LINES) {
+                recentLines.removeFirst();
             }
-            lines.publish(new Told(program, List.copyOf(told)));
+            lines.publish(new Output(program, List.copyOf(recentLines)));
         }
     }
 
@@ -89,8 +89,8 @@ public final class TunnelPrompts implements Prompts {
     }
 
     public synchronized void forgetLines() {
-        told.clear();
-        lines.publish(Told.NOTHING);
+        recentLines.clear();
+        lines.publish(Output.NOTHING);
     }
 
     /// Cancels all questions, also later ones. A reload can outlive its window, and must not wait for an answer then.
@@ -103,7 +103,7 @@ public final class TunnelPrompts implements Prompts {
         return question.property();
     }
 
-    public ReadOnlyObjectProperty<Told> linesProperty() {
+    public ReadOnlyObjectProperty<Output> linesProperty() {
         return lines.property();
     }
 }

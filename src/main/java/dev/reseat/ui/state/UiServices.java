@@ -14,7 +14,7 @@ public record UiServices(
         Clock clock,
         Preferences remembered,
         SavedFiles files,
-        RunHistory past,
+        RunHistory history,
         SavedConnections connections,
         ConnectionFiles connectionFiles,
         OpenWindows windows,

@@ -31,7 +31,7 @@ public record Facet<R>(
     }
 
     /// Returns true if it has a button.
-    public boolean offered(int count, boolean chosen) {
-        return chosen || place == Place.BUTTON || (place == Place.BUTTON_IF_ANY && count > 0);
+    public boolean offered(int count, boolean active) {
+        return active || place == Place.BUTTON || (place == Place.BUTTON_IF_ANY && count > 0);
     }
 }

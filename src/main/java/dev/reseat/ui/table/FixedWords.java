@@ -13,14 +13,14 @@ public record FixedWords(Map<String, List<String>> words) {
     /// Returns the id of a word, or the word itself if it is data.
     String stored(String word) {
         return words.entrySet().stream()
-                .filter(w -> w.getValue().stream().anyMatch(known -> says(word, known)))
+                .filter(w -> w.getValue().stream().anyMatch(known -> matches(word, known)))
                 .map(Map.Entry::getKey)
                 .findFirst()
                 .orElse(word);
     }
 
     /// Earlier versions added where: *down on 2 nodes*.
-    private static boolean says(String word, String known) {
+    private static boolean matches(String word, String known) {
         return word.equals(known) || word.startsWith(known + " on ");
     }
 

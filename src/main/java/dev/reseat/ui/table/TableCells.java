@@ -91,8 +91,8 @@ public final class TableCells {
         return () -> new TextCell<>(text, _ -> Optional.empty(), "cell-quiet");
     }
 
-    public static <R> Supplier<TableCell<R, R>> badge(Function<R, Optional<BadgeText>> mark) {
-        return () -> new BadgeCell<>(mark);
+    public static <R> Supplier<TableCell<R, R>> badge(Function<R, Optional<BadgeText>> badgeOf) {
+        return () -> new BadgeCell<>(badgeOf);
     }
 
     public static <R extends Row> Supplier<TableCell<R, R>> tick(RowCheckboxes<R> checkboxes) {
@@ -130,12 +130,12 @@ public final class TableCells {
             super.updateItem(row, empty);
             if (empty || row == null) {
                 setText(null);
-                colour(null);
+                color(null);
             } else {
                 // only then, because wrapping takes longer
                 setWrapText(getTableView().getPseudoClassStates().contains(TableColumns.TALL));
                 setText(text.apply(row));
-                colour(tone.apply(row).map(Tone::styleClass).orElse(null));
+                color(tone.apply(row).map(Tone::styleClass).orElse(null));
             }
         }
 
@@ -152,7 +152,7 @@ public final class TableCells {
         }
 
         /// Changes the style class only if it differs, because each change makes the toolkit look up all styles of the cell.
-        private void colour(@Nullable String given) {
+        private void color(@Nullable String given) {
             if (!Objects.equals(given, toneClass)) {
                 getStyleClass().remove(toneClass);
                 if (given != null) {
@@ -164,22 +164,23 @@ public final class TableCells {
     }
 
     private static final class BadgeCell<R> extends TableCell<R, R> {
-        private final Function<R, Optional<BadgeText>> mark;
+        private final Function<R, Optional<BadgeText>> badgeOf;
         private final Badge badge = new Badge();
-        private Optional<BadgeText> worn = Optional.empty();
+        private Optional<BadgeText> current = Optional.empty();
 
-        BadgeCell(Function<R, Optional<BadgeText>> mark) {
-            this.mark = mark;
+        BadgeCell(Function<R, Optional<BadgeText>> badgeOf) {
+            this.badgeOf = badgeOf;
         }
 
         @Override
         protected void updateItem(@Nullable R row, boolean empty) {
             super.updateItem(row, empty);
-            Optional<BadgeText> shown = empty || row == null ? Optional.empty() : mark.apply(row);
-            if (shown.equals(worn)) {
+            Optional<BadgeText> shown =
+                    empty || row == null ? Optional.empty() : badgeOf.apply(row);
+            if (shown.equals(current)) {
                 return;
             }
-            worn = shown;
+            current = shown;
             setGraphic(shown.isPresent() ? badge : null);
             PanelWidgets.explain(
                     this, shown.map(m -> m.why().isEmpty() ? m.word() : m.why()).orElse(""));

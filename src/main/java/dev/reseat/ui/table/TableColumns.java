@@ -244,12 +244,12 @@ public final class TableColumns<R extends Row> {
         TableColumn<R, ?> last = shown.getLast();
         double own = Math.max(last.getMinWidth(), last.getPrefWidth());
         boolean whole = letters.getValue().containsKey(Objects.requireNonNullElse(id(last), ""));
-        boolean room = left >= (whole ? own : Math.min(own, READABLE * scale));
-        features.setColumnWidth(last, room ? left : own);
+        boolean fits = left >= (whole ? own : Math.min(own, READABLE * scale));
+        features.setColumnWidth(last, fits ? left : own);
         applying = false;
         // a new policy recreates the header edges, including one that the user is dragging
         if (!table.isPressed()) {
-            table.setColumnResizePolicy(room ? fitting : wider);
+            table.setColumnResizePolicy(fits ? fitting : wider);
         }
     }
 

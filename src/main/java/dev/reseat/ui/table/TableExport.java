@@ -11,20 +11,20 @@ public final class TableExport<R extends Row> {
     private static final String FAILED = Messages.text("table.export.failed");
 
     private final String name;
-    private final UiServices host;
+    private final UiServices services;
 
-    TableExport(String name, UiServices host) {
+    TableExport(String name, UiServices services) {
         this.name = name;
-        this.host = host;
+        this.services = services;
     }
 
     public void copy(
             List<Column<R>> columns, List<R> rows, ExportFormat form, Consumer<String> clipboard) {
-        host.notifications()
-                .sayAfter(
+        services.notifications()
+                .showResultOf(
                         () -> {
                             String text = form.write(columns, rows);
-                            host.threads().fx().execute(() -> clipboard.accept(text));
+                            services.threads().fx().execute(() -> clipboard.accept(text));
                             return Messages.text("table.copied", rows.size());
                         },
                         FAILED);
@@ -32,11 +32,12 @@ public final class TableExport<R extends Row> {
 
     public void save(
             List<Column<R>> columns, List<R> rows, ExportFormat form, FileQuestion.Answer to) {
-        host.notifications()
-                .sayAfter(
+        services.notifications()
+                .showResultOf(
                         () -> {
                             String text = form.write(columns, rows);
-                            String trouble = host.files().write(to.file(), text, to.confirmed());
+                            String trouble =
+                                    services.files().write(to.file(), text, to.confirmed());
                             return trouble.isEmpty()
                                     ? Messages.text("table.exported", rows.size(), to.file())
                                     : trouble;
@@ -48,7 +49,7 @@ public final class TableExport<R extends Row> {
     public String proposed(ExportFormat form) {
         return name
                 + "-"
-                + host.clock().instant().atZone(host.clock().getZone()).toLocalDate()
+                + services.clock().instant().atZone(services.clock().getZone()).toLocalDate()
                 + "."
                 + form.extension();
     }

@@ -30,19 +30,19 @@ public final class TableModel<R extends Row> {
             List<Column<R>> columns,
             List<Facet<R>> facets,
             List<View> builtIn,
-            UiServices host) {
+            UiServices services) {
         this.name = name;
-        this.data = new TableData<>(columns, facets, host.threads());
+        this.data = new TableData<>(columns, facets, services.threads());
         this.columns = new ColumnLayouts(List.copyOf(columns));
-        this.emptyText = new FxValue<>("", host.threads().fx());
-        this.preferences = host.remembered();
+        this.emptyText = new FxValue<>("", services.threads().fx());
+        this.preferences = services.remembered();
         this.views =
                 new Views(
                         name + " views",
                         builtIn,
                         columns.stream().collect(Collectors.toMap(Column::id, Column::words)),
                         preferences);
-        this.export = new TableExport<>(name, host);
+        this.export = new TableExport<>(name, services);
         preferences.read(lastKey()).map(ViewCodec::read).orElse(List.of()).stream()
                 .findFirst()
                 .ifPresent(this::arrange);

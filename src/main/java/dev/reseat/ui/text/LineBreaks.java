@@ -18,11 +18,11 @@ public final class LineBreaks {
         String rest = text;
         int end = fitting.applyAsInt(rest);
         while (end < rest.length()) {
-            int nice = end;
-            while (nice > end / 2 && !ends(rest, nice)) {
-                nice--;
+            int separator = end;
+            while (separator > end / 2 && !ends(rest, separator)) {
+                separator--;
             }
-            int cut = nice > end / 2 ? nice : end;
+            int cut = separator > end / 2 ? separator : end;
             // what separates two lines needs no room
             while (cut < rest.length() && " ·".indexOf(rest.charAt(cut)) >= 0) {
                 cut++;

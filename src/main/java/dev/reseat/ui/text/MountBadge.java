@@ -12,16 +12,16 @@ public final class MountBadge {
         return switch (state) {
             case MountState.InOrder _ -> Optional.empty();
             case MountState.NeedsReload s ->
-                    mark(Messages.text("mounts.state.needsReload"), Tone.ATTENTION, s.why());
+                    badge(Messages.text("mounts.state.needsReload"), Tone.ATTENTION, s.why());
             case MountState.LastReloadFailed s ->
-                    mark(
+                    badge(
                             Messages.text("mounts.state.lastReloadFailed"),
                             Tone.DANGER_OUTLINE,
                             s.why());
             case MountState.NoCatalogRow s ->
-                    mark(Messages.text("mounts.state.noCatalogRow"), Tone.DANGER, s.why());
+                    badge(Messages.text("mounts.state.noCatalogRow"), Tone.DANGER, s.why());
             case MountState.Down s ->
-                    mark(
+                    badge(
                             Messages.text(
                                     "mounts.state.down",
                                     s.everywhere() ? 0 : s.nodes().size(),
@@ -29,16 +29,16 @@ public final class MountBadge {
                             Tone.DANGER,
                             s.why());
             case MountState.CannotSave s ->
-                    mark(Messages.text("mounts.state.cannotSave"), Tone.DANGER, s.why());
+                    badge(Messages.text("mounts.state.cannotSave"), Tone.DANGER, s.why());
             case MountState.Differs s ->
-                    mark(
+                    badge(
                             Messages.text(
                                     "mounts.state.differs", s.nodes().size(), s.nodes().getFirst()),
                             Tone.ATTENTION,
                             s.why());
-            case MountState.Unanswered s -> mark(unknownOn(s), Tone.NEUTRAL, s.sentence());
+            case MountState.Unanswered s -> badge(unknownOn(s), Tone.NEUTRAL, s.sentence());
             case MountState.Unknown s ->
-                    mark(Messages.text("mounts.state.unknown"), Tone.NEUTRAL, sentence(s.why()));
+                    badge(Messages.text("mounts.state.unknown"), Tone.NEUTRAL, sentence(s.why()));
         };
     }
 
@@ -57,7 +57,7 @@ public final class MountBadge {
                 .orElseGet(() -> Messages.text("mounts.state.inOrder"));
     }
 
-    private static Optional<BadgeText> mark(String word, Tone tone, String why) {
+    private static Optional<BadgeText> badge(String word, Tone tone, String why) {
         return Optional.of(new BadgeText(word, tone, why));
     }
 

@@ -100,9 +100,9 @@ public enum MountFilter {
 
     /// Returns true if the user can choose it now.
     ///
-    /// @param chosen the active filter, which stays
-    public boolean offered(List<Integer> counts, MountFilter chosen) {
-        return !rare() || counts.get(place()) > 0 || chosen == this;
+    /// @param active the active filter, which stays
+    public boolean offered(List<Integer> counts, MountFilter active) {
+        return !rare() || counts.get(place()) > 0 || active == this;
     }
 
     /// Returns true if it is hidden while it has no mounts, because that is the usual case.

@@ -39,29 +39,29 @@ public record MountTrouble(int down, int failed, int due, int unanswered) {
     }
 
     public boolean none() {
-        return !grave() && due + unanswered == 0;
+        return !serious() && due + unanswered == 0;
     }
 
     /// Returns true if a mount has more than another version to start.
-    public boolean grave() {
+    public boolean serious() {
         return down + failed > 0;
     }
 
     /// Returns the gravest number, as `2 of 3 down` or `3 need reload`; empty without trouble.
     ///
     /// @param all number of mounts that it is about
-    public Optional<BadgeText> mark(int all) {
+    public Optional<BadgeText> badge(int all) {
         if (down > 0) {
-            return Optional.of(badge("trouble.down", down, all, Tone.DANGER));
+            return Optional.of(counted("trouble.down", down, all, Tone.DANGER));
         }
         if (failed > 0) {
-            return Optional.of(badge("trouble.failed", failed, all, Tone.DANGER));
+            return Optional.of(counted("trouble.failed", failed, all, Tone.DANGER));
         }
         if (due > 0) {
-            return Optional.of(badge("trouble.due", due, all, Tone.ATTENTION));
+            return Optional.of(counted("trouble.due", due, all, Tone.ATTENTION));
         }
         if (unanswered > 0) {
-            return Optional.of(badge("trouble.unknown", unanswered, all, Tone.NEUTRAL));
+            return Optional.of(counted("trouble.unknown", unanswered, all, Tone.NEUTRAL));
         }
         return Optional.empty();
     }
@@ -69,13 +69,13 @@ public record MountTrouble(int down, int failed, int due, int unanswered) {
     /// Returns the same for less room, as `2 down` or `▲ 3`.
     public Optional<BadgeText> brief() {
         int others = failed + due;
-        Tone tone = grave() ? Tone.DANGER : Tone.ATTENTION;
+        Tone tone = serious() ? Tone.DANGER : Tone.ATTENTION;
         return down > 0 || others == 0
-                ? mark(0)
-                : Optional.of(badge("board.wrong", others, others, tone));
+                ? badge(0)
+                : Optional.of(counted("board.wrong", others, others, tone));
     }
 
-    private static BadgeText badge(String key, int count, int all, Tone tone) {
+    private static BadgeText counted(String key, int count, int all, Tone tone) {
         return new BadgeText(Messages.text(key, count, all == count ? 0 : all), tone, "");
     }
 

@@ -71,8 +71,8 @@ public final class NodeBadge {
             return new BadgeText(node.seal().label(), Tone.DANGER, "");
         }
         Instant echo = node.lastEcho();
-        boolean heard = echo != null && Duration.between(echo, readAt).compareTo(STALE) <= 0;
-        if (lacksRoute(node) && (heard || node.active())) {
+        boolean recentEcho = echo != null && Duration.between(echo, readAt).compareTo(STALE) <= 0;
+        if (lacksRoute(node) && (recentEcho || node.active())) {
             return new BadgeText(
                     Messages.text("node.noRoute"),
                     Tone.NEUTRAL,
@@ -85,7 +85,7 @@ public final class NodeBadge {
                     ? new BadgeText(Messages.text("node.notRead"), Tone.NEUTRAL, reason)
                     : new BadgeText(Messages.text("node.notReached"), Tone.ATTENTION, reason);
         }
-        if (echo != null && !heard) {
+        if (echo != null && !recentEcho) {
             return new BadgeText(
                     Messages.text("node.lateEcho"), Tone.ATTENTION, Durations.text(echo, readAt));
         }

@@ -42,7 +42,7 @@ public record UnreadableNamespace(Namespace namespace, Kind kind, List<Notice> s
         }
 
         /// The reason in a word or two.
-        public BadgeText mark() {
+        public BadgeText badge() {
             return new BadgeText(Messages.text(word), tone, "");
         }
 

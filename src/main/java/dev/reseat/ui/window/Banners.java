@@ -93,12 +93,12 @@ final class Banners {
                 Stream.concat(unreadable(), background.allProperty().get().stream().map(this::left))
                         .sorted(Comparator.comparing(Card::tone).reversed())
                         .toList();
-        List<Card> calm = runs.stream().filter(c -> !endedBadly(c)).toList();
+        List<Card> harmless = runs.stream().filter(c -> !endedBadly(c)).toList();
         runs.stream().filter(Banners::endedBadly).forEach(all::add);
         if (model.live().stateProperty().get().tokenRefused()) {
             // explains everything that couldn't be read
             all.add(token());
-            all.addAll(calm);
+            all.addAll(harmless);
             return all;
         }
         NodeAddresses addresses = model.addresses();
@@ -107,7 +107,7 @@ final class Banners {
             // without an answer, no other node is read
             all.add(question(open));
         }
-        all.addAll(calm);
+        all.addAll(harmless);
         addresses.elsewhereProperty().get().map(this::elsewhere).ifPresent(all::add);
         List<Notice> unread = unread();
         closed.retainAll(unread);
@@ -181,13 +181,14 @@ final class Banners {
 
     /// Leaves out what a shown run or another banner says already.
     private Stream<Notice> history(Assessment now) {
-        boolean told = model.snapshots().mounts().runProperty().get().isPresent();
+        boolean runShown = model.snapshots().mounts().runProperty().get().isPresent();
         Stream<Notice> unread =
                 Stream.of(now.failures().unread())
                         .filter(why ->
                                 !why.isEmpty() && background.unreadableProperty().get().isEmpty())
                         .map(why -> new Notice(why, "", Tone.ATTENTION));
-        return Stream.concat(told ? Stream.empty() : ClusterNotices.failed(now).stream(), unread);
+        return Stream.concat(
+                runShown ? Stream.empty() : ClusterNotices.failed(now).stream(), unread);
     }
 
     private Card answer(Notice notice) {

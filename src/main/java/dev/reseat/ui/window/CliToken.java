@@ -30,7 +30,7 @@ record CliToken(WindowModel model) {
         if (cluster.isPresent() && helper.isPresent()) {
             model.services()
                     .notifications()
-                    .sayAfter(
+                    .showResultOf(
                             () -> share(cluster.get(), helper.get()),
                             Messages.text("shell.cliToken.failed", helper.get().command()));
         }

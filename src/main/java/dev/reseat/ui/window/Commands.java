@@ -43,7 +43,7 @@ final class Commands {
         list.finding();
         list.picture();
         list.reloading();
-        list.looks();
+        list.appearance();
         list.connection();
         return List.copyOf(list.commands);
     }
@@ -98,7 +98,7 @@ final class Commands {
             namespaces.run();
         } else {
             String only = Messages.text("shell.namespace.only", Namespace.ROOT.label());
-            model.services().notifications().say(only);
+            model.services().notifications().show(only);
         }
     }
 
@@ -133,7 +133,7 @@ final class Commands {
         AllNamespacesModel all = model.navigation().all();
         Doing cancel = connected(all::running, all::cancel);
         add("commands.namespaces.cancel", Icon.CLOSE, cancel, "Shift+F5");
-        add("commands.live", Icon.RELOAD, connected(model.live()::pauseOrGoOn), "F9");
+        add("commands.live", Icon.RELOAD, connected(model.live()::togglePause), "F9");
         Doing changes = inside(w -> w.popovers().changes.open());
         add("commands.changes", Icon.HISTORY, changes, "F7");
         Doing dismiss = connected(this::hasChanges, model.changes()::dismiss);
@@ -149,10 +149,10 @@ final class Commands {
         Doing reload = inside(Workspace::focusReload);
         add("commands.reload.button", Icon.RELOAD, reload, "Shortcut+R", "F6");
         add("shell.panel", Icon.PANEL, inside(w -> w.panel().toggle()), "Shortcut+J");
-        Doing due = connected(() -> !due().isEmpty(), () -> model.choice().set(due()));
+        Doing due = connected(() -> !due().isEmpty(), () -> model.selection().set(due()));
         add("commands.choose.due", Icon.WARNING, due);
-        BooleanSupplier any = () -> !model.choice().mounts().isEmpty();
-        add("commands.table.none", Icon.CLOSE, connected(any, model.choice()::clear));
+        BooleanSupplier any = () -> !model.selection().mounts().isEmpty();
+        add("commands.table.none", Icon.CLOSE, connected(any, model.selection()::clear));
         for (Scope scope : Scope.values()) {
             String title = Messages.text("reload.scope.is", scope.label());
             add("scope." + scope.name(), Icon.NODES, title, inside(w -> set(w, scope, title)));
@@ -163,9 +163,9 @@ final class Commands {
     private void set(Workspace in, Scope scope, String title) {
         Optional<String> objection = in.reload().setScope(scope);
         if (objection.isPresent()) {
-            model.services().notifications().say(objection.get());
-        } else if (model.choice().mounts().isEmpty()) {
-            model.services().notifications().say(Messages.text("reload.scope.next", title));
+            model.services().notifications().show(objection.get());
+        } else if (model.selection().mounts().isEmpty()) {
+            model.services().notifications().show(Messages.text("reload.scope.next", title));
         } else {
             in.showReload();
         }
@@ -177,7 +177,7 @@ final class Commands {
                 .toList();
     }
 
-    private void looks() {
+    private void appearance() {
         group = Messages.text("commands.looks");
         String[] plus = {
             "Shortcut+PLUS", "Shortcut+EQUALS", "Shortcut+Shift+EQUALS", "Shortcut+ADD"

@@ -12,13 +12,13 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 /// Handles requests from outside the window: links, and a second start of Reseat. Shows a message until the user closes it or the
 /// connection changes. Never changes an existing connection.
 public final class ExternalRequest {
-    private final WindowModel shell;
+    private final WindowModel window;
     private final ReadOnlyObjectWrapper<Optional<Notice>> asked =
             new ReadOnlyObjectWrapper<>(Optional.empty());
 
-    public ExternalRequest(WindowModel shell) {
-        this.shell = shell;
-        shell.connectionProperty().addListener((_, _, _) -> dismiss());
+    public ExternalRequest(WindowModel window) {
+        this.window = window;
+        window.connectionProperty().addListener((_, _, _) -> dismiss());
     }
 
     public void link(String link) {
@@ -30,8 +30,8 @@ public final class ExternalRequest {
 
     /// Shows a saved connection. The user signs in, because a link's author is unknown.
     private void show(String name) {
-        Optional<SavedConnection> saved = shell.services().connections().named(name);
-        if (saved.flatMap(shell.services().windows()::using).isPresent()) {
+        Optional<SavedConnection> saved = window.services().connections().named(name);
+        if (saved.flatMap(window.services().windows()::using).isPresent()) {
             // The window with this connection has come up.
             dismiss();
             return;
@@ -44,7 +44,7 @@ public final class ExternalRequest {
     }
 
     private String select(SavedConnection saved) {
-        shell.connect().select(saved);
+        window.connect().select(saved);
         return Messages.text("shell.asked.selected");
     }
 
@@ -55,7 +55,7 @@ public final class ExternalRequest {
     public void practice(String server, String badDay) {
         Optional<String> stays = stays();
         if (stays.isEmpty()) {
-            shell.connect().startPractice(server, badDay);
+            window.connect().startPractice(server, badDay);
         } else {
             say(Messages.text("shell.asked.practice"), stays.get(), Tone.NEUTRAL);
         }
@@ -63,7 +63,7 @@ public final class ExternalRequest {
 
     /// Enters the server that another start of Reseat has in its environment. FX thread only.
     public void address(String address, String namespace) {
-        shell.connect().enter(address, namespace);
+        window.connect().enter(address, namespace);
         say(
                 Messages.text("shell.asked.address", address),
                 Messages.text("shell.asked.entered"),
@@ -71,7 +71,7 @@ public final class ExternalRequest {
     }
 
     private Optional<String> stays() {
-        return shell.connectionProperty()
+        return window.connectionProperty()
                 .get()
                 .map(Connection::name)
                 .map(name -> Messages.text("shell.asked.stays", name));

@@ -68,7 +68,7 @@ final class HeaderView extends HBox {
         // a hidden part doesn't request a layout itself when its text changes
         Stream.of(note, place, product, panelWords, token, nodes, down)
                 .forEach(words -> words.textProperty().subscribe(this::requestLayout));
-        this.live = new LivePill(() -> model.live().pauseOrGoOn());
+        this.live = new LivePill(() -> model.live().togglePause());
         getStyleClass().add("header");
         place.setId("shell-place");
         place.setMinWidth(USE_PREF_SIZE);
@@ -134,7 +134,7 @@ final class HeaderView extends HBox {
     /// Hides parts until name and namespace have room for a few letters. The result doesn't depend on what was visible before.
     private void giveWay() {
         List<Region> shown = new ArrayList<>(givesWay);
-        shown.removeIf(part -> (narrow && part.equals(product)) || saysNothing(part));
+        shown.removeIf(part -> (narrow && part.equals(product)) || isBlank(part));
         while (!shown.isEmpty()
                 && needed(shown) > getWidth() - snappedLeftInset() - snappedRightInset()) {
             shown.removeFirst();
@@ -144,7 +144,7 @@ final class HeaderView extends HBox {
         }
     }
 
-    private static boolean saysNothing(Region part) {
+    private static boolean isBlank(Region part) {
         return part instanceof Labeled words && words.getText().isEmpty();
     }
 
@@ -220,8 +220,8 @@ final class HeaderView extends HBox {
                         others ? "shell.namespace" : "shell.namespace.only", facts.namespace());
         PanelWidgets.explain(namespace, about);
         namespace.setAccessibleText(about);
-        mark(product, facts.product());
-        facts.token().ifPresentOrElse(t -> mark(token, t), () -> token.setText(""));
+        fill(product, facts.product());
+        facts.token().ifPresentOrElse(t -> fill(token, t), () -> token.setText(""));
         showLamps(facts.lamps());
     }
 
@@ -239,15 +239,15 @@ final class HeaderView extends HBox {
                 .collect(Collectors.joining("\n"));
     }
 
-    private static Badge badge(BadgeText mark) {
+    private static Badge badge(BadgeText text) {
         Badge badge = new Badge();
-        mark(badge, mark);
+        fill(badge, text);
         return badge;
     }
 
-    private static void mark(Badge badge, BadgeText mark) {
-        badge.show(mark.word(), mark.tone());
-        PanelWidgets.explain(badge, mark.why());
+    private static void fill(Badge badge, BadgeText text) {
+        badge.show(text.word(), text.tone());
+        PanelWidgets.explain(badge, text.why());
     }
 
     private void showLamps(List<BadgeText> marks) {
@@ -259,10 +259,10 @@ final class HeaderView extends HBox {
         lamps.setAccessibleText(String.join("; ", marks.stream().map(BadgeText::why).toList()));
     }
 
-    private static Node lamp(BadgeText mark) {
+    private static Node lamp(BadgeText text) {
         Circle lamp = new Circle(4.5);
-        lamp.getStyleClass().addAll("lamp", mark.tone().styleClass());
-        Tooltip.install(lamp, new Tooltip(mark.why()));
+        lamp.getStyleClass().addAll("lamp", text.tone().styleClass());
+        Tooltip.install(lamp, new Tooltip(text.why()));
         return lamp;
     }
 }

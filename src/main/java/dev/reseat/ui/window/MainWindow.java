@@ -41,7 +41,7 @@ public final class MainWindow extends BorderPane {
     private final StackPane overlays = new StackPane();
     private final Lazy<List<Command>> commands = new Lazy<>(this::commands);
     private final Lazy<Workspace> workspace = new Lazy<>(this::make);
-    private final Timeline second = new Timeline(new KeyFrame(Duration.seconds(1), _ -> tick()));
+    private final Timeline timer = new Timeline(new KeyFrame(Duration.seconds(1), _ -> tick()));
 
     /// @param asked messages about requests from outside, shown above everything else
     public MainWindow(WindowModel model, ReloadFeature reload, ExternalRequest asked) {
@@ -54,7 +54,8 @@ public final class MainWindow extends BorderPane {
                 new VBox(
                         edge,
                         new BannerBar(
-                                new Banners(model, asked, reload.past()::open), this::focusContent),
+                                new Banners(model, asked, reload.history()::open),
+                                this::focusContent),
                         new HelperLinesView(model.services().prompts(), this::focusContent)));
         overlays.getStyleClass().add("layers");
         setCenter(overlays);
@@ -69,14 +70,14 @@ public final class MainWindow extends BorderPane {
         new KeyBindings(commands).listen(this);
         addEventFilter(KeyEvent.KEY_PRESSED, this::connectByNumber);
         FileDialogs.answer(this);
-        second.setCycleCount(Animation.INDEFINITE);
+        timer.setCycleCount(Animation.INDEFINITE);
         sceneProperty()
                 .flatMap(Scene::windowProperty)
                 .flatMap(Window::showingProperty)
                 .flatMap(showing -> model.connectionProperty().map(c -> showing && c.isPresent()))
                 .orElse(false)
                 .subscribe(this::tickWhile);
-        WindowVisibility.follow(this, model.live()::attend);
+        WindowVisibility.follow(this, model.live()::setVisibility);
     }
 
     private void fitHeight() {
@@ -130,14 +131,14 @@ public final class MainWindow extends BorderPane {
     /// Runs the timer only while the window is visible and connected. The Connect screen has no relative times.
     private void tickWhile(boolean seen) {
         if (seen) {
-            second.play();
+            timer.play();
         } else {
-            second.stop();
+            timer.stop();
         }
     }
 
     boolean ticks() {
-        return second.getStatus() == Animation.Status.RUNNING;
+        return timer.getStatus() == Animation.Status.RUNNING;
     }
 
     private void tick() {
@@ -176,7 +177,7 @@ public final class MainWindow extends BorderPane {
 
     /// Starts the preview of the server. Call this once the window is visible, because it uses the network.
     public void shown() {
-        model.connect().look();
+        model.connect().previewServer();
         focusForm();
     }
 

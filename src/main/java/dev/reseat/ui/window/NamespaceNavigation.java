@@ -15,35 +15,35 @@ import java.util.List;
 
 /// The current namespace, and switching to another one. FX thread only.
 final class NamespaceNavigation {
-    private final WindowModel shell;
+    private final WindowModel window;
     private final LiveConnection session;
-    private final UiServices host;
+    private final UiServices services;
     private final NamespacesModel namespaces;
     private final AllNamespacesModel all;
 
-    NamespaceNavigation(WindowModel shell, LiveConnection session, UiServices host) {
-        this.shell = shell;
+    NamespaceNavigation(WindowModel window, LiveConnection session, UiServices services) {
+        this.window = window;
         this.session = session;
-        this.host = host;
+        this.services = services;
         this.namespaces =
                 new NamespacesModel(
                         session.connectionProperty(),
-                        host.threads(),
+                        services.threads(),
                         session.live()::held,
                         this::enter);
         this.all =
                 new AllNamespacesModel(
                         session.connectionProperty(),
-                        shell.snapshots().mounts(),
-                        host,
+                        window.snapshots().mounts(),
+                        services,
                         session.live()::held);
-        shell.snapshots().mounts().onGo(namespaces::go);
+        window.snapshots().mounts().onGo(namespaces::go);
         session.live().stateProperty().addListener((_, _, _) -> namespaces.released());
-        namespaces.allProperty().subscribe(this::letBeFound);
+        namespaces.allProperty().subscribe(this::offerInSearch);
     }
 
-    private void letBeFound(List<Namespace> all) {
-        shell.palette().offer(Section.NAMESPACES, all.stream().map(this::searchItem).toList());
+    private void offerInSearch(List<Namespace> all) {
+        window.palette().offer(Section.NAMESPACES, all.stream().map(this::searchItem).toList());
     }
 
     private SearchItem searchItem(Namespace namespace) {
@@ -62,13 +62,13 @@ final class NamespaceNavigation {
                         .map(c -> c.namespace())
                         .orElse(going.namespace());
         if (!from.equals(going.namespace())) {
-            int dropped = shell.choice().mounts().size();
-            shell.choice().clear();
-            shell.opening().forget();
+            int dropped = window.selection().mounts().size();
+            window.selection().clear();
+            window.opening().forget();
             session.enter(going.namespace());
             if (dropped > 0) {
-                host.notifications()
-                        .say(Messages.text("namespaces.dropped", dropped, from.label()));
+                services.notifications()
+                        .show(Messages.text("namespaces.dropped", dropped, from.label()));
             }
         }
         if (going.mount().isEmpty()) {
@@ -76,8 +76,8 @@ final class NamespaceNavigation {
         }
         going.mount()
                 .ifPresent(mount -> {
-                    shell.open(new DetailsTarget.OfMount(mount));
-                    shell.choice().set(List.of(mount));
+                    window.open(new DetailsTarget.OfMount(mount));
+                    window.selection().set(List.of(mount));
                 });
     }
 

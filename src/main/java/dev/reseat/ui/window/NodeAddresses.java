@@ -31,7 +31,7 @@ public final class NodeAddresses {
     NodeAddresses(LiveConnection live, CurrentSnapshot snapshots, Preferences remembered) {
         this.live = live;
         this.remembered = remembered;
-        snapshots.shownProperty().subscribe(now -> now.ifPresent(this::look));
+        snapshots.shownProperty().subscribe(now -> now.ifPresent(this::update));
         live.connectionProperty()
                 .subscribe(now -> {
                     if (now.isEmpty()) {
@@ -57,7 +57,7 @@ public final class NodeAddresses {
         }
     }
 
-    private void look(Assessment now) {
+    private void update(Assessment now) {
         live.connectionProperty()
                 .get()
                 .ifPresent(to -> {
@@ -65,7 +65,7 @@ public final class NodeAddresses {
                     to.tunnelTo()
                             .ifPresent(place -> {
                                 to.memory(remembered).elsewhere(true);
-                                live.regardAs(Environment.PRODUCTION, to.ownNodes());
+                                live.setEnvironment(Environment.PRODUCTION, to.ownNodes());
                                 elsewhere.set(Optional.of(place));
                             });
                 });
@@ -119,7 +119,7 @@ public final class NodeAddresses {
                     ClusterMemory memory = to.memory(remembered);
                     memory.own(to.remoteNodes().toList());
                     memory.elsewhere(false);
-                    live.regardAs(Environment.LOCAL, memory.ownNodes());
+                    live.setEnvironment(Environment.LOCAL, memory.ownNodes());
                 });
         elsewhere.set(Optional.empty());
     }

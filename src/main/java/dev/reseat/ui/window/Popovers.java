@@ -30,7 +30,7 @@ final class Popovers {
         namespaces =
                 new NamespacesView(
                         model.navigation().namespaces(),
-                        model.choice(),
+                        model.selection(),
                         allNamespaces(),
                         elsewhere);
     }

@@ -34,41 +34,42 @@ import javafx.scene.Node;
 public final class ReloadFeature {
     private final ReloadModel reload;
     private final LeaveModel leave;
-    private final HistoryModel past;
+    private final HistoryModel history;
     private final NewVersionModel newVersion;
     private final CopyModel copies;
     private final Lazy<ReloadPanelView> panel;
-    private final Lazy<ResultsView> evidence;
+    private final Lazy<ResultsView> results;
     private Optional<Workspace> workspace = Optional.empty();
     private boolean planAwaited;
 
     /// Connects the models to the window: a new read after each run, and the dialog before leaving.
-    public ReloadFeature(WindowModel shell, Runs runs) {
-        UiServices host = shell.services();
-        ReadOnlyObjectProperty<Optional<Connection>> connection = shell.connectionProperty();
-        ZoneId zone = host.clock().getZone();
-        WindowSession session = new WindowSession(connection, shell.snapshots(), host, runs);
-        this.reload = new ReloadModel(shell.choice(), session, host);
-        this.past =
+    public ReloadFeature(WindowModel window, Runs runs) {
+        UiServices services = window.services();
+        ReadOnlyObjectProperty<Optional<Connection>> connection = window.connectionProperty();
+        ZoneId zone = services.clock().getZone();
+        WindowSession session = new WindowSession(connection, window.snapshots(), services, runs);
+        this.reload = new ReloadModel(window.selection(), session, services);
+        this.history =
                 new HistoryModel(
-                        host,
+                        services,
                         connection,
                         () -> reload.stateProperty().get().run().map(r -> r.run().plan().id()),
-                        () -> showPast(shell));
+                        () -> showPastRun(window));
         this.leave = new LeaveModel(reload);
         this.newVersion =
-                new NewVersionModel(session, shell.practice(), host.threads(), shell::readAgain);
-        this.copies = shell.copies();
-        copies.takePlanFrom(reload::toPractise);
-        this.panel = new Lazy<>(() -> panel(shell));
-        this.evidence = new Lazy<>(() -> new ResultsView(reload, past, zone));
-        recall(shell);
-        shell.details().whenTestReadChanges(reload::plan);
-        reload.stateProperty().addListener((_, before, now) -> follow(shell, before, now));
+                new NewVersionModel(
+                        session, window.practice(), services.threads(), window::readAgain);
+        this.copies = window.copies();
+        copies.takePlanFrom(reload::planToPractice);
+        this.panel = new Lazy<>(() -> panel(window));
+        this.results = new Lazy<>(() -> new ResultsView(reload, history, zone));
+        recall(window);
+        window.details().whenTestReadChanges(reload::plan);
+        reload.stateProperty().addListener((_, before, now) -> follow(window, before, now));
         // a run on another cluster says nothing about the mounts shown now
-        connection.addListener((_, _, _) -> showOnBoard(shell));
-        shell.askBeforeLeaving(leave::mayLeave);
-        shell.signInAgain().keepPlan(this::keep);
+        connection.addListener((_, _, _) -> showOnBoard(window));
+        window.askBeforeLeaving(leave::mayLeave);
+        window.signInAgain().keepPlan(this::keep);
     }
 
     /// Keeps the plan's options, an open verdict and their open panel, to go on after signing in again.
@@ -85,9 +86,9 @@ public final class ReloadFeature {
     }
 
     /// Does everything that the beginning and the end of a run change outside its own page.
-    private void follow(WindowModel shell, ReloadState before, ReloadState now) {
-        shell.live().hold(now.underWay());
-        showOnBoard(shell);
+    private void follow(WindowModel window, ReloadState before, ReloadState now) {
+        window.live().hold(now.underWay());
+        showOnBoard(window);
         boolean arrived = planAwaited && now instanceof ReloadState.Planning;
         if (arrived || before.underWay() != now.underWay()) {
             planAwaited = false;
@@ -100,24 +101,24 @@ public final class ReloadFeature {
                         || !openPlan(before)
                                 .map(ReloadPlan::choice)
                                 .equals(open.map(ReloadPlan::choice)))) {
-            shell.readConnections();
+            window.readConnections();
         }
         // a fast run may end at once, and an ended one may be shown again
         boolean begun = before instanceof ReloadState.Starting && now.run().isPresent();
         boolean ended = before.underWay() && now instanceof ReloadState.Ended;
         // the board itself shows the run
-        if (begun && shell.placeProperty().get() != Screen.BOARD) {
-            shell.go(Screen.RESULTS);
+        if (begun && window.placeProperty().get() != Screen.BOARD) {
+            window.go(Screen.RESULTS);
         }
         if (begun || ended) {
             // its page must not stay behind that of a past run
-            past.now();
-            readJournal(shell);
+            history.now();
+            readJournal(window);
         }
         // a new check of an ended run must not contradict the other screens
         boolean checked = before instanceof ReloadState.Ended && now instanceof ReloadState.Ended;
         if (ended || checked) {
-            shell.readAgain();
+            window.readAgain();
         }
     }
 
@@ -129,68 +130,69 @@ public final class ReloadFeature {
         };
     }
 
-    private void showPast(WindowModel shell) {
-        workspace.ifPresent(Workspace::giveRoom);
-        shell.go(Screen.RESULTS);
-        evidence.get().focusContent();
+    private void showPastRun(WindowModel window) {
+        workspace.ifPresent(Workspace::uncoverScreen);
+        window.go(Screen.RESULTS);
+        results.get().focusContent();
     }
 
     /// Makes past runs available to the search, the details and the Evidence screen.
-    private void recall(WindowModel shell) {
-        shell.palette().whenBegun(past::look);
-        shell.placeProperty()
+    private void recall(WindowModel window) {
+        window.palette().whenBegun(history::refresh);
+        window.placeProperty()
                 .subscribe(place -> {
                     if (place == Screen.RESULTS) {
-                        past.look();
+                        history.refresh();
                     }
                 });
-        noticeOthers(shell);
-        past.toldProperty().subscribe(told -> shell.palette().offer(Section.RUNS, things(told)));
+        noticeOthers(window);
+        history.recentProperty()
+                .subscribe(recent -> window.palette().offer(Section.RUNS, searchItems(recent)));
     }
 
     /// Reads the journal with each snapshot while past runs may be visible, because another Reseat may have written to it.
-    private void noticeOthers(WindowModel shell) {
-        shell.snapshots()
+    private void noticeOthers(WindowModel window) {
+        window.snapshots()
                 .shownProperty()
                 .addListener((_, _, snapshot) -> {
                     if (snapshot.isPresent()
-                            && (shell.opening().openedProperty().get().isPresent()
-                                    || shell.placeProperty().get() == Screen.RESULTS)) {
-                        readJournal(shell);
+                            && (window.opening().openedProperty().get().isPresent()
+                                    || window.placeProperty().get() == Screen.RESULTS)) {
+                        readJournal(window);
                     }
                 });
     }
 
-    private void readJournal(WindowModel shell) {
-        past.look();
-        shell.details().journalHasChanged();
+    private void readJournal(WindowModel window) {
+        history.refresh();
+        window.details().journalHasChanged();
     }
 
-    private List<SearchItem> things(HistoryModel.Result told) {
-        HistoryText words = past.words();
-        return told.runs().stream()
+    private List<SearchItem> searchItems(HistoryModel.Result recent) {
+        HistoryText words = history.words();
+        return recent.runs().stream()
                 .map(r ->
                         new SearchItem(
                                 "run:" + r.run().value(),
                                 r.what(),
                                 words.beside(r),
-                                () -> past.open(r.run())))
+                                () -> history.open(r.run())))
                 .toList();
     }
 
-    private ReloadPanelView panel(WindowModel shell) {
+    private ReloadPanelView panel(WindowModel window) {
         return new ReloadPanelView(
                 reload,
-                past,
-                new ShellPanelHost(shell, newVersion),
-                shell.placeProperty().map(place -> place != Screen.RESULTS));
+                history,
+                new WindowPanelHost(window, newVersion),
+                window.placeProperty().map(place -> place != Screen.RESULTS));
     }
 
     /// Shows a run on the board if it is on the connected cluster and namespace.
-    private void showOnBoard(WindowModel shell) {
-        Optional<Connection> connection = shell.connectionProperty().get();
+    private void showOnBoard(WindowModel window) {
+        Optional<Connection> connection = window.connectionProperty().get();
         Optional<RunView> run = reload.stateProperty().get().run();
-        shell.board()
+        window.board()
                 .runProperty()
                 .set(
                         run.filter(r ->
@@ -220,16 +222,16 @@ public final class ReloadFeature {
         return newVersion;
     }
 
-    HistoryModel past() {
-        return past;
+    HistoryModel history() {
+        return history;
     }
 
     ReloadPanelView panel() {
         return panel.get();
     }
 
-    Page evidence() {
-        return evidence.get();
+    Page results() {
+        return results.get();
     }
 
     /// Creates the dialogs for confirming a reload, for leaving during one, and for a new version.

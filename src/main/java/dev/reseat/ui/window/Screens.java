@@ -28,9 +28,9 @@ final class Screens extends StackPane {
         this.model = model;
         this.reload = reload;
         this.board = new Lazy<>(this::board);
-        Optional<Selection> choice = Optional.of(model.choice());
-        this.mounts = new Lazy<>(() -> table(Screen.MOUNTS, model.mounts().table(), choice));
-        this.plugins = new Lazy<>(() -> table(Screen.PLUGINS, model.plugins().table(), choice));
+        Optional<Selection> selection = Optional.of(model.selection());
+        this.mounts = new Lazy<>(() -> table(Screen.MOUNTS, model.mounts().table(), selection));
+        this.plugins = new Lazy<>(() -> table(Screen.PLUGINS, model.plugins().table(), selection));
         this.nodes = new Lazy<>(() -> table(Screen.NODES, model.nodes().table(), Optional.empty()));
         this.allNamespaces = new AllNamespacesBar(model.navigation().all());
         setMinSize(0, 0);
@@ -46,15 +46,20 @@ final class Screens extends StackPane {
     }
 
     private BoardView board() {
-        Runnable openEvidence = () -> model.go(Screen.RESULTS);
-        return new BoardView(model.board(), reload.reload()::done, openEvidence);
+        Runnable openResults = () -> model.go(Screen.RESULTS);
+        return new BoardView(model.board(), reload.reload()::done, openResults);
     }
 
-    /// @param choice the selected mounts; empty if the rows have none
+    /// @param selection the selected mounts; empty if the rows have none
     private <R extends Row> Page table(
-            Screen screen, TableModel<R> table, Optional<Selection> choice) {
+            Screen screen, TableModel<R> table, Optional<Selection> selection) {
         return new TablePage<>(
-                screen.label(), screen.icon(), table, choice, model.opening(), model.snapshots());
+                screen.label(),
+                screen.icon(),
+                table,
+                selection,
+                model.opening(),
+                model.snapshots());
     }
 
     private void show(Screen place) {
@@ -80,7 +85,7 @@ final class Screens extends StackPane {
             case MOUNTS -> mounts.get();
             case PLUGINS -> plugins.get();
             case NODES -> nodes.get();
-            case RESULTS -> reload.evidence();
+            case RESULTS -> reload.results();
         };
     }
 

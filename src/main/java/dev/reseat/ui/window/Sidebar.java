@@ -30,21 +30,21 @@ final class Sidebar extends VBox {
     }
 
     /// Marks the Evidence button with a dot while a reload is running, and tells screen readers.
-    private static void follow(ToggleButton evidence, ReloadModel reload) {
+    private static void follow(ToggleButton results, ReloadModel reload) {
         Circle lamp = new Circle(4);
         lamp.setId("shell-run-lamp");
         lamp.getStyleClass().addAll("lamp", Tone.ACCENT.styleClass());
         lamp.setTranslateX(6);
         lamp.setTranslateY(-2);
-        Node icon = evidence.getGraphic();
+        Node icon = results.getGraphic();
         StackPane both = new StackPane(icon, lamp);
         both.setMaxSize(USE_PREF_SIZE, USE_PREF_SIZE);
         StackPane.setAlignment(lamp, Pos.TOP_RIGHT);
-        evidence.setGraphic(both);
+        results.setGraphic(both);
         reload.stateProperty()
                 .subscribe(state -> {
                     lamp.setVisible(state.underWay());
-                    evidence.setAccessibleText(
+                    results.setAccessibleText(
                             state.underWay()
                                     ? Messages.text("shell.evidence.running")
                                     : Screen.RESULTS.label());

@@ -49,12 +49,12 @@ final class SignInAgain {
             Screen screen,
             Runnable plan) {
         /// Returns to the namespace, and selects the same mounts for the same plan.
-        void resume(LiveConnection session, Selection choice) {
+        void resume(LiveConnection session, Selection selection) {
             Namespace now = session.connectionProperty().get().orElseThrow().cluster().namespace();
             if (!now.equals(namespace)) {
                 session.enter(namespace);
             }
-            choice.set(selected);
+            selection.set(selected);
             plan.run();
         }
     }
@@ -78,7 +78,7 @@ final class SignInAgain {
                                 new Work(
                                         ending.address(),
                                         ending.cluster().namespace(),
-                                        Set.copyOf(model.choice().mounts()),
+                                        Set.copyOf(model.selection().mounts()),
                                         model.placeProperty().get(),
                                         plan.get()));
         model.disconnect();

@@ -68,7 +68,7 @@ final class StatusLine extends HBox {
         label.setId(id);
         label.setMinWidth(0);
         label.textProperty().bind(text);
-        Visibility.whileSaying(label);
+        Visibility.whileNotEmpty(label);
         return label;
     }
 
@@ -90,7 +90,7 @@ final class StatusLine extends HBox {
         link.setMinWidth(USE_PREF_SIZE);
         link.setMnemonicParsing(false);
         link.textProperty().bind(text);
-        Visibility.whileSaying(link);
+        Visibility.whileNotEmpty(link);
         PanelWidgets.explain(link, Messages.text(tooltip));
         link.setOnAction(_ -> open.run());
         return link;

@@ -41,7 +41,7 @@ public final class WindowModel {
     private final HeaderAndStatus facts;
     private final ChangesModel changes;
     private final Practice practice;
-    private final Selection choice = new Selection();
+    private final Selection selection = new Selection();
     private final DetailsHistory opening = new DetailsHistory();
     private final CurrentSnapshot snapshots;
     private final LiveConnection session;
@@ -64,51 +64,51 @@ public final class WindowModel {
 
     /// @param offer connection defaults from the user's environment
     public WindowModel(
-            UiServices host, SignIn signIn, EnvironmentDefaults offer, Practice practice) {
-        this.services = host;
-        Clock clock = host.clock();
+            UiServices services, SignIn signIn, EnvironmentDefaults offer, Practice practice) {
+        this.services = services;
+        Clock clock = services.clock();
         this.practice = practice;
-        this.snapshots = new CurrentSnapshot(host.threads());
+        this.snapshots = new CurrentSnapshot(services.threads());
         this.session =
                 new LiveConnection(
                         snapshots,
-                        host.threads(),
+                        services.threads(),
                         clock,
                         entry ->
-                                host.notifications()
-                                        .say(Messages.text("shell.entry", entry.value())));
+                                services.notifications()
+                                        .show(Messages.text("shell.entry", entry.value())));
         this.facts =
                 new HeaderAndStatus(
                         session.connectionProperty(),
                         snapshots,
                         session.live(),
-                        host.connections().all(),
+                        services.connections().all(),
                         clock);
-        this.changes = new ChangesModel(snapshots, host);
-        this.connect = new ConnectModel(signIn, offer, practice, host, this::connected);
-        this.copies = new CopyModel(snapshots, session.connectionProperty(), practice, host);
-        this.mounts = new MountsModel(snapshots, host);
-        this.board = new BoardModel(choice, snapshots, host, opening);
-        this.plugins = new PluginsModel(snapshots, host);
-        this.nodes = new NodesModel(snapshots, host);
-        this.details = new DetailsModel(choice, snapshots, opening, host);
-        this.palette = new PaletteModel(snapshots, host, this::open);
-        this.navigation = new NamespaceNavigation(this, session, host);
-        this.addresses = new NodeAddresses(session, snapshots, host.remembered());
+        this.changes = new ChangesModel(snapshots, services);
+        this.connect = new ConnectModel(signIn, offer, practice, services, this::connected);
+        this.copies = new CopyModel(snapshots, session.connectionProperty(), practice, services);
+        this.mounts = new MountsModel(snapshots, services);
+        this.board = new BoardModel(selection, snapshots, services, opening);
+        this.plugins = new PluginsModel(snapshots, services);
+        this.nodes = new NodesModel(snapshots, services);
+        this.details = new DetailsModel(selection, snapshots, opening, services);
+        this.palette = new PaletteModel(snapshots, services, this::open);
+        this.navigation = new NamespaceNavigation(this, session, services);
+        this.addresses = new NodeAddresses(session, snapshots, services.remembered());
         addresses.elsewhereProperty().addListener((_, _, _) -> facts.tick());
         details.connectionProperty().bind(session.connectionProperty());
-        snapshots.shownProperty().addListener((_, _, now) -> now.ifPresent(choice::dropMissing));
+        snapshots.shownProperty().addListener((_, _, now) -> now.ifPresent(selection::dropMissing));
     }
 
     private void connected(Connection connection) {
         Optional<SignInAgain.Work> back = signInAgain.interrupted(connection);
-        choice.clear();
+        selection.clear();
         opening.forget();
         place.set(back.map(SignInAgain.Work::screen).orElse(Screen.BOARD));
         changes.remember(connection.environment() != Environment.PRACTICE, connection.identity());
         addresses.begin(connection);
         back.ifPresentOrElse(
-                w -> w.resume(session, choice),
+                w -> w.resume(session, selection),
                 () -> {
                     board.showAll();
                     mounts.table().data().showAll();
@@ -231,7 +231,7 @@ public final class WindowModel {
             return;
         }
         session.end();
-        choice.clear();
+        selection.clear();
         opening.forget();
         if (ended.get().environment() == Environment.PRACTICE) {
             services.threads()
@@ -241,11 +241,11 @@ public final class WindowModel {
                         practice.stop(ended.get().address());
                     });
         }
-        connect.look();
+        connect.previewServer();
     }
 
     /// Looks like another window from now on, because one theme and one text size are stored for all.
-    public void lookLike(WindowModel other) {
+    public void shareAppearance(WindowModel other) {
         theme.bindBidirectional(other.theme);
         textPercent.bindBidirectional(other.textPercent);
     }
@@ -337,8 +337,8 @@ public final class WindowModel {
         return palette;
     }
 
-    public Selection choice() {
-        return choice;
+    public Selection selection() {
+        return selection;
     }
 
     public DetailsHistory opening() {

@@ -65,19 +65,19 @@ final class Workspace extends StackPane {
         List.of(this, all, work, content, panel.split()).forEach(r -> r.setMinSize(0, 0));
         DetailsView details = new DetailsView(model.details());
         model.opening().whenWanted(details::focusContent);
-        model.details().serve(new ShellDetailsHost(model, this, reload));
+        model.details().serve(new WindowDetailsHost(model, this, reload));
         model.opening()
                 .openedProperty()
                 .addListener((_, _, opened) -> showDetails(details, opened.isPresent()));
         sceneProperty()
                 .flatMap(Scene::focusOwnerProperty)
-                .subscribe(owner -> panel.uncover(owner, this::giveRoom));
+                .subscribe(owner -> panel.uncover(owner, this::uncoverScreen));
         panel.addEventHandler(ActionEvent.ACTION, _ -> leaveIfEmpty());
         model.connectionProperty().addListener((_, _, _) -> leaveIfEmpty());
         width.subscribe(_ -> arrange());
         model.textPercentProperty().addListener((_, _, _) -> arrange());
         reload.showIn(this);
-        reload.past().openedProperty().map(Optional::isPresent).subscribe(this::showPast);
+        reload.history().openedProperty().map(Optional::isPresent).subscribe(this::showPastRun);
     }
 
     private static Optional<ReloadPlan> planned(ReloadState state) {
@@ -104,7 +104,7 @@ final class Workspace extends StackPane {
     }
 
     /// Shows the panel while a past run is open, because its page is there.
-    private void showPast(boolean open) {
+    private void showPastRun(boolean open) {
         if (open) {
             model.opening().close();
             panel.bring();
@@ -114,7 +114,7 @@ final class Workspace extends StackPane {
     }
 
     private void release() {
-        if (!showsItem() && reload.past().openedProperty().getValue().isEmpty()) {
+        if (!showsItem() && reload.history().openedProperty().getValue().isEmpty()) {
             panel.release();
         }
     }
@@ -125,7 +125,7 @@ final class Workspace extends StackPane {
                 reload.reload().stateProperty().get() instanceof ReloadState.Nothing
                         && !reload.reload().planning()
                         && !showsItem()
-                        && reload.past().openedProperty().getValue().isEmpty();
+                        && reload.history().openedProperty().getValue().isEmpty();
         if (empty && panel.isNarrow()) {
             panel.hide();
             page().focusContent();
@@ -171,7 +171,7 @@ final class Workspace extends StackPane {
     }
 
     void showRecentRuns() {
-        reload.past().list();
+        reload.history().list();
     }
 
     void focusReload() {
@@ -185,7 +185,7 @@ final class Workspace extends StackPane {
     }
 
     /// Closes the details in a narrow window, where the panel would cover the screen.
-    void giveRoom() {
+    void uncoverScreen() {
         if (panel.isNarrow()) {
             model.opening().close();
         }

@@ -61,16 +61,16 @@ class AllNamespacesOnBoardTest {
     @Test
     void onlyMountsOfTheWindowsNamespaceCanBeSelectedWhicheverWay() {
         board.focus(below());
-        board.choosing().toggle(below());
-        assertEquals(Set.of(), model.choice().mounts());
-        board.choosing().plugin();
-        model.choose(MountFilter.DUE);
-        model.chooseShown();
+        board.selection().toggle(below());
+        assertEquals(Set.of(), model.selection().mounts());
+        board.selection().plugin();
+        model.select(MountFilter.DUE);
+        model.selectShown();
         Set<MountPath> here = new HashSet<>();
         SampleCluster.full().mounts().forEach(m -> here.add(m.path()));
-        assertTrue(model.choice().mounts().contains(CORP));
-        assertTrue(here.containsAll(model.choice().mounts()));
-        assertFalse(board.choosing().chosen(below()));
+        assertTrue(model.selection().mounts().contains(CORP));
+        assertTrue(here.containsAll(model.selection().mounts()));
+        assertFalse(board.selection().selected(below()));
         String why = new ElementTooltip(board).of(below());
         assertTrue(why.contains("Enter goes to team-payments/eu"), why);
     }

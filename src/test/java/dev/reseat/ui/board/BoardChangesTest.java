@@ -46,10 +46,10 @@ class BoardChangesTest {
     private final HandClock clock = new HandClock(SampleCluster.READ);
     private final Threads here = new Threads(Runnable::run, Runnable::run);
     private final CurrentSnapshot snapshots = new CurrentSnapshot(here);
-    private final UiServices host = FakeServices.of(here, clock);
-    private final ChangesModel changes = new ChangesModel(snapshots, host);
+    private final UiServices services = FakeServices.of(here, clock);
+    private final ChangesModel changes = new ChangesModel(snapshots, services);
     private final BoardModel model =
-            new BoardModel(new Selection(), snapshots, host, new DetailsHistory());
+            new BoardModel(new Selection(), snapshots, services, new DetailsHistory());
     private final AtomicInteger drawn = new AtomicInteger();
     private final BoardState board = new BoardState(model, drawn::incrementAndGet);
 
@@ -85,19 +85,19 @@ class BoardChangesTest {
         show(later());
         Element corp = Boards.element(board, CORP);
         Element plugin = Boards.element(board, new PluginName(PluginType.AUTH, "corp-sso"));
-        assertEquals(1, board.fresh().of(corp));
-        assertEquals(1, board.fresh().of(plugin));
-        assertEquals(0, board.fresh().of(Boards.element(board, MountPath.auth("corp-ci"))));
+        assertEquals(1, board.recentChanges().of(corp));
+        assertEquals(1, board.recentChanges().of(plugin));
+        assertEquals(0, board.recentChanges().of(Boards.element(board, MountPath.auth("corp-ci"))));
         String why = new ElementTooltip(board).of(corp);
         assertTrue(why.contains("Changed at "), why);
         assertTrue(why.contains("runs v0.9.2, was v0.9.1"), why);
         assertTrue(new ElementTooltip(board).of(plugin).contains("pinned to v0.9.2"));
         assertTrue(
-                new ElementTooltip(board).spoken(corp).contains("runs v0.9.2, was v0.9.1"),
+                new ElementTooltip(board).accessibleText(corp).contains("runs v0.9.2, was v0.9.1"),
                 "those who hear it are told too");
         clock.pass(Duration.ofMinutes(3));
         changes.tick();
-        assertEquals(0, board.fresh().of(corp));
+        assertEquals(0, board.recentChanges().of(corp));
         assertFalse(new ElementTooltip(board).of(corp).contains("Changed"));
     }
 
@@ -113,7 +113,7 @@ class BoardChangesTest {
                                         .map(m -> m.plugin().equals("corp-sso") ? running(m) : m)
                                         .toList())));
         Element group = Boards.element(board, Boards.group(board, "corp-sso").headKey());
-        assertEquals(37, board.fresh().of(group));
+        assertEquals(37, board.recentChanges().of(group));
         assertEquals(
                 "37 of its mounts have changed recently.", new ElementTooltip(board).of(group));
     }
@@ -166,11 +166,12 @@ class BoardChangesTest {
         show(connections(oracle("main", "v0.10.0"), oracle("spare", "v0.10.0")));
         show(connections(oracle("main", "v0.11.0"), oracle("spare", "v0.10.0")));
         Element main = Boards.element(board, new BoardConnection.Key(LEDGER, "main"));
-        assertEquals(1, board.fresh().of(main));
+        assertEquals(1, board.recentChanges().of(main));
         assertEquals(
                 0,
-                board.fresh().of(Boards.element(board, new BoardConnection.Key(LEDGER, "spare"))));
-        assertEquals(0, board.fresh().of(Boards.element(board, LEDGER)));
+                board.recentChanges()
+                        .of(Boards.element(board, new BoardConnection.Key(LEDGER, "spare"))));
+        assertEquals(0, board.recentChanges().of(Boards.element(board, LEDGER)));
         String why = new ElementTooltip(board).of(main);
         assertTrue(why.contains("set to v0.11.0, was v0.10.0"), why);
     }
@@ -179,7 +180,7 @@ class BoardChangesTest {
     void ofAConnectionThatIsGoneTheEngineIsMarked() {
         show(connections(oracle("main", "v0.10.0"), oracle("spare", "v0.10.0")));
         show(connections(oracle("main", "v0.10.0")));
-        assertEquals(1, board.fresh().of(Boards.element(board, LEDGER)));
+        assertEquals(1, board.recentChanges().of(Boards.element(board, LEDGER)));
     }
 
     @Test
@@ -188,7 +189,7 @@ class BoardChangesTest {
         show(connections(all(names, "v0.10.0")));
         show(connections(all(names, "v0.11.0")));
         Element rest = Boards.element(board, new Element.MoreKey(LEDGER, false));
-        assertEquals(5, board.fresh().of(rest));
+        assertEquals(5, board.recentChanges().of(rest));
         assertTrue(
                 new ElementTooltip(board).of(rest).contains("5"),
                 new ElementTooltip(board).of(rest));

@@ -75,7 +75,7 @@ class BoardConnectionsTest {
 
     @Test
     void everyPluginThatAConnectionAsksForHasACardAndACable() {
-        board.resize(3_000, board.room());
+        board.resize(3_000, board.widths());
         BoardPlan plan = board.scrolled().plan();
         for (String name : List.of("oracle-db", "postgresql-database-plugin")) {
             BoardColumn.Slot card =
@@ -93,7 +93,7 @@ class BoardConnectionsTest {
 
     @Test
     void pointingAtADatabasePluginLightsItsConnectionAndTheEngineOnly() {
-        board.resize(3_000, board.room());
+        board.resize(3_000, board.widths());
         Element card = Boards.element(board, ORACLE);
         board.point(Optional.of(card));
         Highlighting light = Highlighting.of(board);
@@ -105,8 +105,8 @@ class BoardConnectionsTest {
 
     @Test
     void aChosenEngineLightsTheCablesOfItsConnectionsSinceAReloadClosesThem() {
-        board.resize(3_000, board.room());
-        board.model().choice().set(List.of(LEDGER));
+        board.resize(3_000, board.widths());
+        board.model().selection().set(List.of(LEDGER));
         assertEquals(3, lit(board).size(), "its own and those of two connections");
         assertEquals(1, Highlighting.of(board).of(connection(board, "archive")), "no step back");
     }
@@ -115,10 +115,10 @@ class BoardConnectionsTest {
     void aConnectionIsNeverChosenAndSaysHowItIsReloaded() {
         Element archive = connection(board, "archive");
         board.focus(archive);
-        board.choosing().toggle(archive);
-        board.choosing().plugin();
-        board.choosing().only(Boards.element(board, ORACLE));
-        assertEquals(Set.of(), board.model().choice().mounts());
+        board.selection().toggle(archive);
+        board.selection().plugin();
+        board.selection().only(Boards.element(board, ORACLE));
+        assertEquals(Set.of(), board.model().selection().mounts());
         String why = new ElementTooltip(board).of(archive);
         assertTrue(why.contains("reload its engine db-ledger/"), why);
         assertEquals(
@@ -155,7 +155,7 @@ class BoardConnectionsTest {
             many.add(oracle("ora-%02d".formatted(i)));
         }
         BoardState busy = Boards.of(with(new Databases(many, List.of(), false)));
-        busy.resize(3_000, busy.room());
+        busy.resize(3_000, busy.widths());
         Element.OfRest rest = rest(busy);
         assertEquals("17 more connections", rest.label());
         assertEquals(4, cablesOf(busy, ORACLE), "three, and one bundle to the rest");
@@ -214,7 +214,7 @@ class BoardConnectionsTest {
     @Test
     void foldedEnginesAreCabledFromThePluginsOfTheirConnections() {
         BoardState large = Boards.of(LargeCluster.of(14_000));
-        large.resize(3_000, large.room());
+        large.resize(3_000, large.widths());
         assertEquals(1, cablesOf(large, ORACLE), "one bundle to the folded engines");
         BoardGroup engines = Boards.group(large, "database");
         assertEquals(108, large.model().picture().all().of(ORACLE).cardinality());

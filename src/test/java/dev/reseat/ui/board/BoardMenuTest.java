@@ -38,10 +38,10 @@ class BoardMenuTest {
         Eyes.until(
                 "no menu",
                 () -> Window.getWindows().stream().noneMatch(ContextMenu.class::isInstance));
-        assertEquals(Set.of(), Toolkit.on(board::chosen));
+        assertEquals(Set.of(), Toolkit.on(board::selected));
         hands.menu(board.place("corp-sso"));
         hands.click(board.shown().node("#board-menu-toggle"));
-        Eyes.until("all of this plugin", () -> board.chosen().size() == 3);
+        Eyes.until("all of this plugin", () -> board.selected().size() == 3);
     }
 
     /// The window is in the corner of the screen, but the menu must be completely visible.

@@ -63,17 +63,18 @@ class BoardMouseTest {
     void clicksChooseOneMoreAndFromHereToThere() {
         board = new ShownBoard(SampleCluster.full());
         hands.click(board.place("auth/corp-ci/"));
-        Eyes.until("one", () -> board.chosen().equals(Set.of(MountPath.auth("corp-ci"))));
+        Eyes.until("one", () -> board.selected().equals(Set.of(MountPath.auth("corp-ci"))));
         hands.click(board.place("auth/corp/"), KeyCode.SHIFT);
         Eyes.until(
                 "from there to here",
-                () -> board.chosen().containsAll(mounts("corp-ci", "corp-partners", "corp")));
+                () -> board.selected().containsAll(mounts("corp-ci", "corp-partners", "corp")));
         hands.click(board.place("auth/corp-partners/"), KeyCode.CONTROL);
-        Eyes.until("without one", () -> !board.chosen().contains(MountPath.auth("corp-partners")));
+        Eyes.until(
+                "without one", () -> !board.selected().contains(MountPath.auth("corp-partners")));
         hands.doubleClick(board.place("auth/kubernetes/"));
         Eyes.until("the details", () -> Shown.look("#details-close").isPresent());
         assertEquals(
-                2, Toolkit.on(() -> board.chosen().size()), "a double click leaves the choice");
+                2, Toolkit.on(() -> board.selected().size()), "a double click leaves the choice");
     }
 
     private static List<MountPath> mounts(String... names) {
@@ -131,7 +132,7 @@ class BoardMouseTest {
                 () -> board.state().scrolled().offset() > board.state().scrolled().range() / 2);
         hands.drag(Hands.in(board.surface(), x, 500), Hands.in(board.surface(), x, 2));
         Eyes.until("the top", () -> board.state().scrolled().offset() < 10);
-        assertEquals(Set.of(), Toolkit.on(board::chosen), "dragging there is no click");
+        assertEquals(Set.of(), Toolkit.on(board::selected), "dragging there is no click");
     }
 
     /// The end of a cable is on the edge of its card. The second click undoes the selection by the first.
@@ -150,6 +151,6 @@ class BoardMouseTest {
                                 .filter(o -> o.name().equals("auth/corp/"))
                                 .isPresent());
         hands.settled(board.shown().stage());
-        assertEquals(Set.of(), Toolkit.on(board::chosen));
+        assertEquals(Set.of(), Toolkit.on(board::selected));
     }
 }

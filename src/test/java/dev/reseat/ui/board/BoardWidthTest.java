@@ -114,15 +114,15 @@ class BoardWidthTest {
         Toolkit.run(() -> {
             BoardSurface surface = show(new Sight(14_000, 900, 640, 200, Theme.LIGHT));
             double usual = surface.unit();
-            surface.state().model().look().zoom(1_000);
+            surface.state().model().settings().zoom(1_000);
             surface.layout();
             allInside(surface);
             assertTrue(surface.unit() >= usual);
-            surface.state().model().look().zoom(-1_000);
+            surface.state().model().settings().zoom(-1_000);
             surface.layout();
             allInside(surface);
             assertEquals(1.2, surface.unit(), 0.05, "60 % of text of twice the size");
-            surface.state().model().look().denseProperty().set(true);
+            surface.state().model().settings().denseProperty().set(true);
             surface.layout();
             allInside(surface);
         });

@@ -48,7 +48,7 @@ public final class Boards {
         snapshots.publish(snapshot);
         BoardState board = new BoardState(model, () -> {});
         model.shownProperty().addListener((_, _, _) -> board.renew());
-        model.look().denseProperty().addListener((_, _, _) -> board.renew());
+        model.settings().denseProperty().addListener((_, _, _) -> board.renew());
         return board;
     }
 
@@ -77,7 +77,7 @@ public final class Boards {
     }
 
     public static void group(BoardState board, Grouping by) {
-        board.model().look().groupingProperty().set(by.place());
+        board.model().settings().groupingProperty().set(by.place());
     }
 
     public static BoardGroup group(BoardState board, String name) {

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 @Headless
 class PictureMenuTest {
     private final List<Image> written = new ArrayList<>();
-    private final UiServices host =
+    private final UiServices services =
             FakeServices.of(
                     Boards.HERE,
                     Clock.fixed(SampleCluster.READ, ZoneOffset.UTC),
@@ -42,7 +42,8 @@ class PictureMenuTest {
 
     private BoardView shown() {
         CurrentSnapshot snapshots = new CurrentSnapshot(Boards.HERE);
-        BoardModel model = new BoardModel(new Selection(), snapshots, host, new DetailsHistory());
+        BoardModel model =
+                new BoardModel(new Selection(), snapshots, services, new DetailsHistory());
         snapshots.publish(SampleCluster.full());
         BoardView view = new BoardView(model, () -> {}, () -> {});
         Pictures.scene(view, Theme.DARK, 900, 500);
@@ -59,7 +60,7 @@ class PictureMenuTest {
     }
 
     private String said() {
-        return host.notifications().textProperty().get();
+        return services.notifications().textProperty().get();
     }
 
     private static void assertShows(BoardView view, Image image) {

@@ -63,8 +63,8 @@ final class ShownBoard implements AutoCloseable {
         });
     }
 
-    Set<MountPath> chosen() {
-        return shown.model().choice().mounts();
+    Set<MountPath> selected() {
+        return shown.model().selection().mounts();
     }
 
     String pointedAt() {

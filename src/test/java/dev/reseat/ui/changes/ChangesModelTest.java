@@ -324,23 +324,23 @@ class ChangesModelTest {
     }
 
     private ChangesModel next(LastSeen memory) {
-        UiServices host = FakeServices.of(here, clock);
+        UiServices services = FakeServices.of(here, clock);
         return new ChangesModel(
                 snapshots,
                 new UiServices(
                         here,
                         clock,
-                        host.remembered(),
-                        host.files(),
-                        host.past(),
-                        host.connections(),
-                        host.connectionFiles(),
-                        host.windows(),
-                        host.keychain(),
-                        host.notifications(),
+                        services.remembered(),
+                        services.files(),
+                        services.history(),
+                        services.connections(),
+                        services.connectionFiles(),
+                        services.windows(),
+                        services.keychain(),
+                        services.notifications(),
                         memory,
-                        host.tunnels(),
-                        host.prompts()));
+                        services.tunnels(),
+                        services.prompts()));
     }
 
     @Test

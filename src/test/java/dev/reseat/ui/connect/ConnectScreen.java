@@ -17,14 +17,14 @@ import java.util.List;
 
 /// The Connect screen without a window. Everything happens at once, and the server lets everybody in.
 public record ConnectScreen(
-        UiServices host, FakePractice practice, FakeSignIn server, List<Connection> made) {
+        UiServices services, FakePractice practice, FakeSignIn server, List<Connection> made) {
     public ConnectScreen() {
         this(FakeServices.atOnce());
     }
 
-    public ConnectScreen(UiServices host) {
+    public ConnectScreen(UiServices services) {
         this(
-                host,
+                services,
                 new FakePractice(),
                 FakeSignIn.to(new FakeCluster(SampleCluster.full())),
                 new ArrayList<>());
@@ -39,12 +39,12 @@ public record ConnectScreen(
     }
 
     public ConnectModel model(SignIn signIn, EnvironmentDefaults offer) {
-        return new ConnectModel(signIn, offer, practice, host, made::add);
+        return new ConnectModel(signIn, offer, practice, services, made::add);
     }
 
     /// The connection that was saved first.
     public SavedConnection saved() {
-        return host.connections().all().getFirst();
+        return services.connections().all().getFirst();
     }
 
     public static void signIn(ConnectModel model, String address, String secret) {

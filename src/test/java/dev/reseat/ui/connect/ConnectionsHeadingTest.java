@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 @Headless
 class ConnectionsHeadingTest {
     private final StringProperty trouble = new SimpleStringProperty("The file couldn’t be read.");
-    private final UiServices host =
+    private final UiServices services =
             FakeServices.of(
                     new Threads(Runnable::run, Runnable::run),
                     Clock.systemUTC(),
@@ -32,18 +32,18 @@ class ConnectionsHeadingTest {
     @Test
     void saysWhyConnectionsAreMissingOrWillBe() {
         Toolkit.run(() -> {
-            ConnectModel model = new ConnectScreen(host).model();
+            ConnectModel model = new ConnectScreen(services).model();
             ConnectionsHeading heading = new ConnectionsHeading(model, new ConnectionCards(model));
             Label words = (Label) heading.lookup("#connect-connections-trouble");
             assertEquals("The file couldn’t be read.", words.getText());
             assertTrue(words.isVisible());
-            assertEquals("", host.notifications().textProperty().get(), "it is said once");
+            assertEquals("", services.notifications().textProperty().get(), "it is said once");
 
             trouble.set("Your connections couldn’t be saved.");
             assertEquals("Your connections couldn’t be saved.", words.getText());
             assertEquals(
                     "Your connections couldn’t be saved.",
-                    host.notifications().textProperty().get(),
+                    services.notifications().textProperty().get(),
                     "whoever is signed in doesn’t see this screen");
 
             trouble.set("");

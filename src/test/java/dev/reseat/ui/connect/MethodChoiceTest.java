@@ -20,7 +20,7 @@ class MethodChoiceTest {
     private void look(AuthMount... named) {
         screen.server().naming(named);
         model.form().address().set("https://bao.example.com:8200");
-        model.look();
+        model.previewServer();
     }
 
     private String selected() {

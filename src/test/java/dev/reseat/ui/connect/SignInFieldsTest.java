@@ -39,7 +39,7 @@ class SignInFieldsTest {
                                     .toArray(AuthMount[]::new));
             model.form().address().set("https://bao.example.com:8200");
 
-            assertTimeout(Duration.ofSeconds(5), model::look);
+            assertTimeout(Duration.ofSeconds(5), model::previewServer);
 
             assertFalse(menu.isShowing(), "nobody selects what has just moved below the mouse");
             assertEquals(MANY + AuthMethod.values().length, menu.getItems().size());
@@ -49,7 +49,7 @@ class SignInFieldsTest {
             model.form().method().set(AuthMethod.LDAP);
             model.form().user().set("alex");
             screen.server().naming();
-            model.look();
+            model.previewServer();
             assertEquals(AuthMount.usual(AuthMethod.LDAP), menu.getValue());
             assertEquals(
                     menu.getItems().indexOf(menu.getValue()),

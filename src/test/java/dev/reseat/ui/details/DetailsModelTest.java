@@ -67,7 +67,7 @@ class DetailsModelTest extends DetailsSetup {
     void aMountShowsWhatItRunsAndWhatItWouldStart() {
         snapshots.publish(SampleCluster.full());
         MountFacts corp = open(CORP, MountFacts.class);
-        assertEquals("needs reload", corp.mark().word());
+        assertEquals("needs reload", corp.badge().word());
         assertEquals("v0.9.1", fact(corp.facts(), "running"));
         assertEquals(SampleCluster.CORP_OLD.sha256(), fact(corp.facts(), "sha256"));
         assertEquals("v0.9.2", fact(corp.facts(), "next"));
@@ -114,7 +114,7 @@ class DetailsModelTest extends DetailsSetup {
         snapshots.publish(SampleCluster.full());
         PluginFacts gone =
                 open(new DetailsTarget.OfPlugin(PluginType.SECRET, "nomad"), PluginFacts.class);
-        assertEquals("not in catalog", gone.mark().word());
+        assertEquals("not in catalog", gone.badge().word());
         assertEquals(List.of(), gone.versions());
         assertEquals(List.of(MountPath.secret("legacy-nomad")), gone.reloadable());
     }
@@ -123,7 +123,7 @@ class DetailsModelTest extends DetailsSetup {
     void aNodeThatIsGoneStaysInSightUntilItIsHidden() {
         snapshots.publish(SampleCluster.full());
         NodeFacts gone = open(node(4), NodeFacts.class);
-        assertEquals("unreachable", gone.mark().word());
+        assertEquals("unreachable", gone.badge().word());
         model.hide(gone.node());
         assertEquals(
                 List.of("bao-0", "bao-1", "bao-2", "bao-3"),
@@ -139,7 +139,7 @@ class DetailsModelTest extends DetailsSetup {
         snapshots.publish(SampleCluster.full());
         NodeFacts node = open(node(4), NodeFacts.class);
         assertEquals("standby", fact(node.facts(), "role"));
-        assertEquals("unreachable", node.mark().word());
+        assertEquals("unreachable", node.badge().word());
         assertEquals("Runs its own plugins and reports on them itself.", node.word());
     }
 
@@ -149,7 +149,7 @@ class DetailsModelTest extends DetailsSetup {
         open(CORP, MountFacts.class);
         snapshots.publish(without(MountPath.auth("corp")));
         MissingItem gone = assertInstanceOf(MissingItem.class, content());
-        assertEquals("gone", gone.mark().word());
+        assertEquals("gone", gone.badge().word());
         assertTrue(gone.sentence().contains("auth/corp/"), gone.sentence());
         snapshots.publish(SampleCluster.full());
         assertInstanceOf(MountFacts.class, content());
@@ -169,11 +169,11 @@ class DetailsModelTest extends DetailsSetup {
         snapshots.publish(SampleCluster.half());
         MissingItem awaited =
                 open(new DetailsTarget.OfMount(MountPath.secret("kv")), MissingItem.class);
-        assertEquals("loading", awaited.mark().word());
+        assertEquals("loading", awaited.badge().word());
         snapshots.clear();
         snapshots.publish(SampleCluster.denied());
         MissingItem denied = open(CORP, MissingItem.class);
-        assertEquals("unknown", denied.mark().word());
+        assertEquals("unknown", denied.badge().word());
         assertTrue(denied.sentence().contains("read on sys/auth"), denied.sentence());
     }
 }

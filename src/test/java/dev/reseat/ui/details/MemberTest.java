@@ -28,7 +28,7 @@ class MemberTest extends DetailsSetup {
     void whatRaftSaysOfItIsShownAsRaftsWordNotAsGone() {
         MemberFacts bao4 = assertInstanceOf(MemberFacts.class, open(SampleCluster.fourNodes()));
         assertEquals("bao-4", bao4.name());
-        assertEquals("not in the list of nodes", bao4.mark().word());
+        assertEquals("not in the list of nodes", bao4.badge().word());
         assertTrue(bao4.why().contains("not from the node itself"), bao4.why());
         assertEquals(
                 List.of(
@@ -58,7 +58,7 @@ class MemberTest extends DetailsSetup {
                         "read on sys/ha-status");
         ClusterSnapshot denied = SampleCluster.full().withNodes(new Part.Unreadable<>(why));
         MemberFacts bao4 = assertInstanceOf(MemberFacts.class, open(denied));
-        assertEquals("unknown", bao4.mark().word());
+        assertEquals("unknown", bao4.badge().word());
         assertTrue(bao4.why().contains("Reseat can’t tell"), bao4.why());
         assertTrue(bao4.why().contains("lacks read on sys/ha-status"), bao4.why());
     }
@@ -68,6 +68,6 @@ class MemberTest extends DetailsSetup {
         snapshots.publish(SampleCluster.fourNodes());
         DetailsContent content =
                 open(new DetailsTarget.OfNode(new NodeAddress("bao-9.eu.example.com:8201")));
-        assertEquals("gone", assertInstanceOf(MissingItem.class, content).mark().word());
+        assertEquals("gone", assertInstanceOf(MissingItem.class, content).badge().word());
     }
 }

@@ -31,7 +31,7 @@ class MountHistoryTest extends DetailsSetup {
                         new Namespace("team-payments"),
                         MountPath.auth("corp")),
                 past.asked().getLast());
-        assertEquals("verified", model.past.property().get().runs().getFirst().verdict());
+        assertEquals("verified", model.history.property().get().runs().getFirst().verdict());
         past.broken();
         opening.open(CORP_SSO);
         assertEquals(
@@ -39,9 +39,9 @@ class MountHistoryTest extends DetailsSetup {
                 past.asked().getLast());
         assertEquals(
                 "Can’t read the reload history: The file is damaged.",
-                model.past.property().get().trouble());
+                model.history.property().get().trouble());
         opening.close();
-        assertFalse(model.past.property().get().read());
+        assertFalse(model.history.property().get().read());
     }
 
     @Test
@@ -53,7 +53,7 @@ class MountHistoryTest extends DetailsSetup {
         snapshots.publish(SampleCluster.half());
         snapshots.publish(SampleCluster.full());
         assertEquals(1, past.asked().size());
-        assertEquals(1, model.past.property().get().runs().size());
+        assertEquals(1, model.history.property().get().runs().size());
         opening.open(CORP_SSO);
         assertEquals(2, past.asked().size());
     }
@@ -63,10 +63,10 @@ class MountHistoryTest extends DetailsSetup {
         connect();
         snapshots.publish(SampleCluster.full());
         opening.open(CORP);
-        assertEquals(List.of(), model.past.property().get().runs());
+        assertEquals(List.of(), model.history.property().get().runs());
         past.run(0, "auth/corp/", "verified", "It now runs v0.9.2.");
         model.journalHasChanged();
-        assertEquals("verified", model.past.property().get().runs().getFirst().verdict());
+        assertEquals("verified", model.history.property().get().runs().getFirst().verdict());
         opening.close();
         model.journalHasChanged();
         assertEquals(2, past.asked().size(), "nothing is open, nothing is asked");
@@ -80,8 +80,8 @@ class MountHistoryTest extends DetailsSetup {
         opening.open(CORP);
         past.mended().run(0, "auth/corp/", "verified", "It now runs v0.9.2.");
         snapshots.publish(SampleCluster.full());
-        assertEquals("", model.past.property().get().trouble());
-        assertEquals(1, model.past.property().get().runs().size());
+        assertEquals("", model.history.property().get().trouble());
+        assertEquals(1, model.history.property().get().runs().size());
     }
 
     @Test
@@ -92,11 +92,11 @@ class MountHistoryTest extends DetailsSetup {
         connect();
         snapshots.publish(SampleCluster.full());
         opening.open(CORP);
-        MountHistory.Result told = model.past.property().get();
-        assertEquals(2, told.runs().size());
+        MountHistory.Result result = model.history.property().get();
+        assertEquals(2, result.runs().size());
         assertEquals(
                 Set.copyOf(sound.run().ranWell(MountPath.auth("corp"))),
-                Set.copyOf(told.ranWell()));
+                Set.copyOf(result.ranWell()));
     }
 
     @Test

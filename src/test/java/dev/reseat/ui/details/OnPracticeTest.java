@@ -32,8 +32,8 @@ class OnPracticeTest {
                 Operator operator = Operator.at(practice.activeAddress(), practice.token())) {
             CurrentSnapshot snapshots = new CurrentSnapshot(here);
             DetailsHistory opening = new DetailsHistory();
-            UiServices host = FakeServices.of(here, Clock.systemUTC());
-            DetailsModel model = new DetailsModel(new Selection(), snapshots, opening, host);
+            UiServices services = FakeServices.of(here, Clock.systemUTC());
+            DetailsModel model = new DetailsModel(new Selection(), snapshots, opening, services);
             model.connectionProperty()
                     .set(
                             Optional.of(

@@ -64,7 +64,7 @@ class TestReadModelTest {
     void aReadForAPluginGoesToItsOtherMountsUnlessTheyHaveTheirOwn() {
         MountPath ci = MountPath.auth("corp-ci");
         MountPath partners = MountPath.auth("corp-partners");
-        UiServices host =
+        UiServices services =
                 FakeServices.of(
                         new Threads(Runnable::run, Runnable::run),
                         Clock.fixed(SampleCluster.READ, ZoneOffset.UTC),
@@ -72,10 +72,10 @@ class TestReadModelTest {
                         (_, _, _) -> "");
         Connection on =
                 Example.connection(cluster, "eu", Environment.PRODUCTION, SampleCluster.ADDRESS);
-        SavedTestReads reads = new SavedTestReads(host.remembered());
+        SavedTestReads reads = new SavedTestReads(services.remembered());
         TestRead own = new TestRead("auth/corp-partners/roles/");
         reads.share(on, partners, Optional.of(own), List.of());
-        TestReadModel model = new TestReadModel(host, _ -> List.of(ci, partners));
+        TestReadModel model = new TestReadModel(services, _ -> List.of(ci, partners));
         model.show(CORP, SampleCluster.full(), Optional.of(on));
 
         model.attempt("auth/corp/config");

@@ -14,7 +14,7 @@ class TextSearchTest {
 
     @Test
     void itGoesFromPlaceToPlaceAndRound() {
-        finder.look("sha256 and SHA256 and sha", "sha");
+        finder.find("sha256 and SHA256 and sha", "sha");
         assertEquals(3, finder.count());
         assertEquals(0, finder.number());
         finder.go(1);
@@ -30,14 +30,14 @@ class TextSearchTest {
 
     @Test
     void nothingIsFoundForNothingAndSignsStandForThemselves() {
-        finder.look("a.b", "");
+        finder.find("a.b", "");
         finder.go(1);
         assertTrue(finder.match().isEmpty());
-        finder.look("axb a.b", "a.b");
+        finder.find("axb a.b", "a.b");
         finder.go(1);
         assertEquals(4, begin());
         assertEquals(1, finder.count());
-        finder.look("a.b", "(");
+        finder.find("a.b", "(");
         assertEquals(0, finder.count());
     }
 }

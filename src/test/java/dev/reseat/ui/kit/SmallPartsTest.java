@@ -68,12 +68,12 @@ class SmallPartsTest {
 
     @Test
     void togglingSomeOfWhichOneIsChosenChoosesThemAll() {
-        Selection choice = new Selection();
-        choice.set(List.of(KV));
-        choice.toggle(List.of(KV, PKI));
-        assertEquals(Set.of(KV, PKI), choice.mounts());
-        choice.toggle(List.of(KV, PKI));
-        assertEquals(Set.of(), choice.mounts());
+        Selection selection = new Selection();
+        selection.set(List.of(KV));
+        selection.toggle(List.of(KV, PKI));
+        assertEquals(Set.of(KV, PKI), selection.mounts());
+        selection.toggle(List.of(KV, PKI));
+        assertEquals(Set.of(), selection.mounts());
     }
 
     @Test

@@ -29,12 +29,12 @@ import org.junit.jupiter.api.Test;
 
 class MountsModelTest {
     private final Threads here = new Threads(Runnable::run, Runnable::run);
-    private final Selection choice = new Selection();
+    private final Selection selection = new Selection();
     private final CurrentSnapshot snapshots = new CurrentSnapshot(here);
     private final MountsModel model =
             new MountsModel(snapshots, FakeServices.of(here, Clock.systemUTC()));
 
-    private final RowCheckboxes<MountRow> checkboxes = new RowCheckboxes<>(choice);
+    private final RowCheckboxes<MountRow> checkboxes = new RowCheckboxes<>(selection);
 
     private List<String> shown(ClusterSnapshot snapshot) {
         snapshots.publish(snapshot);
@@ -73,9 +73,9 @@ class MountsModelTest {
         shown(SampleCluster.full());
         assertEquals("needs reload", row("auth/corp/").state());
         assertEquals(Optional.of(Tone.ATTENTION), row("auth/corp/").nextTone());
-        assertTrue(row("auth/corp/").mark().orElseThrow().why().contains("v0.9.2"));
+        assertTrue(row("auth/corp/").badge().orElseThrow().why().contains("v0.9.2"));
         assertEquals("last reload failed", row("auth/okta-legacy/").state());
-        assertEquals(Tone.DANGER_OUTLINE, row("auth/okta-legacy/").mark().orElseThrow().tone());
+        assertEquals(Tone.DANGER_OUTLINE, row("auth/okta-legacy/").badge().orElseThrow().tone());
         assertEquals("not in catalog", row("legacy-nomad/").state());
         assertEquals("", row("auth/corp-ci/").state());
     }
@@ -132,7 +132,7 @@ class MountsModelTest {
 
         checkboxes.toggle(List.of(oracle));
 
-        assertEquals(Set.of(), choice.mounts());
+        assertEquals(Set.of(), selection.mounts());
         assertTrue(checkboxes.refusal(oracle).contains("reload its engine db-ledger/"));
         checkboxes.toggle(List.of(model.table().data().all().get(engine)));
         assertFalse(checkboxes.checked(oracle), "its engine is chosen, not it");
@@ -143,9 +143,9 @@ class MountsModelTest {
         shown(SampleCluster.full());
         checkboxes.toggle(List.of(row("auth/corp/"), row("kv/")));
         checkboxes.toggle(List.of(row("kv/")));
-        assertEquals(Set.of(MountPath.auth("corp")), choice.mounts());
+        assertEquals(Set.of(MountPath.auth("corp")), selection.mounts());
         checkboxes.clear();
-        assertEquals(Set.of(), choice.mounts());
+        assertEquals(Set.of(), selection.mounts());
     }
 
     @Test
@@ -164,21 +164,21 @@ class MountsModelTest {
         model.table().data().filterProperty().set("eu/auth/corp");
         assertEquals(List.of("auth/corp/", "auth/corp-guests/"), paths());
         checkboxes.check(model.table().data().rows());
-        assertEquals(Set.of(), choice.mounts());
+        assertEquals(Set.of(), selection.mounts());
         assertEquals(
                 "It is reloaded from its own namespace: Enter goes to team-payments/eu.",
                 checkboxes.refusal(model.table().data().rows().getFirst()));
         model.table().data().filterProperty().set("auth/corp/");
         checkboxes.check(model.table().data().rows());
-        assertEquals(Set.of(MountPath.auth("corp")), choice.mounts());
+        assertEquals(Set.of(MountPath.auth("corp")), selection.mounts());
         assertEquals(1, model.table().data().rows().stream().filter(checkboxes::checked).count());
     }
 
     /// Starts another session with the stored columns.
     private ColumnLayouts columns(Preferences stored, boolean allNamespaces) {
         CurrentSnapshot later = new CurrentSnapshot(here);
-        UiServices host = FakeServices.of(here, Clock.systemUTC(), stored, (_, _, _) -> "");
-        TableModel<MountRow> table = new MountsModel(later, host).table();
+        UiServices services = FakeServices.of(here, Clock.systemUTC(), stored, (_, _, _) -> "");
+        TableModel<MountRow> table = new MountsModel(later, services).table();
         later.mounts().wantAll(allNamespaces);
         return table.columns();
     }

@@ -23,12 +23,12 @@ import org.junit.jupiter.api.Test;
 
 class PluginsModelTest {
     private final Threads here = new Threads(Runnable::run, Runnable::run);
-    private final Selection choice = new Selection();
+    private final Selection selection = new Selection();
     private final CurrentSnapshot snapshots = new CurrentSnapshot(here);
     private final PluginsModel model =
             new PluginsModel(snapshots, FakeServices.of(here, Clock.systemUTC()));
 
-    private final RowCheckboxes<PluginRow> checkboxes = new RowCheckboxes<>(choice);
+    private final RowCheckboxes<PluginRow> checkboxes = new RowCheckboxes<>(selection);
 
     @BeforeEach
     void showTheSample() {
@@ -50,7 +50,7 @@ class PluginsModelTest {
                         MountPath.auth("corp"),
                         MountPath.auth("corp-partners"),
                         MountPath.auth("corp-ci")),
-                choice.mounts());
+                selection.mounts());
         assertTrue(checkboxes.checked(row("corp-sso", "v0.9.1")));
     }
 
@@ -80,19 +80,19 @@ class PluginsModelTest {
         PluginRow oracle = row("oracle-db", "v0.11.0");
         assertFalse(checkboxes.refusal(oracle).isEmpty());
         checkboxes.toggle(List.of(oracle));
-        assertEquals(Set.of(), choice.mounts());
+        assertEquals(Set.of(), selection.mounts());
     }
 
     @Test
     void aPinIsShownAtTheVersionThatItNames() {
-        assertTrue(row("okta-legacy", "v0.3.0").pinMark().isPresent());
-        assertTrue(row("corp-sso", "v0.9.2").pinMark().isEmpty());
+        assertTrue(row("okta-legacy", "v0.3.0").pinBadge().isPresent());
+        assertTrue(row("corp-sso", "v0.9.2").pinBadge().isEmpty());
     }
 
     @Test
     void aDeprecatedBuiltinIsMarkedAndASupportedOneIsNot() {
-        assertEquals("deprecated", row("ad", "").deprecationMark().orElseThrow().word());
-        assertTrue(row("kv", "").deprecationMark().isEmpty());
+        assertEquals("deprecated", row("ad", "").deprecationBadge().orElseThrow().word());
+        assertTrue(row("kv", "").deprecationBadge().isEmpty());
     }
 
     private List<String> names() {

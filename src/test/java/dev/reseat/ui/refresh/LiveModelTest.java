@@ -87,11 +87,11 @@ class LiveModelTest {
     @Test
     void aPauseHoldsUntilItIsEndedAndThenWhatIsDueIsReadAtOnce() {
         readOnce(SampleCluster.full());
-        model.pauseOrGoOn();
+        model.togglePause();
         pass(600);
         assertEquals(List.of(), asked);
         assertEquals("paused · 10 min old", words().pill().word());
-        model.pauseOrGoOn();
+        model.togglePause();
         assertEquals(List.of(RefreshScope.EVERYTHING), asked);
     }
 
@@ -99,7 +99,7 @@ class LiveModelTest {
     @Test
     void aPauseDoesNotLetTheTokenEnd() {
         readOnce(SampleCluster.full());
-        model.pauseOrGoOn();
+        model.togglePause();
         pass(23 * 60);
         assertEquals(List.of(), asked);
         pass(60);
@@ -109,7 +109,7 @@ class LiveModelTest {
     @Test
     void eachConnectionBeginsLive() {
         readOnce(SampleCluster.full());
-        model.pauseOrGoOn();
+        model.togglePause();
         model.end();
         model.begin();
         assertInstanceOf(LiveState.Live.class, model.stateProperty().get());
@@ -234,9 +234,9 @@ class LiveModelTest {
     @Test
     void lookingAwayMakesTheIntervalLongerAndTheTooltipSaysSo() {
         readOnce(SampleCluster.full());
-        model.attend(WindowVisibility.BESIDE);
+        model.setVisibility(WindowVisibility.UNFOCUSED);
         assertTrue(words().pill().why().startsWith("Refreshes every 90 s"));
-        model.attend(WindowVisibility.AWAY);
+        model.setVisibility(WindowVisibility.MINIMIZED);
         assertTrue(words().pill().why().startsWith("Refreshes every 5 min"));
     }
 }

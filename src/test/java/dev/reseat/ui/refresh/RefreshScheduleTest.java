@@ -43,7 +43,7 @@ class RefreshScheduleTest {
     }
 
     private static Optional<RefreshScope> due(RefreshSchedule tempo, long seconds) {
-        return tempo.due(at(seconds), WindowVisibility.LOOKED_AT, false);
+        return tempo.due(at(seconds), WindowVisibility.FOCUSED, false);
     }
 
     @Test
@@ -67,7 +67,7 @@ class RefreshScheduleTest {
         RefreshSchedule tempo =
                 RefreshSchedule.FRESH.after(
                         good(RefreshScope.EVERYTHING, 0, Duration.ofSeconds(6)));
-        assertEquals(Duration.ofMinutes(2), tempo.allEvery(WindowVisibility.LOOKED_AT));
+        assertEquals(Duration.ofMinutes(2), tempo.allEvery(WindowVisibility.FOCUSED));
         assertEquals(Optional.empty(), due(tempo, 59), "ten times as long as the last one took");
         assertEquals(Optional.of(RefreshScope.NODES), due(tempo, 60));
         tempo = tempo.after(good(RefreshScope.NODES, 60, Duration.ofMillis(5)));
@@ -78,16 +78,17 @@ class RefreshScheduleTest {
     @Test
     void whoeverLooksLessCloselyIsShownNewsLessOften() {
         RefreshSchedule tempo = afterQuickReading();
-        assertEquals(Optional.empty(), tempo.due(at(29), WindowVisibility.BESIDE, false));
+        assertEquals(Optional.empty(), tempo.due(at(29), WindowVisibility.UNFOCUSED, false));
         assertEquals(
-                Optional.of(RefreshScope.NODES), tempo.due(at(30), WindowVisibility.BESIDE, false));
-        assertEquals(Optional.empty(), tempo.due(at(99), WindowVisibility.AWAY, false));
-        assertEquals(
-                Optional.of(RefreshScope.EVERYTHING),
-                tempo.due(at(300), WindowVisibility.AWAY, false));
+                Optional.of(RefreshScope.NODES),
+                tempo.due(at(30), WindowVisibility.UNFOCUSED, false));
+        assertEquals(Optional.empty(), tempo.due(at(99), WindowVisibility.MINIMIZED, false));
         assertEquals(
                 Optional.of(RefreshScope.EVERYTHING),
-                tempo.due(at(300), WindowVisibility.LOOKED_AT, false),
+                tempo.due(at(300), WindowVisibility.MINIMIZED, false));
+        assertEquals(
+                Optional.of(RefreshScope.EVERYTHING),
+                tempo.due(at(300), WindowVisibility.FOCUSED, false),
                 "coming back shows it at once");
     }
 
@@ -103,9 +104,9 @@ class RefreshScheduleTest {
         for (int i = 0; i < 100; i++) {
             tempo = tempo.after(cut(RefreshScope.NODES, 70));
         }
-        assertEquals(Duration.ofMinutes(5), tempo.nodesEvery(WindowVisibility.LOOKED_AT));
+        assertEquals(Duration.ofMinutes(5), tempo.nodesEvery(WindowVisibility.FOCUSED));
         assertEquals(Optional.of(RefreshScope.NODES), due(tempo, 370));
-        assertEquals(at(370), tempo.next(at(71), WindowVisibility.LOOKED_AT));
+        assertEquals(at(370), tempo.next(at(71), WindowVisibility.FOCUSED));
     }
 
     /// A server that is stuck costs minutes of waiting, which are no load on it.
@@ -119,15 +120,15 @@ class RefreshScheduleTest {
                         Optional.of(SampleCluster.GONE),
                         Optional.of(SampleCluster.GONE));
         RefreshSchedule tempo = afterQuickReading().after(stuck);
-        assertEquals(Duration.ofSeconds(20), tempo.nodesEvery(WindowVisibility.LOOKED_AT));
+        assertEquals(Duration.ofSeconds(20), tempo.nodesEvery(WindowVisibility.FOCUSED));
     }
 
     @Test
     void evenAMinimizedWindowLooksAgainFiveMinutesAfterAFailure() {
         RefreshSchedule tempo = afterQuickReading().after(cut(RefreshScope.NODES, 10));
-        assertEquals(Duration.ofSeconds(200), tempo.nodesEvery(WindowVisibility.AWAY));
+        assertEquals(Duration.ofSeconds(200), tempo.nodesEvery(WindowVisibility.MINIMIZED));
         tempo = tempo.after(cut(RefreshScope.NODES, 210));
-        assertEquals(Duration.ofMinutes(5), tempo.nodesEvery(WindowVisibility.AWAY));
+        assertEquals(Duration.ofMinutes(5), tempo.nodesEvery(WindowVisibility.MINIMIZED));
     }
 
     @Test
@@ -148,9 +149,7 @@ class RefreshScheduleTest {
         tempo = tempo.after(good(RefreshScope.NODES, 40, Duration.ofMillis(5)));
         assertEquals(1, tempo.lists(), "nodes that answer prove nothing about lists");
         assertEquals(
-                at(90),
-                tempo.next(at(41), WindowVisibility.LOOKED_AT),
-                "when lists are tried again");
+                at(90), tempo.next(at(41), WindowVisibility.FOCUSED), "when lists are tried again");
         assertEquals(Optional.of(RefreshScope.NODES), due(tempo, 89));
         assertEquals(Optional.of(RefreshScope.EVERYTHING), due(tempo, 90));
         tempo = tempo.after(good(RefreshScope.EVERYTHING, 90, Duration.ofMillis(40)));

@@ -22,9 +22,9 @@ class ConfirmingTest {
     @Test
     void aPlanThatTheChoiceHasLeftBehindCannotBeSent() {
         desk.connect(Environment.LOCAL);
-        desk.choice.set(List.of(CORP));
+        desk.selection.set(List.of(CORP));
         desk.hold();
-        desk.choice.set(List.of(PARTNERS));
+        desk.selection.set(List.of(PARTNERS));
         desk.model.review();
         desk.model.send("");
         desk.letGo();
@@ -46,7 +46,7 @@ class ConfirmingTest {
                                                                 ? n
                                                                 : n.failed(Example.refused()))
                                                 .toList())));
-        desk.choice.set(List.of(CORP));
+        desk.selection.set(List.of(CORP));
         desk.model.review();
         desk.model.unseenAcceptedProperty().set(true);
         desk.model.cancel();
@@ -117,7 +117,7 @@ class ConfirmingTest {
                         .map(c ->
                                 Example.connection(
                                         c.cluster(), " ", c.environment(), c.address())));
-        desk.choice.set(List.of(CORP));
+        desk.selection.set(List.of(CORP));
         desk.model.review();
         assertFalse(desk.model.confirmedBy(""));
         assertFalse(desk.model.confirmedBy(" "));

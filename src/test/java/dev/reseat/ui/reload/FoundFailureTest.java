@@ -46,7 +46,7 @@ class FoundFailureTest {
     private ReloadPlan plan(Environment environment) {
         desk.connect(environment);
         desk.snapshots.publish(SampleCluster.reachable().withRights(Example.known(Trials.all())));
-        desk.choice.set(List.of(CORP, PARTNERS));
+        desk.selection.set(List.of(CORP, PARTNERS));
         return desk.planned();
     }
 
@@ -157,9 +157,9 @@ class FoundFailureTest {
         ReloadPlan before = plan(Environment.LOCAL);
         desk.runs.having(
                 Trials.of(before, n -> n == 3 ? new Missing(Trials.MISSING) : new Awaited()));
-        desk.choice.set(List.of());
+        desk.selection.set(List.of());
 
-        desk.choice.set(List.of(CORP));
+        desk.selection.set(List.of(CORP));
         desk.model.rehearsal().askAgain(desk.planned());
 
         assertTrue(desk.planned().checks().getFirst().text().contains("start on bao-3"));
@@ -169,7 +169,7 @@ class FoundFailureTest {
     @Test
     void aRestartWhoseOwnProgramIsGoneIsKnownToFail() {
         plan(Environment.LOCAL);
-        desk.choice.set(List.of(PlanningDesk.CI));
+        desk.selection.set(List.of(PlanningDesk.CI));
         desk.runs.having(
                 Trials.of(
                         desk.planned(), n -> n == 3 ? new Missing(Trials.MISSING) : new Awaited()));

@@ -34,7 +34,7 @@ class MovePlanTest {
     @Test
     void theVersionsOfThePluginAreOfferedHighestFirst() {
         desk.connect(Environment.STAGING);
-        desk.choice.set(Set.of(PlanningDesk.CI, PlanningDesk.CORP));
+        desk.selection.set(Set.of(PlanningDesk.CI, PlanningDesk.CORP));
         VersionOptions offered = desk.model.versions().orElseThrow();
         assertEquals(List.of("v0.9.2", "v0.9.1"), offered.versions());
         assertEquals("corp-sso", offered.plugin().name());
@@ -66,8 +66,8 @@ class MovePlanTest {
     void anotherSelectionBeginsWithWhatItsMountsAreSetTo() {
         desk.connect(Environment.STAGING);
         desk.model.move(List.of(PlanningDesk.CORP), "v0.9.1");
-        desk.choice.set(Set.of());
-        desk.choice.set(Set.of(PlanningDesk.CORP));
+        desk.selection.set(Set.of());
+        desk.selection.set(Set.of(PlanningDesk.CORP));
         assertEquals(null, desk.planned().choice().version());
     }
 
@@ -78,7 +78,7 @@ class MovePlanTest {
         desk.model.follow(
                 new NextStep(NextStep.Kind.GO_BACK, both, ReloadScope.GLOBAL, List.of(), "v0.9.1"));
         ReloadChoice whole = desk.planned().choice();
-        desk.choice.set(Set.of(PlanningDesk.CI));
+        desk.selection.set(Set.of(PlanningDesk.CI));
         assertEquals("v0.9.1", whole.version());
         assertEquals("v0.9.1", desk.planned().choice().version());
         assertFalse(desk.planned().choice().byBatch());
@@ -104,7 +104,7 @@ class MovePlanTest {
         MountPath acme = MountPath.secret("acme");
         register(Example.row("acme/", "acme-dns", Example.build("v0.9.1")));
         desk.model.move(List.of(PlanningDesk.CORP), "v0.9.1");
-        desk.choice.set(Set.of(acme));
+        desk.selection.set(Set.of(acme));
         assertEquals(null, desk.planned().choice().version());
         desk.model.move(List.of(acme), "v0.9.1");
         assertEquals("v0.9.1", desk.planned().choice().version());

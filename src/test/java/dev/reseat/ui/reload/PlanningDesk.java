@@ -36,9 +36,9 @@ public final class PlanningDesk {
     private final QueuedTasks later = new QueuedTasks();
     private boolean holding;
     public final Threads threads = new Threads(Runnable::run, this::run);
-    public final UiServices host =
+    public final UiServices services =
             FakeServices.of(threads, Clock.fixed(SampleCluster.READ, ZoneOffset.UTC));
-    public final Selection choice = new Selection();
+    public final Selection selection = new Selection();
     public final ObjectProperty<Optional<Connection>> connection =
             new SimpleObjectProperty<>(Optional.empty());
     public final CurrentSnapshot snapshots =
@@ -56,7 +56,8 @@ public final class PlanningDesk {
 
     /// Creates another model with the same selection and snapshots, but another run service.
     public ReloadModel model(Runs port) {
-        return new ReloadModel(choice, new WindowSession(connection, snapshots, host, port), host);
+        return new ReloadModel(
+                selection, new WindowSession(connection, snapshots, services, port), services);
     }
 
     /// Connects to the sample cluster, with a snapshot.
@@ -89,7 +90,7 @@ public final class PlanningDesk {
     /// Connects, and opens the confirmation of a plan.
     void review(Environment environment, MountPath... mounts) {
         connect(environment);
-        choice.set(List.of(mounts));
+        selection.set(List.of(mounts));
         model.review();
     }
 

@@ -47,7 +47,7 @@ public final class Stones {
             return weight % 3 == 0 ? Optional.of(Tone.ATTENTION) : Optional.empty();
         }
 
-        public Optional<BadgeText> mark() {
+        public Optional<BadgeText> badge() {
             return kind.equals("odd")
                     ? Optional.of(new BadgeText("odd " + weight, Tone.ACCENT, ""))
                     : Optional.empty();
@@ -67,7 +67,7 @@ public final class Stones {
                         .cells(TableCells.code(Stone::name, Stone::tone))
                         .uncut(),
                 Column.words("kind", "plugins.kind", 80, Stone::kind)
-                        .cells(TableCells.badge(Stone::mark))
+                        .cells(TableCells.badge(Stone::badge))
                         .filtered()
                         .field("stone_kind"),
                 Column.words("weight", "plugins.mounts", 60, (Stone s) -> s.weight() + " g")

@@ -19,16 +19,16 @@ import org.junit.jupiter.api.Test;
 class TableExportTest {
     private static final Answer TO = new Answer(Path.of("x.json"), 0, true);
 
-    private static String said(UiServices host) {
-        return host.notifications().textProperty().get();
+    private static String said(UiServices services) {
+        return services.notifications().textProperty().get();
     }
 
     private static String copied(ExportFormat form) {
         List<String> clipboard = new ArrayList<>();
-        UiServices host = Stones.host(FakeServices.preferences(), (_, _, _) -> "");
-        new TableExport<Stone>("stones", host)
+        UiServices services = Stones.host(FakeServices.preferences(), (_, _, _) -> "");
+        new TableExport<Stone>("stones", services)
                 .copy(Stones.columns(), Stones.SOME, form, clipboard::add);
-        assertEquals("3 rows copied.", said(host));
+        assertEquals("3 rows copied.", said(services));
         return clipboard.getFirst();
     }
 
@@ -83,7 +83,7 @@ class TableExportTest {
     void rowsAreWrittenInTheBackgroundAndWhatBecameOfItIsOneSentence() {
         Queue<Runnable> background = new ArrayDeque<>();
         List<String> written = new ArrayList<>();
-        UiServices host =
+        UiServices services =
                 FakeServices.of(
                         new Threads(Runnable::run, background::add),
                         Stones.CLOCK,
@@ -93,29 +93,29 @@ class TableExportTest {
                             written.add(file + " " + text.lines().count() + " " + may);
                             return written.size() == 1 ? "" : "Not saved: no room.";
                         });
-        TableExport<Stone> copies = new TableExport<>("stones", host);
+        TableExport<Stone> copies = new TableExport<>("stones", services);
         copies.save(Stones.columns(), Stones.SOME, ExportFormat.JSON, TO);
         assertTrue(written.isEmpty(), "not before the background has its turn");
         background.remove().run();
         assertEquals("x.json 5 true", written.getFirst());
-        assertEquals("3 rows saved as x.json.", said(host));
+        assertEquals("3 rows saved as x.json.", said(services));
         copies.save(Stones.columns(), Stones.SOME, ExportFormat.JSON, TO);
-        assertEquals("", said(host), "the sentence before is over");
+        assertEquals("", said(services), "the sentence before is over");
         background.remove().run();
-        assertEquals("Not saved: no room.", said(host));
+        assertEquals("Not saved: no room.", said(services));
     }
 
     @Test
     void workThatFailsIsSaidToo() {
-        UiServices host =
+        UiServices services =
                 Stones.host(
                         FakeServices.preferences(),
                         (_, _, _) -> {
                             throw new IllegalStateException("disk");
                         });
-        new TableExport<Stone>("stones", host)
+        new TableExport<Stone>("stones", services)
                 .save(Stones.columns(), Stones.SOME, ExportFormat.CSV, TO);
-        assertEquals("Couldn’t export the rows. See the log for details.", said(host));
+        assertEquals("Couldn’t export the rows. See the log for details.", said(services));
     }
 
     @Test

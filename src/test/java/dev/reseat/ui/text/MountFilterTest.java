@@ -61,10 +61,11 @@ class MountFilterTest {
     @Test
     void downIsTheGravestNumber() {
         MountTrouble both = new MountTrouble(1, 0, 2);
-        assertEquals("1 of 5 down", both.mark(5).orElseThrow().word());
+        assertEquals("1 of 5 down", both.badge(5).orElseThrow().word());
         assertEquals("1 down, 2 need a reload", both.sentence());
-        assertEquals("1 of 3 needs reload", new MountTrouble(0, 0, 1).mark(3).orElseThrow().word());
-        assertEquals("2 need reload", new MountTrouble(0, 0, 2).mark(2).orElseThrow().word());
-        assertEquals("1 failed", new MountTrouble(0, 1, 1).mark(1).orElseThrow().word());
+        assertEquals(
+                "1 of 3 needs reload", new MountTrouble(0, 0, 1).badge(3).orElseThrow().word());
+        assertEquals("2 need reload", new MountTrouble(0, 0, 2).badge(2).orElseThrow().word());
+        assertEquals("1 failed", new MountTrouble(0, 1, 1).badge(1).orElseThrow().word());
     }
 }

@@ -79,7 +79,7 @@ class BoardJourneyTest {
         until(() -> surface().isFocused());
         robot.push(QuickRobot.SHORTCUT, KeyCode.A);
         strokes++;
-        until(() -> model.choice().mounts().size() == 149);
+        until(() -> model.selection().mounts().size() == 149);
         robot.push(KeyCode.F6);
         strokes++;
         until(() -> robot.focused("#reload-review"));
@@ -100,7 +100,7 @@ class BoardJourneyTest {
         robot.push(KeyCode.DOWN);
         until(() -> said().startsWith("Mount auth/corp-partners/"));
         robot.push(KeyCode.SPACE);
-        until(() -> model.choice().mounts().equals(Set.of(MountPath.auth("corp-partners"))));
+        until(() -> model.selection().mounts().equals(Set.of(MountPath.auth("corp-partners"))));
         assertTrue(said().contains(", selected."), this::said);
         robot.push(KeyCode.LEFT);
         until(() -> said().startsWith("Plugin corp-sso"));
@@ -125,21 +125,21 @@ class BoardJourneyTest {
     void clicksChooseOneSeveralAndAllFromHereToThere() {
         WindowModel model = open(SampleCluster.full());
         robot.clickOn(at(60, 50));
-        until(() -> model.choice().mounts().size() == 3);
+        until(() -> model.selection().mounts().size() == 3);
         click(60, 50, false, false);
-        until(() -> model.choice().mounts().isEmpty());
+        until(() -> model.selection().mounts().isEmpty());
         robot.clickOn(at(500, 44));
-        until(() -> model.choice().mounts().equals(Set.of(MountPath.auth("corp-ci"))));
+        until(() -> model.selection().mounts().equals(Set.of(MountPath.auth("corp-ci"))));
         click(500, 124, true, false);
-        until(() -> model.choice().mounts().size() == 3);
+        until(() -> model.selection().mounts().size() == 3);
         click(500, 84, false, true);
         until(() ->
-                model.choice()
+                model.selection()
                         .mounts()
                         .equals(Set.of(MountPath.auth("corp-ci"), MountPath.auth("corp"))));
         robot.doubleClickOn(at(500, 164));
         until(() -> model.opening().openedProperty().get().isPresent());
-        assertEquals(2, model.choice().mounts().size(), "a double click leaves the choice");
+        assertEquals(2, model.selection().mounts().size(), "a double click leaves the choice");
     }
 
     @Test
@@ -148,7 +148,7 @@ class BoardJourneyTest {
         Node board = surface();
         robot.interact(() -> {
             model.go(Screen.MOUNTS);
-            model.choice().set(List.of(MountPath.auth("corp-ci")));
+            model.selection().set(List.of(MountPath.auth("corp-ci")));
         });
         assertFalse(
                 String.valueOf(board.getAccessibleText()).contains(", selected."),
@@ -161,9 +161,9 @@ class BoardJourneyTest {
     void whoLetsGoElsewhereThanThePressWasChoosesNothing() {
         WindowModel model = open(SampleCluster.full());
         robot.drag(at(420, 70)).dropTo(at(420, 130));
-        assertEquals(Set.of(), model.choice().mounts());
+        assertEquals(Set.of(), model.selection().mounts());
         robot.clickOn(at(420, 130));
-        until(() -> model.choice().mounts().size() == 1);
+        until(() -> model.selection().mounts().size() == 1);
     }
 
     @Test

@@ -221,7 +221,7 @@ class CalmPlanTest {
     @Test
     void theKeyboardAloneChoosesThePaceAndReloads() {
         KeyboardWindow window = KeyboardWindow.at(Screen.MOUNTS, Environment.PRODUCTION, 1280);
-        window.act(() -> window.model.choice().set(THREE));
+        window.act(() -> window.model.selection().set(THREE));
         tabTo(window, "#reload-pace").type(KeyCode.SPACE);
         ChoiceBox<?> pace = (ChoiceBox<?>) window.node("#reload-pace");
         QuickRobot.until(pace::isShowing);

@@ -241,7 +241,7 @@ class CalmResultTest {
     @Test
     void theKeyboardAloneOpensWhatANodeReportsAndTheRequestIds() {
         KeyboardWindow window = KeyboardWindow.at(Screen.BOARD, Environment.STAGING, 1280);
-        window.act(() -> window.model.choice().set(SampleWindow.THREE))
+        window.act(() -> window.model.selection().set(SampleWindow.THREE))
                 .act(() -> window.parts.reload().review())
                 .act(() -> window.parts.reload().send(""))
                 .act(() -> RunEnds.verified(window.runs))

@@ -95,7 +95,7 @@ class ConnectPicturesTest {
                                         FakeSignIn.failing(ELSEWHERE), EnvironmentDefaults.NOTHING),
                         w -> {
                             w.shell.connect().form().address().set("http://bao.example.com");
-                            w.shell.connect().look();
+                            w.shell.connect().previewServer();
                         },
                         "Use https://bao.example.com:8443"),
                 small(
@@ -131,7 +131,7 @@ class ConnectPicturesTest {
                 small(
                         "connect-named",
                         ConnectPicturesTest::named,
-                        w -> w.shell.connect().look(),
+                        w -> w.shell.connect().previewServer(),
                         "OIDC · corp (Company account)"),
                 small(
                         "connect-ended",

@@ -116,7 +116,7 @@ class ConnectRoomTest {
         check(
                 Pictures.OFFER,
                 w -> {
-                    w.shell.connect().look();
+                    w.shell.connect().previewServer();
                     w.shell.connect().form().method().set(method);
                 });
     }
@@ -127,7 +127,7 @@ class ConnectRoomTest {
                 EnvironmentDefaults.NOTHING,
                 w -> {
                     w.shell.connect().form().address().set("https://bao.example.com");
-                    w.shell.connect().look();
+                    w.shell.connect().previewServer();
                     assertEquals("corp-employees", w.shell.connect().form().mount().get());
                 });
     }
@@ -202,7 +202,7 @@ class ConnectRoomTest {
                 connect.form().method().set(AuthMethod.USERPASS);
                 connect.form().address().set("https://bao.eu.example.com:8200");
                 List<Double> before = places(window);
-                connect.look();
+                connect.previewServer();
                 assertTrue(connect.form().address().get().startsWith("https"));
                 assertEquals(before, places(window), percent + " %");
             });

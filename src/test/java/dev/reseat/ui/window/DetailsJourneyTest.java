@@ -97,14 +97,14 @@ class DetailsJourneyTest {
         robot.clickOn("#details-reload-due");
         assertEquals(
                 Set.of(MountPath.auth("corp"), MountPath.auth("corp-partners")),
-                model.choice().mounts());
+                model.selection().mounts());
     }
 
     @Test
     void reloadThisMountChoosesItAndLeadsToThePanel() {
         WindowModel model = open(1200);
         robot.clickOn("#details-reload");
-        until(() -> model.choice().mounts().equals(Set.of(MountPath.auth("corp"))));
+        until(() -> model.selection().mounts().equals(Set.of(MountPath.auth("corp"))));
         until(() -> model.opening().openedProperty().get().isEmpty());
         until(() -> robot.shows("#reload-panel"));
     }

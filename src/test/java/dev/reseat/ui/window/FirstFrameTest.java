@@ -109,7 +109,7 @@ class FirstFrameTest {
             scene.setRoot(made);
             made.applyCss();
             made.shown();
-            first.handOn(scene);
+            first.replayKeys(scene);
         });
         robot.type(KeyCode.A);
         Node owner = stage.getScene().getFocusOwner();

@@ -34,7 +34,7 @@ class HeaderRoomTest {
 
     private static HeaderView header(ClusterSnapshot snapshot, int width, int percent) {
         WindowModel model = Pictures.connected(snapshot);
-        model.choice().set(List.of(MountPath.auth("corp")));
+        model.selection().set(List.of(MountPath.auth("corp")));
         model.textPercentProperty().set(percent);
         return drawn(Pictures.shown(model, Pictures.window(model), width, 640));
     }
@@ -124,13 +124,13 @@ class HeaderRoomTest {
             Scene scene = Pictures.shown(model, Pictures.window(model), 900, 640);
             HeaderView header = drawn(scene);
             assertFalse(says(header, "Reload 1 mount…"));
-            model.choice().set(List.of(MountPath.auth("corp")));
+            model.selection().set(List.of(MountPath.auth("corp")));
             drawn(scene);
             assertTrue(says(header, "Reload 1 mount…"));
             Node button = header.lookup("#shell-panel");
             assertEquals("Reload 1 mount…", button.getAccessibleText());
             assertTrue(button.getStyleClass().contains("primary"));
-            model.choice().set(List.of(MountPath.secret("sys")));
+            model.selection().set(List.of(MountPath.secret("sys")));
             assertEquals("Reload…", button.getAccessibleText());
             assertFalse(button.getStyleClass().contains("primary"), "it can't be reloaded");
         });

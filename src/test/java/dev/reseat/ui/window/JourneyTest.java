@@ -53,10 +53,10 @@ class JourneyTest {
         robot.write("partners");
         until(() -> rows("#mounts-table") == 1);
         robot.type(KeyCode.DOWN).type(KeyCode.SPACE);
-        until(() -> model.choice().mounts().equals(Set.of(MountPath.auth("corp-partners"))));
+        until(() -> model.selection().mounts().equals(Set.of(MountPath.auth("corp-partners"))));
         robot.type(KeyCode.ESCAPE);
         until(() -> rows("#mounts-table") == 28);
-        assertEquals(Set.of(MountPath.auth("corp-partners")), model.choice().mounts());
+        assertEquals(Set.of(MountPath.auth("corp-partners")), model.selection().mounts());
     }
 
     @Test
@@ -94,7 +94,7 @@ class JourneyTest {
                 .type(KeyCode.A)
                 .type(KeyCode.C)
                 .release(QuickRobot.SHORTCUT);
-        until(() -> model.choice().mounts().size() == 3);
+        until(() -> model.selection().mounts().size() == 3);
         until(() -> !model.services().notifications().textProperty().get().isEmpty());
         String[] copied = new String[1];
         robot.interact(() -> copied[0] = Clipboard.getSystemClipboard().getString());
@@ -114,9 +114,9 @@ class JourneyTest {
         robot.write("partners");
         until(() -> rows("#mounts-table") == 1);
         robot.clickOn(".tick");
-        until(() -> model.choice().mounts().equals(Set.of(MountPath.auth("corp-partners"))));
+        until(() -> model.selection().mounts().equals(Set.of(MountPath.auth("corp-partners"))));
         robot.type(KeyCode.SPACE);
-        until(() -> model.choice().mounts().isEmpty());
+        until(() -> model.selection().mounts().isEmpty());
     }
 
     @Test
@@ -130,7 +130,7 @@ class JourneyTest {
             elsewhere.requestFocus();
         });
         robot.type(KeyCode.SPACE).type(KeyCode.ENTER);
-        assertEquals(Set.of(), model.choice().mounts());
+        assertEquals(Set.of(), model.selection().mounts());
         assertTrue(model.opening().openedProperty().get().isEmpty());
     }
 
@@ -143,7 +143,7 @@ class JourneyTest {
         until(() -> rows("#plugins-table") == 2);
         robot.type(KeyCode.ENTER).type(KeyCode.SPACE);
         until(() ->
-                model.choice()
+                model.selection()
                         .mounts()
                         .equals(Set.of(MountPath.secret("acme"), MountPath.secret("acme-edge"))));
     }

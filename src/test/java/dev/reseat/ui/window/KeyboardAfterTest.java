@@ -51,7 +51,7 @@ class KeyboardAfterTest {
     @Test
     void detailsInPlaceOfTheReloadPanelLeaveTheKeyboardAtTheTable() throws Exception {
         KeyboardWindow window = window();
-        window.act(() -> window.model.choice().set(SampleWindow.THREE));
+        window.act(() -> window.model.selection().set(SampleWindow.THREE));
         window.at("#reload-review");
         window.act(() -> window.model.open(new DetailsTarget.OfMount(MountPath.auth("corp"))));
         assertEquals("#mounts-table", window.keyboard());
@@ -60,7 +60,7 @@ class KeyboardAfterTest {
     @Test
     void aQuestionThatIsTakenBackLeadsToTheButtonThatAsked() throws Exception {
         KeyboardWindow window = window();
-        window.act(() -> window.model.choice().set(SampleWindow.THREE));
+        window.act(() -> window.model.selection().set(SampleWindow.THREE));
         window.at("#reload-review").type(KeyCode.SPACE);
         assertEquals("#reload-confirm-send", window.keyboard());
         window.type(KeyCode.ESCAPE);
@@ -70,7 +70,7 @@ class KeyboardAfterTest {
     @Test
     void aReloadThatIsSentLeadsToWhatOneCanDoAboutIt() throws Exception {
         KeyboardWindow window = window();
-        window.act(() -> window.model.choice().set(SampleWindow.THREE));
+        window.act(() -> window.model.selection().set(SampleWindow.THREE));
         window.at("#reload-review").type(KeyCode.SPACE).type(KeyCode.SPACE);
         assertEquals(1, window.runs.started().size());
         assertEquals("#reload-panel", window.keyboard(), "where a second Enter does nothing");
@@ -86,7 +86,7 @@ class KeyboardAfterTest {
     void aReloadThatIsBeingRecordedKeepsTheKeyboardInThePanel() throws Exception {
         KeyboardWindow window = window();
         window.runs.keepRecording();
-        window.act(() -> window.model.choice().set(SampleWindow.THREE));
+        window.act(() -> window.model.selection().set(SampleWindow.THREE));
         window.at("#reload-review").type(KeyCode.SPACE).type(KeyCode.SPACE);
         assertEquals("#reload-panel", window.keyboard());
     }
@@ -94,7 +94,7 @@ class KeyboardAfterTest {
     @Test
     void ofTwoDialogsTheUpperOneKeepsTheKeyboard() throws Exception {
         KeyboardWindow window = window();
-        window.act(() -> window.model.choice().set(SampleWindow.THREE));
+        window.act(() -> window.model.selection().set(SampleWindow.THREE));
         window.at("#reload-review").type(KeyCode.SPACE).type(KeyCode.SPACE);
         window.act(() -> window.model.copies().open(Optional.empty()));
         window.type(KeyCode.L, QuickRobot.SHORTCUT);

@@ -46,7 +46,7 @@ class PastJourneyTest {
     }
 
     private void reload(WindowParts made) {
-        robot.interact(() -> made.shell().choice().set(List.of(MountPath.auth("corp"))));
+        robot.interact(() -> made.shell().selection().set(List.of(MountPath.auth("corp"))));
         until(() -> made.reload().stateProperty().get() instanceof ReloadState.Planning);
         robot.interact(() -> {
             made.reload().review();

@@ -237,7 +237,7 @@ class PicturesTest {
 
     private static void namespaces(SampleWindow window) {
         window.cluster.spread(SpreadCluster.all());
-        window.shell.navigation().namespaces().look();
+        window.shell.navigation().namespaces().refresh();
         window.popovers().namespaces.open();
     }
 
@@ -274,7 +274,7 @@ class PicturesTest {
                 small(
                         "live-paused",
                         w -> {
-                            w.shell.live().pauseOrGoOn();
+                            w.shell.live().togglePause();
                             w.pass(400);
                         },
                         "paused"),

@@ -153,7 +153,7 @@ class RehearsalPicturesTest {
     }
 
     private static SampleWindow rehearse(SampleWindow window, IntFunction<Outcome> outcomes) {
-        if (window.shell.choice().mounts().isEmpty()) {
+        if (window.shell.selection().mounts().isEmpty()) {
             window.choose(THREE);
         }
         window.runs.rehearsing(Trials.of(window.plan(), outcomes));

@@ -47,7 +47,7 @@ class ReloadJourneyTest {
         window = parts.window();
         robot.interact(() ->
                 parts.shell()
-                        .choice()
+                        .selection()
                         .set(Set.of(MountPath.auth("corp"), MountPath.auth("corp-partners"))));
         until(() -> model().stateProperty().get() instanceof ReloadState.Planning);
         return parts.shell();

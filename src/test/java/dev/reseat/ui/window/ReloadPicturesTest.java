@@ -279,9 +279,13 @@ class ReloadPicturesTest {
                         "board-14000",
                         () -> SampleWindow.staging(large).go(Screen.BOARD),
                         w -> {
-                            w.shell.board().look().groupingProperty().set(Grouping.PATH.place());
+                            w.shell
+                                    .board()
+                                    .settings()
+                                    .groupingProperty()
+                                    .set(Grouping.PATH.place());
                             press(w, KeyCode.F8, KeyCode.F8, KeyCode.F8);
-                            w.shell.board().choose(MountFilter.DUE);
+                            w.shell.board().select(MountFilter.DUE);
                         },
                         "149 mounts"),
                 picture(
@@ -306,7 +310,7 @@ class ReloadPicturesTest {
 
     private static void connections(SampleWindow window) {
         press(window, KeyCode.DOWN, KeyCode.END, KeyCode.LEFT);
-        window.shell.choice().set(List.of(MountPath.secret("db-ledger")));
+        window.shell.selection().set(List.of(MountPath.secret("db-ledger")));
     }
 
     private static Node surface(SampleWindow window) {

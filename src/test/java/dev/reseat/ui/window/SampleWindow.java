@@ -171,7 +171,7 @@ final class SampleWindow {
     }
 
     SampleWindow choose(List<MountPath> mounts) {
-        shell.choice().set(mounts);
+        shell.selection().set(mounts);
         panel = true;
         return this;
     }

@@ -43,7 +43,7 @@ class ServerPreviewPicturesTest {
     Stream<DynamicTest> answers() {
         Consumer<SampleWindow> unfold =
                 w -> {
-                    w.shell.connect().look();
+                    w.shell.connect().previewServer();
                     w.press("#connect-server-quote");
                 };
         return Stream.concat(
@@ -58,7 +58,7 @@ class ServerPreviewPicturesTest {
 
     @TestFactory
     Stream<DynamicTest> failures() {
-        Consumer<SampleWindow> look = w -> w.shell.connect().look();
+        Consumer<SampleWindow> look = w -> w.shell.connect().previewServer();
         return Stream.of(
                         both("unknown-host", unknownHost(), look, "DNS lookup: no such host"),
                         both(

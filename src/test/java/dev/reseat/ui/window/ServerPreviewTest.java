@@ -42,7 +42,7 @@ class ServerPreviewTest {
     @Test
     void aSlowServerIsNamedWithTheStepThatItHasToAnswer() {
         KeyboardWindow window = KeyboardWindow.connect(slow, Toolkit.THREADS);
-        window.act(() -> window.model.connect().look());
+        window.act(() -> window.model.connect().previewServer());
         until(() -> says(window, "Still waiting: TLS handshake…"));
         answer.complete(
                 new SignIn.Greeting.NotMet(

@@ -69,7 +69,7 @@ class ShellJourneyTest {
         robot.write("sanr");
         until(() -> first(model).equals("Select all mounts that need a reload"));
         robot.type(KeyCode.ENTER);
-        until(() -> model.choice().mounts().size() == 3);
+        until(() -> model.selection().mounts().size() == 3);
         assertFalse(robot.shows("#palette-query"));
         robot.press(QuickRobot.SHORTCUT).type(KeyCode.K).release(QuickRobot.SHORTCUT);
         until(() -> first(model).equals("Select all mounts that need a reload"));
@@ -105,12 +105,12 @@ class ShellJourneyTest {
     @Test
     void newsComeByThemselvesAndTheChoiceStays() {
         WindowModel model = open();
-        robot.interact(() -> model.choice().set(List.of(MountPath.secret("kv"))));
+        robot.interact(() -> model.selection().set(List.of(MountPath.secret("kv"))));
         cluster.become(SampleCluster.fourNodes());
         clock.pass(Duration.ofSeconds(60));
         robot.interact(model::tick);
         until(() -> robot.lookup("#shell-changes").queryAs(Button.class).isVisible());
-        assertEquals(Set.of(MountPath.secret("kv")), model.choice().mounts());
+        assertEquals(Set.of(MountPath.secret("kv")), model.selection().mounts());
         robot.type(KeyCode.F7);
         until(() -> robot.shows("#changes-list"));
         robot.type(KeyCode.ESCAPE);

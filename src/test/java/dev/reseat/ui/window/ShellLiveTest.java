@@ -91,11 +91,11 @@ class ShellLiveTest {
     @Test
     void theLastGoodPictureStaysWhileTheServerIsGoneAndItComesBackByItself() {
         WindowModel model = connected(Pictures.HERE);
-        model.choice().set(List.of(MountPath.auth("corp")));
+        model.selection().set(List.of(MountPath.auth("corp")));
         cluster.become(allUnreadable());
         pass(model, 10);
         assertEquals(30, shown(model).mounts().size());
-        assertEquals(Set.of(MountPath.auth("corp")), model.choice().mounts());
+        assertEquals(Set.of(MountPath.auth("corp")), model.selection().mounts());
         pass(model, 5);
         assertEquals("no answer · 15 s old", model.texts().liveProperty().get().pill().word());
         assertTrue(

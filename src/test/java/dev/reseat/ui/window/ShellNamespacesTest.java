@@ -84,10 +84,10 @@ class ShellNamespacesTest {
     @Test
     void theChoiceIsDroppedAndThatIsSaid() {
         connected();
-        model.choice().set(List.of(MountPath.auth("corp"), MountPath.secret("kv")));
+        model.selection().set(List.of(MountPath.auth("corp"), MountPath.secret("kv")));
         model.opening().open(new DetailsTarget.OfMount(MountPath.secret("kv")));
         model.navigation().namespaces().go(SpreadCluster.EU);
-        assertEquals(Set.of(), model.choice().mounts());
+        assertEquals(Set.of(), model.selection().mounts());
         assertEquals(Optional.empty(), model.opening().openedProperty().get());
         assertEquals(
                 "Selection cleared: 2 mounts in team-payments.",
@@ -97,9 +97,9 @@ class ShellNamespacesTest {
     @Test
     void goingWhereOneIsDropsNothing() {
         connected();
-        model.choice().set(List.of(MountPath.auth("corp")));
+        model.selection().set(List.of(MountPath.auth("corp")));
         model.navigation().namespaces().go(SpreadCluster.TOP);
-        assertEquals(Set.of(MountPath.auth("corp")), model.choice().mounts());
+        assertEquals(Set.of(MountPath.auth("corp")), model.selection().mounts());
         assertEquals(1, cluster.readings());
     }
 
@@ -139,7 +139,7 @@ class ShellNamespacesTest {
                 .mounts()
                 .go(new OtherNamespace(SpreadCluster.EU, Optional.of(MountPath.auth("corp"))));
         assertEquals(SpreadCluster.EU, shown());
-        assertEquals(Set.of(MountPath.auth("corp")), model.choice().mounts());
+        assertEquals(Set.of(MountPath.auth("corp")), model.selection().mounts());
         assertEquals(
                 new DetailsTarget.OfMount(MountPath.auth("corp")),
                 model.opening().openedProperty().get().orElseThrow());
@@ -186,7 +186,7 @@ class ShellNamespacesTest {
     @Test
     void aPauseStaysAPauseInTheOtherNamespaceAndNothingThereIsNews() {
         connected();
-        model.live().pauseOrGoOn();
+        model.live().togglePause();
         model.navigation().namespaces().go(SpreadCluster.EU);
         assertTrue(model.live().stateProperty().get() instanceof LiveState.Paused);
         assertEquals("", model.changes().summaryProperty().getValue());
@@ -195,7 +195,7 @@ class ShellNamespacesTest {
     @Test
     void namespacesAreFoundByTheSearchOnceTheyHaveBeenLookedFor() {
         connected();
-        model.navigation().namespaces().look();
+        model.navigation().namespaces().refresh();
         model.palette().queryProperty().set("cards");
         assertTrue(
                 Rows.found(model.palette()).stream()

@@ -106,7 +106,7 @@ class SidePanelTest {
             MainWindow window = Pictures.window(model);
             Scene scene = Pictures.shown(model, window, 900, 640);
             scene.snapshot(null);
-            model.choice().set(List.of(MountPath.auth("corp")));
+            model.selection().set(List.of(MountPath.auth("corp")));
             ((Button) window.lookup("#shell-panel")).fire();
             assertNotNull(window.lookup(".panel.floating"));
 
@@ -122,7 +122,7 @@ class SidePanelTest {
             WindowModel model = Pictures.connected(SampleCluster.full());
             MainWindow window = Pictures.window(model);
             Pictures.shown(model, window, 900, 640).snapshot(null);
-            model.choice().set(List.of(MountPath.auth("corp")));
+            model.selection().set(List.of(MountPath.auth("corp")));
             ((Button) window.lookup("#shell-panel")).fire();
 
             model.signInAgain().run();

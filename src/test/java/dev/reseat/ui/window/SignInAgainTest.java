@@ -83,7 +83,7 @@ class SignInAgainTest {
     @BeforeEach
     void planForOneStandby() {
         signIn();
-        model.choice().set(List.of(CORP));
+        model.selection().set(List.of(CORP));
         waiting.runAll();
         PlannedNode standby = planned().nodes().get(2);
         reload.follow(
@@ -144,7 +144,7 @@ class SignInAgainTest {
     void afterJustDisconnectingThePlanHasTheUsualScope() {
         model.disconnect();
         signIn();
-        model.choice().set(List.of(CORP));
+        model.selection().set(List.of(CORP));
         waiting.runAll();
         assertEquals(ReloadScope.GLOBAL, planned().choice().scope());
     }
@@ -157,7 +157,7 @@ class SignInAgainTest {
         model.signInAgain().run();
         model.connect().select(SavedConnection.of(other));
         signIn();
-        assertEquals(Set.of(), model.choice().mounts());
+        assertEquals(Set.of(), model.selection().mounts());
     }
 
     @Test
@@ -188,7 +188,7 @@ class SignInAgainTest {
                         .withAuths(SampleCluster.reachable().auths()));
         signIn();
         assertEquals(dev, connection().cluster().namespace());
-        assertEquals(Set.of(), model.choice().mounts());
+        assertEquals(Set.of(), model.selection().mounts());
     }
 
     @Test
@@ -206,6 +206,6 @@ class SignInAgainTest {
         assertEquals(Environment.LOCAL, connection().environment());
         model.signInAgain().run();
         signIn();
-        assertEquals(Set.of(CORP), model.choice().mounts());
+        assertEquals(Set.of(CORP), model.selection().mounts());
     }
 }

@@ -161,7 +161,7 @@ class TabOrderTest {
     @Test
     void overTheBoardAndThePlanBesideIt() throws Exception {
         KeyboardWindow window = window(Screen.BOARD);
-        window.act(() -> window.model.choice().set(SampleWindow.THREE));
+        window.act(() -> window.model.selection().set(SampleWindow.THREE));
         check(window);
     }
 
@@ -188,7 +188,7 @@ class TabOrderTest {
     @Test
     void throughARunAndItsEvidence() throws Exception {
         KeyboardWindow window = window();
-        window.act(() -> window.model.choice().set(SampleWindow.THREE));
+        window.act(() -> window.model.selection().set(SampleWindow.THREE));
         window.act(() -> {
             window.parts.reload().review();
             window.parts.reload().send("bao.eu.example.com");
@@ -202,7 +202,7 @@ class TabOrderTest {
     @Test
     void aQuestionKeepsTheKeyboardAndLeadsItRoundBothWays() throws Exception {
         KeyboardWindow window = window();
-        window.act(() -> window.model.choice().set(SampleWindow.THREE));
+        window.act(() -> window.model.selection().set(SampleWindow.THREE));
         window.act(() -> window.parts.reload().review());
         window.at("#reload-confirm-name").robot.write("bao.eu.example.com");
         List<Stop> stops = assertSameWayBack(window.scene);
@@ -218,7 +218,7 @@ class TabOrderTest {
         KeyboardWindow window = KeyboardWindow.at(Screen.BOARD, Environment.PRODUCTION, 900);
         for (Screen place : List.of(Screen.BOARD, Screen.MOUNTS)) {
             window.go(place);
-            window.act(() -> window.model.choice().set(SampleWindow.THREE));
+            window.act(() -> window.model.selection().set(SampleWindow.THREE));
             window.act(() -> window.parts.window().workspace().panel().show());
             assertSeen(new TabWalk(window.scene).forwards());
             assertFalse(Toolkit.on(() -> window.parts.window().workspace().panel().shows()));

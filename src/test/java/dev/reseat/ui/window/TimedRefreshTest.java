@@ -44,7 +44,7 @@ class TimedRefreshTest {
 
     @Test
     void aPlanForAnEngineReadsThemWhenItIsOpenedAndConfirmedButNotWhileItWaits() {
-        shell.choice().set(List.of(MountPath.secret("db-ledger")));
+        shell.selection().set(List.of(MountPath.secret("db-ledger")));
         assertEquals(2, cluster.untimedReadings());
 
         waitAMinute();
@@ -56,7 +56,7 @@ class TimedRefreshTest {
 
     @Test
     void aPlanForOtherMountsDoesNotReadThem() {
-        shell.choice().set(List.of(MountPath.auth("corp")));
+        shell.selection().set(List.of(MountPath.auth("corp")));
         reload.review();
 
         assertEquals(1, cluster.untimedReadings());

@@ -43,7 +43,7 @@ class TrustInSightTest {
                                     FakeSignIn.failing(UNKNOWN_CA), EnvironmentDefaults.NOTHING);
                     Scene scene = window.shown(width, height);
                     window.shell.connect().form().address().set(SampleCluster.ADDRESS.value());
-                    window.shell.connect().look();
+                    window.shell.connect().previewServer();
                     if (signsIn) {
                         window.shell.connect().form().secret().set("s.token");
                         window.shell.connect().signIn();

@@ -97,12 +97,12 @@ class WindowModelTest {
     @Test
     void disconnectingEndsTheConnectionAndForgetsWhatWasSeenAndChosen() {
         WindowModel model = connected();
-        model.choice().set(List.of(MountPath.auth("corp")));
+        model.selection().set(List.of(MountPath.auth("corp")));
         model.disconnect();
         assertTrue(cluster.closed());
         assertTrue(model.connectionProperty().get().isEmpty());
         assertTrue(model.snapshots().shownProperty().get().isEmpty());
-        assertEquals(Set.of(), model.choice().mounts());
+        assertEquals(Set.of(), model.selection().mounts());
     }
 
     @Test
@@ -151,7 +151,7 @@ class WindowModelTest {
     @Test
     void chosenMountsThatAreGoneAreDroppedButNotWhileTheyAreOnlyAwaited() {
         WindowModel model = connected();
-        model.choice()
+        model.selection()
                 .set(
                         List.of(
                                 MountPath.auth("corp"),
@@ -160,12 +160,12 @@ class WindowModelTest {
         model.snapshots().publish(SampleCluster.half());
         model.snapshots().publish(SampleCluster.full());
         assertEquals(
-                Set.of(MountPath.auth("corp"), MountPath.secret("kv")), model.choice().mounts());
+                Set.of(MountPath.auth("corp"), MountPath.secret("kv")), model.selection().mounts());
         model.snapshots()
                 .publish(
                         SampleCluster.full()
                                 .withSecrets(new Part.Known<>(List.of(), SampleCluster.READ)));
-        assertEquals(Set.of(MountPath.auth("corp")), model.choice().mounts());
+        assertEquals(Set.of(MountPath.auth("corp")), model.selection().mounts());
     }
 
     @Test
@@ -227,10 +227,10 @@ class WindowModelTest {
     @Test
     void theNumberOfTheOwnConnectionChangesNothing() {
         WindowModel model = connected();
-        model.choice().set(List.of(MountPath.auth("corp")));
+        model.selection().set(List.of(MountPath.auth("corp")));
         model.connectTo(model.services().connections().all().getFirst());
         assertFalse(cluster.closed());
-        assertEquals(Set.of(MountPath.auth("corp")), model.choice().mounts());
+        assertEquals(Set.of(MountPath.auth("corp")), model.selection().mounts());
     }
 
     @Test
@@ -244,7 +244,7 @@ class WindowModelTest {
     void whoSignsInAgainFindsScreenAndSelectionAsBefore() {
         WindowModel model = connected();
         model.go(Screen.MOUNTS);
-        model.choice().set(List.of(MountPath.auth("corp")));
+        model.selection().set(List.of(MountPath.auth("corp")));
         model.signInAgain().run();
         assertEquals("", connection(model), "the token in the environment may be another person's");
         String advice = model.connect().problemProperty().get().orElseThrow().advice();
@@ -252,12 +252,12 @@ class WindowModelTest {
         model.connect().signIn();
         assertEquals("bao.eu.example.com", connection(model));
         assertEquals(Screen.MOUNTS, model.placeProperty().get());
-        assertEquals(Set.of(MountPath.auth("corp")), model.choice().mounts());
+        assertEquals(Set.of(MountPath.auth("corp")), model.selection().mounts());
 
         model.disconnect();
         model.connect().signIn();
         assertEquals(Screen.BOARD, model.placeProperty().get());
-        assertEquals(Set.of(), model.choice().mounts());
+        assertEquals(Set.of(), model.selection().mounts());
     }
 
     @Test

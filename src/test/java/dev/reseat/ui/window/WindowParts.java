@@ -18,7 +18,7 @@ public record WindowParts(
     public static WindowParts of(WindowModel shell, FakeRuns runs) {
         ReloadFeature feature = new ReloadFeature(shell, runs);
         MainWindow window = new MainWindow(shell, feature, new ExternalRequest(shell));
-        return new WindowParts(shell, feature.reload(), feature.past(), window);
+        return new WindowParts(shell, feature.reload(), feature.history(), window);
     }
 
     /// Opens a window that is signed in already, so that only the tested screen is styled. The focus is where the screen

@@ -27,13 +27,13 @@ class WindowThreadsTest {
 
     private final Queue<Runnable> fx = new ArrayDeque<>();
     private final Queue<Runnable> background = new ArrayDeque<>();
-    private final UiServices host =
+    private final UiServices services =
             FakeServices.of(
                     new Threads(fx::add, background::add), new HandClock(SampleCluster.READ));
     private final FakeRuns runs = FakeRuns.willing();
     private final FakeCluster cluster =
             new FakeCluster(SampleCluster.reachable()).spread(SpreadCluster.all());
-    private final WindowModel shell = Pictures.model(host, FakeSignIn.to(cluster));
+    private final WindowModel shell = Pictures.model(services, FakeSignIn.to(cluster));
     private final ReloadModel reload = new ReloadFeature(shell, runs).reload();
 
     private Runnable afterEachTurn = () -> {};
@@ -41,7 +41,7 @@ class WindowThreadsTest {
     private void begin() {
         shell.connect().signIn();
         settle();
-        shell.choice().set(List.of(CORP));
+        shell.selection().set(List.of(CORP));
         settle();
         reload.review();
         reload.send(shell.connectionProperty().get().orElseThrow().name());

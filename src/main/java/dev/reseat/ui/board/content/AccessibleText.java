@@ -27,8 +27,8 @@ public final class AccessibleText {
     }
 
     /// Describes an element, and whether all of its mounts are chosen.
-    public static String of(Element element, boolean chosen) {
-        String choice = Messages.text(chosen ? "table.chosen" : "table.notChosen");
+    public static String of(Element element, boolean selected) {
+        String choice = Messages.text(selected ? "table.chosen" : "table.notChosen");
         String fold = Messages.text(element.open() ? "board.say.open" : "board.say.folded");
         return switch (element) {
             case Element.Heading h -> h.text();
@@ -60,7 +60,7 @@ public final class AccessibleText {
                             element.label(),
                             m.mount().plugin().name(),
                             m.mount()
-                                    .mark()
+                                    .shownBadge()
                                     .map(BadgeText::word)
                                     .orElse(Messages.text("mounts.state.inOrder")),
                             choice);
@@ -68,7 +68,7 @@ public final class AccessibleText {
                     Messages.text(
                             "board.say.connection", c.name(), engine.label(), pluginAndBadge(c));
             case Element.OfUnread u ->
-                    Messages.text("board.say.unread", element.label(), u.group().mark().word());
+                    Messages.text("board.say.unread", element.label(), u.group().badge().word());
             case Element.OfNode n ->
                     Messages.text(
                             "board.say.node", element.label(), n.card().role(), n.card().detail());
@@ -78,7 +78,7 @@ public final class AccessibleText {
     private static String pluginAndBadge(BoardConnection connection) {
         return Stream.of(
                         connection.asksFor().map(PluginName::name),
-                        connection.mark().map(BadgeText::word))
+                        connection.badge().map(BadgeText::word))
                 .flatMap(Optional::stream)
                 .collect(Collectors.joining(" · "));
     }

@@ -32,9 +32,9 @@ public record BoardConnection(DatabaseConnection connection) {
     }
 
     /// The running or the configured version, if there is one.
-    Optional<BadgeText> mark() {
+    Optional<BadgeText> badge() {
         if (!connection.read()) {
-            return mark("board.connection.unread", "board.connection.unread.why");
+            return badge("board.connection.unread", "board.connection.unread.why");
         }
         String running = connection.running();
         if (running != null) {
@@ -43,10 +43,10 @@ public record BoardConnection(DatabaseConnection connection) {
         }
         return connection.version().isEmpty()
                 ? Optional.empty()
-                : mark("board.asksFor", "board.connection.asks.why");
+                : badge("board.asksFor", "board.connection.asks.why");
     }
 
-    private Optional<BadgeText> mark(String word, String why) {
+    private Optional<BadgeText> badge(String word, String why) {
         return Optional.of(
                 new BadgeText(
                         Messages.text(word, connection.version()),
@@ -57,7 +57,7 @@ public record BoardConnection(DatabaseConnection connection) {
     List<MountNote> flags() {
         return connection.read()
                 ? List.of()
-                : mark().map(m -> new MountNote(Glyph.UNKNOWN, m)).stream().toList();
+                : badge().map(m -> new MountNote(Glyph.UNKNOWN, m)).stream().toList();
     }
 
     Key key() {
@@ -66,7 +66,7 @@ public record BoardConnection(DatabaseConnection connection) {
 
     /// Explains its badge and how to reload it.
     String why() {
-        String badge = mark().map(BadgeText::why).orElse("");
-        return (badge + "\n" + Messages.text("mounts.connection", connection.engine())).strip();
+        String reason = badge().map(BadgeText::why).orElse("");
+        return (reason + "\n" + Messages.text("mounts.connection", connection.engine())).strip();
     }
 }

@@ -38,7 +38,7 @@ public record BoardMount(
                 assessed,
                 PluginName.of(m),
                 notes,
-                badge(assessed, MountNote.setTo(assessed, newest).map(MountNote::mark)),
+                badge(assessed, MountNote.setTo(assessed, newest).map(MountNote::badge)),
                 List.of(),
                 full ? assessed.location().fullPath() : m.path().value());
     }
@@ -65,7 +65,7 @@ public record BoardMount(
         Mount m = assessed.mount();
         return Stream.concat(
                         Stream.of(name, m.plugin(), m.accessor(), m.description()),
-                        Stream.concat(mark().stream(), flags.stream().map(MountNote::mark))
+                        Stream.concat(shownBadge().stream(), flags.stream().map(MountNote::badge))
                                 .map(BadgeText::word))
                 .collect(Collectors.joining("\n"));
     }
@@ -102,13 +102,13 @@ public record BoardMount(
     }
 
     /// Returns true if it can be selected for a reload. That needs its own namespace.
-    public boolean choosable() {
+    public boolean selectable() {
         return !assessed.elsewhere();
     }
 
     /// Its namespace, if it can be reloaded only from there.
     Optional<OtherNamespace> elsewhere() {
-        return choosable()
+        return selectable()
                 ? Optional.empty()
                 : Optional.of(new OtherNamespace(assessed.namespace(), Optional.of(path())));
     }
@@ -116,7 +116,7 @@ public record BoardMount(
     /// Explains the notes about it, and how to get there if it is in another namespace.
     String why() {
         String how =
-                choosable() ? "" : Messages.text("mounts.elsewhere", assessed.namespace().label());
+                selectable() ? "" : Messages.text("mounts.elsewhere", assessed.namespace().label());
         return (MountNote.sentences(flags) + "\n" + how).strip();
     }
 
@@ -126,7 +126,7 @@ public record BoardMount(
     }
 
     static List<MountPath> paths(List<BoardMount> mounts) {
-        return mounts.stream().filter(BoardMount::choosable).map(BoardMount::path).toList();
+        return mounts.stream().filter(BoardMount::selectable).map(BoardMount::path).toList();
     }
 
     MountTrouble trouble() {
@@ -144,7 +144,7 @@ public record BoardMount(
                 || assessed.state() instanceof MountState.CannotSave;
     }
 
-    public Optional<BadgeText> mark() {
+    public Optional<BadgeText> shownBadge() {
         return Optional.ofNullable(badge);
     }
 }

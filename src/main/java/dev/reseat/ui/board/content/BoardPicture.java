@@ -50,28 +50,31 @@ public record BoardPicture(
     /// Filters and groups the assessed mounts in linear time.
     ///
     /// @param run the shown reload; its mounts stay until the user closes it, whatever the facet
-    public static BoardPicture of(Assessment assessment, Settings wish, Optional<RunView> run) {
+    public static BoardPicture of(Assessment assessment, Settings settings, Optional<RunView> run) {
         ClusterSnapshot snapshot = assessment.snapshot();
         CatalogRows catalog = CatalogRows.of(snapshot.catalog());
         BoardConnections connections = BoardConnections.of(snapshot.databases(), catalog);
-        FilterWords words = FilterWords.of(wish.filter());
+        FilterWords words = FilterWords.of(settings.filter());
         Set<MountPath> planned = run.map(r -> r.places().mounts().keySet()).orElse(Set.of());
         List<BoardMount> mounts = mounts(assessment, catalog, connections);
         List<BoardMount> shown =
                 mounts.stream()
-                        .filter(m -> wish.facet().holds(m.assessed()) || isPlanned(m, planned))
+                        .filter(m -> settings.facet().holds(m.assessed()) || isPlanned(m, planned))
                         .flatMap(m -> m.matching(words).stream())
                         .toList();
         List<PluginCard> plugins =
                 new PluginCards(catalog, connections)
-                        .of(shown, words, !wish.facet().main() || wish.facet() == MountFilter.ALL);
+                        .of(
+                                shown,
+                                words,
+                                !settings.facet().main() || settings.facet() == MountFilter.ALL);
         List<UnreadableNamespace> unread =
                 assessment.all().map(UnreadableNamespace::of).orElse(List.of());
-        boolean whole = wish.facet() == MountFilter.ALL && words.nothing();
+        boolean whole = settings.facet() == MountFilter.ALL && words.nothing();
         return new BoardPicture(
                 plugins,
                 new MountIndex(
-                        Groups.of(wish.by(), plugins, shown, shown.size() > FOLDS_ABOVE),
+                        Groups.of(settings.by(), plugins, shown, shown.size() > FOLDS_ABOVE),
                         UnreadableGroup.of(shown.size(), unread, words)),
                 assessment.all().map(a -> a.namespaces().size()).orElse(0),
                 Optional.of(assessment),

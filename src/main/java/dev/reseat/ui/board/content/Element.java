@@ -110,10 +110,10 @@ public sealed interface Element {
 
     default Optional<BadgeText> badge() {
         return switch (this) {
-            case OfMount m -> m.mount().mark();
+            case OfMount m -> m.mount().shownBadge();
             case OfGroup g -> g.group.trouble().brief();
-            case OfConnection c -> c.connection.mark();
-            case OfUnread u -> Optional.of(u.group.mark());
+            case OfConnection c -> c.connection.badge();
+            case OfUnread u -> Optional.of(u.group.badge());
             case Element _ -> Optional.empty();
         };
     }
@@ -143,7 +143,8 @@ public sealed interface Element {
         return switch (this) {
             case OfMount m when m.mount().problem() -> badge().map(BadgeText::tone);
             case OfGroup _ -> badge().map(BadgeText::tone);
-            case OfPlugin p when p.card.trouble().grave() || p.card.badge().tone() == Tone.DANGER ->
+            case OfPlugin p
+                    when p.card.trouble().serious() || p.card.badge().tone() == Tone.DANGER ->
                     Optional.of(Tone.DANGER);
             case OfNode n -> Optional.of(n.card.seen().tone()).filter(t -> t == Tone.DANGER);
             case Element _ -> Optional.empty();

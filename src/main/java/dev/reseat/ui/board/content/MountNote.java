@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// A note about a mount or plugin: icon, word and reason. Based only on the server's lists.
 ///
 /// @param glyph its icon; null if the tooltip is enough
-public record MountNote(@Nullable Glyph glyph, BadgeText mark) {
+public record MountNote(@Nullable Glyph glyph, BadgeText badge) {
     /// Creates a note from the keys of its texts.
     static MountNote of(Glyph glyph, Tone tone, String word, String why) {
         return new MountNote(glyph, new BadgeText(Messages.text(word), tone, Messages.text(why)));
@@ -114,7 +114,7 @@ public record MountNote(@Nullable Glyph glyph, BadgeText mark) {
 
     public static String sentences(List<MountNote> flags) {
         return flags.stream()
-                .map(f -> Messages.text("board.flag.sentence", f.mark().word(), f.mark().why()))
+                .map(f -> Messages.text("board.flag.sentence", f.badge().word(), f.badge().why()))
                 .collect(Collectors.joining("\n"));
     }
 }

@@ -179,7 +179,7 @@ final class PathTree {
     }
 
     /// Returns the start of a path's next segment that differs from its neighbor; the whole segment if it contains digits.
-    private String headword(int place, int neighbour, int common) {
+    private String headword(int place, int neighbor, int common) {
         String path = paths.get(place);
         int slash = path.indexOf('/', common);
         int end = slash < 0 ? path.length() : slash;
@@ -187,7 +187,7 @@ final class PathTree {
         if (common == 0 || whole.chars().anyMatch(Character::isDigit)) {
             return whole;
         }
-        String other = neighbour >= 0 && neighbour < paths.size() ? paths.get(neighbour) : "";
+        String other = neighbor >= 0 && neighbor < paths.size() ? paths.get(neighbor) : "";
         if (!path.regionMatches(0, other, 0, common)) {
             return path.substring(common, common + 1);
         }

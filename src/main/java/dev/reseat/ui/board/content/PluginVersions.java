@@ -69,11 +69,11 @@ public record PluginVersions(
                     Messages.text("board.noCatalog.why"));
         }
         if (rows.isEmpty() && external) {
-            return missing().mark();
+            return missing().badge();
         }
         if (!external) {
             return deprecated()
-                    .map(MountNote::mark)
+                    .map(MountNote::badge)
                     .orElse(new BadgeText(Messages.text("plugins.builtin"), Tone.NEUTRAL, ""));
         }
         String version = pin.orElseGet(() -> rows.getFirst().build().version());

@@ -30,12 +30,12 @@ public record UnreadableGroup(
     }
 
     private static boolean matches(UnreadableNamespace unread, FilterWords words) {
-        return words.in(unread.kind().mark().word() + "\n" + unread.namespace().label());
+        return words.in(unread.kind().badge().word() + "\n" + unread.namespace().label());
     }
 
     @Override
     public String name() {
-        return mark().word();
+        return badge().word();
     }
 
     @Override
@@ -53,8 +53,8 @@ public record UnreadableGroup(
         return new Element.OfUnread(this, place);
     }
 
-    public BadgeText mark() {
-        return key.mark();
+    public BadgeText badge() {
+        return key.badge();
     }
 
     /// Explains why the first namespace is unreadable, for all of them.

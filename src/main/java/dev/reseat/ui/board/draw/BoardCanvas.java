@@ -36,11 +36,11 @@ public record BoardCanvas(
     }
 
     /// Draws a text to the right of `x`, vertically centered. Never fades it, so that it stays readable on a faded card.
-    public void text(String text, FontFace face, BoardColor colour, double x, double middle) {
+    public void text(String text, FontFace face, BoardColor color, double x, double middle) {
         double alpha = g.getGlobalAlpha();
         g.setGlobalAlpha(1);
         g.setFont(letters.font(face));
-        g.setFill(ink.apply(alpha < 1 && colour == BoardColor.TEXT ? BoardColor.MUTED : colour));
+        g.setFill(ink.apply(alpha < 1 && color == BoardColor.TEXT ? BoardColor.MUTED : color));
         g.setTextAlign(TextAlignment.LEFT);
         g.setTextBaseline(VPos.CENTER);
         g.fillText(text, Math.rint(x), Math.rint(middle));
@@ -51,11 +51,11 @@ public record BoardCanvas(
     ///
     /// @return false if there is no room; then nothing is drawn
     public boolean label(
-            String text, String wrong, Tone tone, double right, double middle, double room) {
+            String text, String wrong, Tone tone, double right, double middle, double available) {
         double space = wrong.isEmpty() ? 0 : 6 * unit;
         double first = letters.width(FontFace.BADGE, text);
         double all = first + space + letters.width(FontFace.BADGE, wrong) + 12 * unit;
-        if (all > room) {
+        if (all > available) {
             return false;
         }
         double h = Math.rint(19 * unit);
@@ -167,9 +167,9 @@ public record BoardCanvas(
         g.fillRoundRect(x, y, w, h, w, w);
     }
 
-    public void lamp(double x, double y, BoardColor colour) {
+    public void lamp(double x, double y, BoardColor color) {
         double r = 4.5 * unit;
-        g.setFill(ink.apply(colour));
+        g.setFill(ink.apply(color));
         g.fillOval(x - r, y - r, 2 * r, 2 * r);
     }
 }

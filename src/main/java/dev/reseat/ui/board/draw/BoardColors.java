@@ -17,28 +17,29 @@ public final class BoardColors extends Region {
     private static final StyleablePropertyFactory<BoardColors> FACTORY =
             new StyleablePropertyFactory<>(Region.getClassCssMetaData());
 
-    private final Map<BoardColor, StyleableProperty<Color>> inks = new EnumMap<>(BoardColor.class);
+    private final Map<BoardColor, StyleableProperty<Color>> colors =
+            new EnumMap<>(BoardColor.class);
 
     public BoardColors(Runnable changed) {
-        for (BoardColor ink : BoardColor.values()) {
-            String name = ink.property();
+        for (BoardColor color : BoardColor.values()) {
+            String name = color.property();
             StyleableProperty<Color> property =
                     FACTORY.createStyleableColorProperty(
-                            this, name, name, s -> s.property(ink), Color.GRAY);
+                            this, name, name, s -> s.property(color), Color.GRAY);
             ((ObservableValue<?>) property).addListener((_, _, _) -> changed.run());
-            inks.put(ink, property);
+            colors.put(color, property);
         }
         getStyleClass().add("board-inks");
         setManaged(false);
         setMouseTransparent(true);
     }
 
-    private StyleableProperty<Color> property(BoardColor ink) {
-        return Objects.requireNonNull(inks.get(ink));
+    private StyleableProperty<Color> property(BoardColor color) {
+        return Objects.requireNonNull(colors.get(color));
     }
 
-    public Color of(BoardColor ink) {
-        return property(ink).getValue();
+    public Color of(BoardColor color) {
+        return property(color).getValue();
     }
 
     @Override

@@ -10,7 +10,7 @@ import javafx.scene.text.Text;
 /// Fonts and text widths of the board. The stylesheet sets the fonts on invisible labels.
 public final class TextMetrics implements TextSizes {
     /// Limits the cache of text widths, because scrolling through 14,000 mounts would fill it.
-    private static final int KEPT = 4000;
+    private static final int CACHE_SIZE = 4000;
 
     private final Label name = sample("strong");
     private final Label small = sample("board-small");
@@ -78,7 +78,7 @@ public final class TextMetrics implements TextSizes {
 
     private double width(Font font, String text) {
         Map<String, Double> known = widths.computeIfAbsent(font, _ -> new HashMap<>());
-        if (known.size() > KEPT) {
+        if (known.size() > CACHE_SIZE) {
             known.clear();
         }
         return known.computeIfAbsent(

@@ -32,10 +32,10 @@ import javafx.beans.value.ChangeListener;
 public final class BoardModel {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm");
 
-    private final Selection choice;
-    private final UiServices host;
-    private final BoardSettings look;
-    private final DetailsHistory opening;
+    private final Selection selection;
+    private final UiServices services;
+    private final BoardSettings settings;
+    private final DetailsHistory details;
     private final ShownMounts mounts;
     private final RecentChanges changed;
     private final StringProperty filter = new SimpleStringProperty("");
@@ -43,39 +43,44 @@ public final class BoardModel {
     private final FxValue<Shown> shown;
     private final LatestOnlyWorker<BoardModel> latest;
     private volatile Optional<Assessment> assessment = Optional.empty();
-    private volatile BoardPicture.Settings wish;
-    private boolean choosesNext;
+    private volatile BoardPicture.Settings pictureSettings;
+    private boolean selectsNext;
 
-    private record Shown(BoardPicture picture, BoardPicture.Settings wish) {}
+    private record Shown(BoardPicture picture, BoardPicture.Settings pictureSettings) {}
 
     public BoardModel(
-            Selection choice, CurrentSnapshot snapshots, UiServices host, DetailsHistory opening) {
-        this.choice = choice;
+            Selection selection,
+            CurrentSnapshot snapshots,
+            UiServices services,
+            DetailsHistory details) {
+        this.selection = selection;
         this.mounts = snapshots.mounts();
-        this.host = host;
-        this.look = new BoardSettings(host.remembered(), mounts.allProperty());
-        this.opening = opening;
+        this.services = services;
+        this.settings = new BoardSettings(services.remembered(), mounts.allProperty());
+        this.details = details;
         this.changed = snapshots.changed();
-        this.wish = wish();
-        this.shown = new FxValue<>(new Shown(BoardPicture.NOTHING, wish), host.threads().fx());
+        this.pictureSettings = pictureSettings();
+        this.shown =
+                new FxValue<>(
+                        new Shown(BoardPicture.NOTHING, pictureSettings), services.threads().fx());
         this.latest =
                 new LatestOnlyWorker<>(
-                        host.threads().background(), now -> shown.publish(now.content()));
+                        services.threads().background(), now -> shown.publish(now.content()));
         ChangeListener<Object> changes =
                 (_, _, _) -> {
-                    wish = wish();
-                    choosesNext = false;
+                    pictureSettings = pictureSettings();
+                    selectsNext = false;
                     latest.ask(this);
                 };
-        List.of(filter, facet, look.groupingProperty()).forEach(p -> p.addListener(changes));
+        List.of(filter, facet, settings.groupingProperty()).forEach(p -> p.addListener(changes));
         mounts.follow(newest -> {
             assessment = newest;
             latest.ask(this);
         });
         shown.property()
                 .addListener((_, _, _) -> {
-                    if (choosesNext) {
-                        chooseShown();
+                    if (selectsNext) {
+                        selectShown();
                     }
                 });
     }
@@ -84,13 +89,13 @@ public final class BoardModel {
         return mounts.allProperty().get();
     }
 
-    private BoardPicture.Settings wish() {
-        return new BoardPicture.Settings(filter.get(), facet(), look.by());
+    private BoardPicture.Settings pictureSettings() {
+        return new BoardPicture.Settings(filter.get(), facet(), settings.by());
     }
 
     /// Uses the newest snapshot and filter, which change on different threads.
     private Shown content() {
-        BoardPicture.Settings now = wish;
+        BoardPicture.Settings now = pictureSettings;
         return new Shown(
                 assessment
                         .map(a -> BoardPicture.of(a, now, mounts.run()))
@@ -101,17 +106,17 @@ public final class BoardModel {
     /// Opens an element's details, if it has any. If it is in another namespace, switches there.
     public void open(Element element) {
         element.elsewhere()
-                .ifPresentOrElse(mounts::go, () -> element.target().ifPresent(opening::open));
+                .ifPresentOrElse(mounts::go, () -> element.target().ifPresent(details::open));
     }
 
     /// Shows an element's details if the details are already open.
     public void follow(Element element) {
-        element.target().ifPresent(opening::follow);
+        element.target().ifPresent(details::follow);
     }
 
     /// Selects exactly the mounts of the current namespace in a filter.
-    public void choose(MountFilter filtered) {
-        choice.set(
+    public void select(MountFilter filtered) {
+        selection.set(
                 assessment.stream()
                         .flatMap(a -> a.mounts().stream())
                         .filter(m -> filtered.holds(m) && !m.elsewhere() && !m.mount().singleton())
@@ -120,15 +125,15 @@ public final class BoardModel {
     }
 
     /// Adds all mounts that match filter and facet to the selection. Waits for a filter that was typed just before.
-    public void chooseShown() {
-        choosesNext = !shown.get().wish().equals(wish);
-        if (!choosesNext) {
-            choice.add(picture().plugins().stream().flatMap(c -> c.paths().stream()).toList());
+    public void selectShown() {
+        selectsNext = !shown.get().pictureSettings().equals(pictureSettings);
+        if (!selectsNext) {
+            selection.add(picture().plugins().stream().flatMap(c -> c.paths().stream()).toList());
         }
     }
 
-    public Selection choice() {
-        return choice;
+    public Selection selection() {
+        return selection;
     }
 
     public ReadOnlyObjectProperty<Set<Object>> changedProperty() {
@@ -150,12 +155,12 @@ public final class BoardModel {
                 .map(at ->
                         Messages.text(
                                 "board.connectionsAt",
-                                TIME.format(at.atZone(host.clock().getZone()))))
+                                TIME.format(at.atZone(services.clock().getZone()))))
                 .orElse("");
     }
 
-    public BoardSettings look() {
-        return look;
+    public BoardSettings settings() {
+        return settings;
     }
 
     public BoardPicture picture() {
@@ -180,8 +185,8 @@ public final class BoardModel {
         show(MountFilter.ALL);
     }
 
-    public UiServices host() {
-        return host;
+    public UiServices services() {
+        return services;
     }
 
     public ObjectProperty<Optional<RunView>> runProperty() {
@@ -189,7 +194,7 @@ public final class BoardModel {
     }
 
     public Instant now() {
-        return host.clock().instant();
+        return services.clock().instant();
     }
 
     /// The typed filter. Spaces separate words, and a mount must contain all of them.

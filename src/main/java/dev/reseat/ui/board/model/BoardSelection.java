@@ -15,22 +15,22 @@ import java.util.stream.IntStream;
 /// Selects mounts on the board. All screens share the selection. FX thread only.
 public final class BoardSelection {
     private final BoardState board;
-    private final IdentityCache<MountIndex, Set<MountPath>, ChosenParts> parts =
-            new IdentityCache<>(ChosenParts::new);
+    private final IdentityCache<MountIndex, Set<MountPath>, SelectedParts> parts =
+            new IdentityCache<>(SelectedParts::new);
 
     BoardSelection(BoardState board) {
         this.board = board;
     }
 
-    private Selection choice() {
-        return board.model().choice();
+    private Selection selection() {
+        return board.model().selection();
     }
 
-    public ChosenParts parts() {
-        return parts.of(board.scrolled().plan().all(), choice().mounts());
+    public SelectedParts parts() {
+        return parts.of(board.scrolled().plan().all(), selection().mounts());
     }
 
-    public boolean chosen(Element element) {
+    public boolean selected(Element element) {
         return parts().whole(element);
     }
 
@@ -38,24 +38,24 @@ public final class BoardSelection {
     public void toggle(Element element) {
         List<MountPath> mounts = element.paths();
         if (!mounts.isEmpty()) {
-            choice().toggle(mounts);
+            selection().toggle(mounts);
         }
     }
 
     /// Selects exactly the mounts of an element, or clears the selection if it was exactly these.
     public void only(Element element) {
         List<MountPath> mounts = element.paths();
-        if (chosen(element) && choice().mounts().size() == mounts.size()) {
-            choice().clear();
+        if (selected(element) && selection().mounts().size() == mounts.size()) {
+            selection().clear();
         } else if (!mounts.isEmpty()) {
-            choice().set(mounts);
+            selection().set(mounts);
         }
     }
 
     /// Adds all mounts from the focused element to another one to the selection.
     public void to(Element element) {
         if (element.mounts().size() == 0) {
-            choice().add(element.paths());
+            selection().add(element.paths());
             return;
         }
         MountIndex all = board.scrolled().plan().all();
@@ -63,10 +63,11 @@ public final class BoardSelection {
         Range from =
                 board.focused().filter(e -> e.mounts().size() > 0).map(Element::own).orElse(to);
         int end = Math.min(all.size(), Math.max(from.to(), to.to()));
-        choice().add(
+        selection()
+                .add(
                         IntStream.range(Math.min(from.from(), to.from()), end)
                                 .mapToObj(all::mount)
-                                .filter(BoardMount::choosable)
+                                .filter(BoardMount::selectable)
                                 .map(BoardMount::path)
                                 .toList());
     }
@@ -76,6 +77,6 @@ public final class BoardSelection {
         Optional<PluginName> focused = board.focused().flatMap(Element::plugin);
         board.model().picture().plugins().stream()
                 .filter(c -> focused.filter(c.name()::equals).isPresent())
-                .forEach(c -> choice().add(c.paths()));
+                .forEach(c -> selection().add(c.paths()));
     }
 }

@@ -19,7 +19,7 @@ public final class BoardSettings {
     private final IntegerProperty zoom = new SimpleIntegerProperty(USUAL);
 
     private final ObservableBooleanValue all;
-    private int room = LARGEST;
+    private int available = LARGEST;
 
     /// @param all true while the mounts of all namespaces are shown, which have their own grouping setting
     BoardSettings(Preferences remembered, ObservableBooleanValue all) {
@@ -67,15 +67,15 @@ public final class BoardSettings {
     }
 
     /// Sets the largest zoom that fits. Keeps a higher setting for a larger window.
-    public void room(int percent) {
-        room = percent;
+    public void limitZoom(int percent) {
+        available = percent;
     }
 
     /// Changes the zoom by a number of percentage points, starting from the visible zoom. Does nothing if the change would have
     /// no effect.
     public void zoom(int by) {
-        int seen = Math.min(zoom.get(), room);
-        if (by > 0 ? seen < room : seen > SMALLEST) {
+        int seen = Math.min(zoom.get(), available);
+        if (by > 0 ? seen < available : seen > SMALLEST) {
             zoom.set(clamp((long) seen + by));
         }
     }
@@ -85,7 +85,7 @@ public final class BoardSettings {
     }
 
     /// Sets the zoom so that content of a height just fits into the available height.
-    public void fit(double room, double height) {
-        zoom.set(clamp((long) Math.floor(USUAL * room / Math.max(1, height))));
+    public void fit(double available, double height) {
+        zoom.set(clamp((long) Math.floor(USUAL * available / Math.max(1, height))));
     }
 }

@@ -26,14 +26,14 @@ public final class BoardState {
     private final BoardModel model;
     private final Runnable changed;
     private final ExpandedGroups opened = new ExpandedGroups();
-    private final BoardSelection choosing;
+    private final BoardSelection selection;
     private ScrollPosition scrolled;
     private double height = 600;
-    private CardWidths room = CardWidths.UNLIMITED;
+    private CardWidths widths = CardWidths.UNLIMITED;
     private final DrawnCards cards = new DrawnCards();
     private @Nullable Object focus;
     private @Nullable Object pointed;
-    private final IdentityCache<MountIndex, Set<Object>, ChangedOnBoard> fresh =
+    private final IdentityCache<MountIndex, Set<Object>, ChangedOnBoard> recentChanges =
             new IdentityCache<>(ChangedOnBoard::new);
     private final IdentityCache<MountIndex, PlanPlaces, RunRows.Numbers> planned =
             new IdentityCache<>(RunRows.Numbers::of);
@@ -44,12 +44,12 @@ public final class BoardState {
     public BoardState(BoardModel model, Runnable changed) {
         this.model = model;
         this.changed = changed;
-        this.choosing = new BoardSelection(this);
+        this.selection = new BoardSelection(this);
         this.scrolled = new ScrollPosition(plan(_ -> 0), height, 0);
     }
 
     private BoardPlan plan(ToDoubleFunction<Element> least) {
-        Sizes sizes = Sizes.of(model.look().denseProperty().get());
+        Sizes sizes = Sizes.of(model.settings().denseProperty().get());
         Optional<LongestBadges> run = run().map(LongestBadges::of);
         return new BoardPlan(
                 model.picture(),
@@ -85,7 +85,7 @@ public final class BoardState {
         // The states at a hovered node are about that node only.
         boolean atNode = pointedAt().filter(Element.OfNode.class::isInstance).isPresent();
         return CardStatus.of(
-                element, sign(element).filter(s -> atNode || !element.down() || s.reloading()));
+                element, runBadge(element).filter(s -> atNode || !element.down() || s.reloading()));
     }
 
     /// Creates a new layout for changed content. Keeps the scroll position. While a reload is shown, cards don't shrink, so that
@@ -93,7 +93,8 @@ public final class BoardState {
     public void renew() {
         BoardPlan before = scrolled.plan();
         boolean stays =
-                reloads() && Sizes.of(model.look().denseProperty().get()).equals(before.sizes());
+                reloads()
+                        && Sizes.of(model.settings().denseProperty().get()).equals(before.sizes());
         replace(plan(element -> stays ? heightIn(before, element) : 0));
     }
 
@@ -107,14 +108,14 @@ public final class BoardState {
     }
 
     /// Creates a new layout for a visible height in layout units and a room for texts.
-    public void resize(double newHeight, CardWidths newRoom) {
+    public void resize(double newHeight, CardWidths newWidths) {
         height = newHeight;
-        room = newRoom;
+        widths = newWidths;
         replace(plan(_ -> 0));
     }
 
-    public CardWidths room() {
-        return room;
+    public CardWidths widths() {
+        return widths;
     }
 
     /// Scrolls by a distance in layout units.
@@ -124,9 +125,9 @@ public final class BoardState {
     }
 
     /// Scrolls to the middle of the row for a number: a mount, an unreadable namespace, or the collapsed group that contains it.
-    public void centre(int number) {
+    public void center(int number) {
         if (number >= 0 && number < model.picture().all().rows()) {
-            scrolled = scrolled.centre(scrolled.plan().slotOf(number), number);
+            scrolled = scrolled.center(scrolled.plan().slotOf(number), number);
             changed.run();
         }
     }
@@ -135,12 +136,12 @@ public final class BoardState {
         return scrolled;
     }
 
-    public BoardSelection choosing() {
-        return choosing;
+    public BoardSelection selection() {
+        return selection;
     }
 
-    public ChangedOnBoard fresh() {
-        return fresh.of(scrolled.plan().all(), model.changedProperty().get());
+    public ChangedOnBoard recentChanges() {
+        return recentChanges.of(scrolled.plan().all(), model.changedProperty().get());
     }
 
     public boolean points(Element element) {
@@ -160,8 +161,8 @@ public final class BoardState {
     }
 
     /// Returns an element's state in the current reload; empty if it isn't part of it.
-    public Optional<RunBadge> sign(Element element) {
-        return run().flatMap(r -> r.sign(element, pointedAt()));
+    public Optional<RunBadge> runBadge(Element element) {
+        return run().flatMap(r -> r.runBadge(element, pointedAt()));
     }
 
     /// Returns the reload state of the cable between an element and a plugin.
@@ -172,7 +173,7 @@ public final class BoardState {
     }
 
     public Optional<RunBadge> cell(Element mount, Element node) {
-        return run().flatMap(r -> r.sign(mount, Optional.of(node)));
+        return run().flatMap(r -> r.runBadge(mount, Optional.of(node)));
     }
 
     /// Returns true if cables to the nodes are visible for a state. Until the verdict, finished mounts have none.
@@ -182,17 +183,17 @@ public final class BoardState {
     }
 
     /// Returns true if an element shows that it is selected. A reload hides that, because the user looks for what reloads now.
-    public boolean showsChoice(Element element) {
+    public boolean showsSelection(Element element) {
         return model.runProperty()
                 .get()
-                .filter(r -> !r.over() || sign(element).isPresent())
+                .filter(r -> !r.over() || runBadge(element).isPresent())
                 .isEmpty();
     }
 
     /// Returns the visible selection.
-    public ChosenParts shownChoice() {
+    public SelectedParts shownSelection() {
         boolean hidden = model.runProperty().get().filter(r -> !r.over()).isPresent();
-        return hidden ? new ChosenParts(scrolled.plan().all(), Set.of()) : choosing.parts();
+        return hidden ? new SelectedParts(scrolled.plan().all(), Set.of()) : selection.parts();
     }
 
     public boolean reloads() {
@@ -235,7 +236,7 @@ public final class BoardState {
 
     /// Opens an element. For a mount of another namespace, also keeps the focus on it there.
     public void open(Element element) {
-        if (element instanceof Element.OfMount m && !m.mount().choosable()) {
+        if (element instanceof Element.OfMount m && !m.mount().selectable()) {
             focus = m.mount().path();
         }
         model.open(element);

@@ -83,9 +83,9 @@ record CardContent(boolean dense, boolean byNamespace) {
         for (MountNote note : notes.reversed()) {
             Glyph glyph = note.glyph();
             if (glyph != null
-                    && (glyph == Glyph.BROKEN || !said.contains(note.mark().word()))
+                    && (glyph == Glyph.BROKEN || !said.contains(note.badge().word()))
                     && !(glyph == Glyph.DUE && begun)) {
-                icons.add(Icon.of(glyph, note.mark().tone()));
+                icons.add(Icon.of(glyph, note.badge().tone()));
             }
         }
         return icons;
@@ -96,12 +96,12 @@ record CardContent(boolean dense, boolean byNamespace) {
         CardLine name = new CardLine(FontFace.NAME, card.name().name(), BoardColor.TEXT);
         Optional<BadgeText> state =
                 status.run()
-                        .map(RunBadge::mark)
-                        .or(() -> card.trouble().mark(card.mounts().size()));
+                        .map(RunBadge::badge)
+                        .or(() -> card.trouble().badge(card.mounts().size()));
         List<Detail> icons = icons(card.flags(), status);
         if (status.run().isEmpty() && !card.trouble().none()) {
             icons.add(
-                    card.trouble().grave()
+                    card.trouble().serious()
                             ? Icon.of(Glyph.BROKEN, Tone.DANGER)
                             : card.trouble().due() > 0
                                     ? Icon.of(Glyph.DUE, Tone.ATTENTION)
@@ -130,7 +130,7 @@ record CardContent(boolean dense, boolean byNamespace) {
     }
 
     private List<CardLine> node(NodeCard card, Optional<RunBadge> run) {
-        boolean well = card.seen().tone() == Tone.SUCCESS;
+        boolean healthy = card.seen().tone() == Tone.SUCCESS;
         BoardColor health = color(card.seen());
         String time = run.map(RunBadge::time).orElse("");
         Words elapsed = new Words(FontFace.SMALL, time, BoardColor.MUTED);
@@ -139,22 +139,27 @@ record CardContent(boolean dense, boolean byNamespace) {
                         .indented(LAMP)
                         .with(time.isEmpty() ? List.of() : List.of(elapsed));
         // mounts that are down matter more than the progress of a reload
-        boolean grave = card.seen().tone() == Tone.DANGER;
+        boolean mountsDown = card.seen().tone() == Tone.DANGER;
         Optional<BadgeText> progress =
-                run.map(RunBadge::mark).filter(m -> !grave || m.tone() == Tone.DANGER);
+                run.map(RunBadge::badge).filter(m -> !mountsDown || m.tone() == Tone.DANGER);
         CardLine last =
                 new CardLine(
                         FontFace.SMALL,
                         progress.map(BadgeText::word).orElse(card.detail()),
-                        progress.map(CardContent::color).orElse(well ? BoardColor.MUTED : health));
+                        progress.map(CardContent::color)
+                                .orElse(healthy ? BoardColor.MUTED : health));
         if (dense) {
-            return List.of(name, run.isEmpty() && well ? last.saying(card.role()) : last);
+            return List.of(name, run.isEmpty() && healthy ? last.withText(card.role()) : last);
         }
         // the reload takes the last line, so show the node's own problem here, unless it says that
         // too
-        boolean told = grave || progress.filter(m -> m.tone() == Tone.DANGER).isPresent();
+        boolean lastLineWarns =
+                mountsDown || progress.filter(m -> m.tone() == Tone.DANGER).isPresent();
         String role =
-                run.isEmpty() || told || well || card.role().contains(card.seen().word())
+                run.isEmpty()
+                                || lastLineWarns
+                                || healthy
+                                || card.role().contains(card.seen().word())
                         ? card.role()
                         : Messages.text("board.pair", card.role(), card.seen().word());
         return List.of(name, new CardLine(FontFace.SMALL, role, BoardColor.MUTED), last);

@@ -77,7 +77,7 @@ public record CardLine(
         return new CardLine(face, text, color, by, details);
     }
 
-    CardLine saying(String other) {
+    CardLine withText(String other) {
         return new CardLine(face, other, color, indent, List.of());
     }
 }

@@ -12,9 +12,9 @@ import java.util.List;
 
 /// Fits the lines of a card into its width. Breaks long texts instead of cutting them, because their ends tell them apart. Pure.
 ///
-/// @param room in screen pixels
+/// @param available in screen pixels
 /// @param unit screen pixels per layout unit
-record CardLines(double room, double unit, TextSizes sizes) {
+record CardLines(double available, double unit, TextSizes sizes) {
     /// Longest text that is shown as a whole. No server accepts a longer path.
     private static final int LONGEST = 400;
 
@@ -24,14 +24,14 @@ record CardLines(double room, double unit, TextSizes sizes) {
         Deque<Detail> carried = new ArrayDeque<>();
         for (CardLine line : lines) {
             line.details().forEach(carried::addLast);
-            List<String> texts = wrap(line.face(), line.text(), room - line.indent() * unit);
+            List<String> texts = wrap(line.face(), line.text(), available - line.indent() * unit);
             for (String text : texts) {
-                CardLine one = line.saying(text);
-                fitted.add(one.with(taken(carried, room - width(one))));
+                CardLine one = line.withText(text);
+                fitted.add(one.with(taken(carried, available - width(one))));
             }
         }
         while (!carried.isEmpty()) {
-            List<Detail> some = taken(carried, room);
+            List<Detail> some = taken(carried, available);
             if (some.isEmpty()) {
                 List<Detail> parts = broken(carried.removeFirst());
                 if (parts.size() > 1) {
@@ -67,12 +67,15 @@ record CardLines(double room, double unit, TextSizes sizes) {
     private List<Detail> broken(Detail wide) {
         return switch (wide) {
             case CardLine.Pill p ->
-                    wrap(FontFace.BADGE, p.text(), Math.floor(room) - CardLine.Pill.ENDS * unit)
+                    wrap(
+                                    FontFace.BADGE,
+                                    p.text(),
+                                    Math.floor(available) - CardLine.Pill.ENDS * unit)
                             .stream()
                             .<Detail>map(t -> new CardLine.Pill(t, p.tone()))
                             .toList();
             case CardLine.Words w ->
-                    wrap(w.face(), w.text(), room).stream()
+                    wrap(w.face(), w.text(), available).stream()
                             .<Detail>map(t -> new CardLine.Words(w.face(), t, w.color()))
                             .toList();
             case CardLine.Icon _, CardLine.Cap _ -> List.of(wide);

@@ -20,7 +20,7 @@ public record CardStatus(
         BoardColor own = element.problem().map(BoardCanvas::strong).orElse(null);
         return new CardStatus(
                 run,
-                run.map(RunBadge::mark).or(element::badge),
+                run.map(RunBadge::badge).or(element::badge),
                 bad ? BoardColor.DANGER : reloading ? BoardColor.ACCENT : own);
     }
 }

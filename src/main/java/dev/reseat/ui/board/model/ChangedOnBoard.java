@@ -15,8 +15,8 @@ import java.util.Set;
 public final class ChangedOnBoard {
     private final Set<Object> changed;
     private final Set<PluginName> plugins = new HashSet<>();
-    private final ChosenParts mounts;
-    private final ChosenParts engines;
+    private final SelectedParts mounts;
+    private final SelectedParts engines;
 
     /// @param changed identities of changed items: a mount's path, a node's address, a connection's label, or a list that begins
     ///     with type and name for a catalog row or pin
@@ -44,8 +44,8 @@ public final class ChangedOnBoard {
                 case Object _ -> {}
             }
         }
-        this.mounts = new ChosenParts(all, paths);
-        this.engines = new ChosenParts(all, above);
+        this.mounts = new SelectedParts(all, paths);
+        this.engines = new SelectedParts(all, above);
     }
 
     private static boolean has(MountIndex all, MountPath engine, String label) {

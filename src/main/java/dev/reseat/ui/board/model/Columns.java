@@ -82,11 +82,11 @@ public record Columns(double unit, Band plugins, Band mounts, Band nodes, Band s
         return new Columns(unit, a, b, c, d);
     }
 
-    /// @param room in pixels at the default text size
-    private static Shares narrow(double room, double unit) {
+    /// @param available in pixels at the default text size
+    private static Shares narrow(double available, double unit) {
         Shares most = Shares.usual(NARROW, 1);
         double least = Shares.LEAST.sum();
-        double part = Math.clamp((room - least) / (most.sum() - least), 0, 1);
+        double part = Math.clamp((available - least) / (most.sum() - least), 0, 1);
         return Shares.LEAST.towards(most, part, unit);
     }
 

@@ -14,10 +14,10 @@ final class DrawnCards {
     private @Nullable Basis basis;
 
     /// What the texts depend on. Compared by identity, because comparing the content would take longer than creating the texts.
-    private record Basis(BoardPicture picture, CardWidths room, boolean dense) {
+    private record Basis(BoardPicture picture, CardWidths widths, boolean dense) {
         @SuppressWarnings("ReferenceEquality")
         boolean same(Basis other) {
-            return picture == other.picture && room == other.room && dense == other.dense;
+            return picture == other.picture && widths == other.widths && dense == other.dense;
         }
     }
 
@@ -26,8 +26,8 @@ final class DrawnCards {
         Basis now =
                 new Basis(
                         board.model().picture(),
-                        board.room(),
-                        board.model().look().denseProperty().get());
+                        board.widths(),
+                        board.model().settings().denseProperty().get());
         if (basis == null || !basis.same(now)) {
             basis = now;
             cards.clear();
@@ -51,7 +51,8 @@ final class DrawnCards {
         BoardPicture picture = board.model().picture();
         CardContent content =
                 new CardContent(
-                        board.model().look().denseProperty().get(), picture.all().byNamespace());
-        return board.room().lines(element).fit(content.of(element, status));
+                        board.model().settings().denseProperty().get(),
+                        picture.all().byNamespace());
+        return board.widths().lines(element).fit(content.of(element, status));
     }
 }

@@ -52,7 +52,7 @@ record LongestBadges(RunOnBoard run, RunBadge mount, RunBadge counted) {
 
     /// Returns the longest badge of an element; empty if it isn't part of the reload.
     Optional<RunBadge> of(Element element) {
-        return run.sign(element, Optional.empty())
+        return run.runBadge(element, Optional.empty())
                 .map(_ -> element instanceof Element.OfMount ? mount : counted);
     }
 }

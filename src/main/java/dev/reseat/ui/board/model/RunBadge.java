@@ -6,9 +6,9 @@ import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.StatusCounts;
 
 /// The reload state on a card of the board, with the elapsed time if there is one.
-public record RunBadge(CellStatus standing, BadgeText mark, String time) {
-    RunBadge(CellStatus standing, BadgeText mark) {
-        this(standing, mark, "");
+public record RunBadge(CellStatus standing, BadgeText badge, String time) {
+    RunBadge(CellStatus standing, BadgeText badge) {
+        this(standing, badge, "");
     }
 
     static RunBadge of(StatusCounts mounts) {
@@ -24,8 +24,8 @@ public record RunBadge(CellStatus standing, BadgeText mark, String time) {
     }
 
     public String sentence() {
-        return mark.why().isEmpty()
-                ? mark.word()
-                : Messages.text("board.stage.why", mark.word(), mark.why());
+        return badge.why().isEmpty()
+                ? badge.word()
+                : Messages.text("board.stage.why", badge.word(), badge.why());
     }
 }

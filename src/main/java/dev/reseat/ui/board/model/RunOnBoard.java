@@ -27,7 +27,7 @@ record RunOnBoard(RunView view, RunRows rows, Instant now) {
 
     /// Returns an element's state; empty if it isn't part of the reload. While a node is hovered, mounts show their state at
     /// that node. While a mount is hovered, nodes show the state of that mount.
-    Optional<RunBadge> sign(Element element, Optional<Element> pointed) {
+    Optional<RunBadge> runBadge(Element element, Optional<Element> pointed) {
         return switch (element) {
             case Element.OfMount _ -> placeOfMount(element).map(m -> mountBadge(m, pointed));
             case Element.OfNode(NodeCard card) ->
@@ -65,13 +65,13 @@ record RunOnBoard(RunView view, RunRows rows, Instant now) {
     /// Returns the state of the cable between an element and a plugin.
     Optional<CellStatus> standing(Element element, PluginName plugin, Optional<Element> pointed) {
         return element.mounts().size() == 1
-                ? sign(element, pointed).map(RunBadge::standing)
+                ? runBadge(element, pointed).map(RunBadge::standing)
                 : group(element, Optional.of(plugin)).map(StatusCounts::together);
     }
 
     /// Returns the place of a mount in the plan; empty for other elements. Another namespace may have a mount with the same path.
     private Optional<Integer> placeOfMount(Element element) {
-        return element instanceof Element.OfMount m && m.mount().choosable()
+        return element instanceof Element.OfMount m && m.mount().selectable()
                 ? Optional.ofNullable(view.places().mounts().get(m.mount().path()))
                 : Optional.empty();
     }
@@ -129,12 +129,12 @@ record RunOnBoard(RunView view, RunRows rows, Instant now) {
                                 .orElse(all);
         int down = view.damage().at(run().nodes().get(node).name());
         if (down > 0) {
-            BadgeText mark =
+            BadgeText badge =
                     new BadgeText(
                             Messages.text("board.stage.some", down, CellStatus.DOWN.word()),
                             CellStatus.DOWN.tone(),
                             why);
-            return new RunBadge(CellStatus.DOWN, mark, time(node, standing));
+            return new RunBadge(CellStatus.DOWN, badge, time(node, standing));
         }
         String word = cells.all() == 1 ? CellBadge.of(run(), 0, node).word() : cells.words();
         return new RunBadge(

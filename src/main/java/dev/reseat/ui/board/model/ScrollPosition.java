@@ -9,7 +9,7 @@ import dev.reseat.ui.board.content.Range;
 /// @param offset 0 to `range()`
 public record ScrollPosition(BoardPlan plan, double height, double offset) {
     /// Space around an element after scrolling to it.
-    private static final double AIR = 8;
+    private static final double MARGIN = 8;
 
     public ScrollPosition {
         offset = Math.clamp(offset, 0, range(plan, height));
@@ -45,8 +45,8 @@ public record ScrollPosition(BoardPlan plan, double height, double offset) {
     /// Returns the closest position at which an element is completely visible.
     ScrollPosition reveal(BoardColumn lane, BoardColumn.Slot slot) {
         // include the heading above the first element
-        double top = slot.y() < 40 ? 0 : slot.y() - AIR;
-        double bottom = slot.bottom() + AIR - height;
+        double top = slot.y() < 40 ? 0 : slot.y() - MARGIN;
+        double bottom = slot.bottom() + MARGIN - height;
         double here = of(lane);
         return top < here ? at(lane, top) : bottom > here ? at(lane, bottom) : this;
     }
@@ -54,7 +54,7 @@ public record ScrollPosition(BoardPlan plan, double height, double offset) {
     /// Returns the position with a part of a mounts row in the middle.
     ///
     /// @param number one of the numbers that the row contains
-    ScrollPosition centre(BoardColumn.Slot slot, int number) {
+    ScrollPosition center(BoardColumn.Slot slot, int number) {
         Range own = slot.element().mounts();
         double part = (number - own.from() + 0.5) / Math.max(1, own.size());
         return at(plan.mounts(), slot.y() + part * slot.height() - height / 2);

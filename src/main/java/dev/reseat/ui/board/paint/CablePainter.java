@@ -52,16 +52,16 @@ record CablePainter(
         Optional<BadgeText> trouble =
                 new MountTrouble(all.down(hidden), 0, all.problems(hidden)).brief();
         double right = columns.mounts().left() - 6 * brush.unit();
-        double room = right - columns.plugins().right() - 8 * brush.unit();
+        double available = right - columns.plugins().right() - 8 * brush.unit();
         double at = y * brush.unit();
         String whole = Messages.text(above ? "board.above" : "board.below", mounts);
         String brief = Messages.text(above ? "board.above.brief" : "board.below.brief", mounts);
         String wrong = trouble.map(BadgeText::word).orElse("");
         Tone tone = trouble.map(BadgeText::tone).orElse(Tone.NEUTRAL);
         // draw the most complete text that fits
-        if (!brush.label(whole, wrong, tone, right, at, room)
-                && !brush.label(brief, wrong, tone, right, at, room)) {
-            brush.label(brief, "", tone, right, at, room);
+        if (!brush.label(whole, wrong, tone, right, at, available)
+                && !brush.label(brief, wrong, tone, right, at, available)) {
+            brush.label(brief, "", tone, right, at, available);
         }
     }
 

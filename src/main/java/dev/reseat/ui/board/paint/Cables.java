@@ -164,7 +164,7 @@ public record Cables(BoardState board, Columns columns, Highlighting light) {
         boolean lights =
                 light.pointed()
                         .map(p -> p.key().equals(name))
-                        .orElseGet(() -> light.chosen().count(name, range) > 0);
+                        .orElseGet(() -> light.selected().count(name, range) > 0);
         double edge = range.from() == 0 ? -BEYOND : board.scrolled().height() + BEYOND;
         double thick = SINGLE + (thickness(count) - SINGLE) / 2;
         cables.add(
@@ -185,7 +185,7 @@ public record Cables(BoardState board, Columns columns, Highlighting light) {
                         .map(Element::key);
         List<BoardColumn.Slot> rows =
                 seen(plan().mounts()).stream().filter(s -> leads(s.element(), own)).toList();
-        boolean run = rows.stream().anyMatch(s -> board.sign(s.element()).isPresent());
+        boolean run = rows.stream().anyMatch(s -> board.runBadge(s.element()).isPresent());
         List<BoardColumn.Slot> nodes =
                 seen(plan().nodes()).stream()
                         .filter(s -> run ? board.reloadsAt(s.element()) : runs(s.element()))
@@ -213,11 +213,11 @@ public record Cables(BoardState board, Columns columns, Highlighting light) {
         double middle =
                 nodes.stream().mapToDouble(s -> onScreen(plan().nodes(), s)).average().orElse(0);
         for (BoardColumn.Slot row : rows) {
-            Style style = style(board.sign(row.element()));
+            Style style = style(board.runBadge(row.element()));
             cables.add(new Cable(x, middle, right, onScreen(plan().mounts(), row), style));
         }
         for (BoardColumn.Slot to : nodes) {
-            Style style = style(board.sign(to.element()));
+            Style style = style(board.runBadge(to.element()));
             cables.add(new Cable(x, middle, left, onScreen(plan().nodes(), to), style));
         }
     }
@@ -228,7 +228,7 @@ public record Cables(BoardState board, Columns columns, Highlighting light) {
         }
         return element.own().size() > 0
                 && (light.pointed().isEmpty() || light.beside(element))
-                && board.sign(element).filter(s -> board.inFront(s.standing())).isPresent();
+                && board.runBadge(element).filter(s -> board.inFront(s.standing())).isPresent();
     }
 
     private static boolean runs(Element element) {
@@ -244,8 +244,8 @@ public record Cables(BoardState board, Columns columns, Highlighting light) {
         return down ? Style.of(CellStatus.DOWN, 0) : Style.plain(SINGLE, true, null);
     }
 
-    private static Style style(Optional<RunBadge> sign) {
-        return sign.map(s -> Style.of(s.standing(), 0)).orElse(Style.plain(SINGLE, true, null));
+    private static Style style(Optional<RunBadge> badge) {
+        return badge.map(s -> Style.of(s.standing(), 0)).orElse(Style.plain(SINGLE, true, null));
     }
 
     /// Returns the width of a bundle, which grows with the number of mounts.

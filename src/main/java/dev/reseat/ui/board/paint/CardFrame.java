@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 /// The common parts of all cards: box, focus ring and sockets.
 record CardFrame(BoardCanvas brush, BoardState board, boolean focus) {
     void box(Element e, CardStatus status, Columns.Band b, double y, double h) {
-        boolean blue = chosen(e) || status.run().filter(RunBadge::reloading).isPresent();
-        boolean fresh = board.fresh().of(e) > 0;
+        boolean blue = selected(e) || status.run().filter(RunBadge::reloading).isPresent();
+        boolean fresh = board.recentChanges().of(e) > 0;
         BoardColor ground =
                 fresh
                         ? BoardColor.CHANGED_SOFT
@@ -25,20 +25,20 @@ record CardFrame(BoardCanvas brush, BoardState board, boolean focus) {
         marks(e, b, y, h);
     }
 
-    private boolean chosen(Element e) {
-        return board.choosing().chosen(e) && board.showsChoice(e);
+    private boolean selected(Element e) {
+        return board.selection().selected(e) && board.showsSelection(e);
     }
 
     /// Returns the color of an outline, which shows what is hovered or selected.
     BoardColor line(Element e, BoardColor usual) {
-        boolean some = board.choosing().parts().of(e) > 0 && board.showsChoice(e);
+        boolean some = board.selection().parts().of(e) > 0 && board.showsSelection(e);
         return board.points(e) || some ? BoardColor.ACCENT : usual;
     }
 
     /// Draws a bar on a recently changed card, on the side without cables, and the focus ring.
     void marks(Element e, Columns.Band b, double y, double h) {
         double u = brush.unit();
-        if (board.fresh().of(e) > 0) {
+        if (board.recentChanges().of(e) > 0) {
             boolean left = e instanceof Element.OfPlugin || e instanceof Element.OfNode;
             double x = Math.rint(left ? b.left() + 4 * u : b.right() - 7 * u);
             brush.bar(x, y + Math.rint(7 * u), Math.rint(3 * u), h - 2 * Math.rint(7 * u));
@@ -51,6 +51,6 @@ record CardFrame(BoardCanvas brush, BoardState board, boolean focus) {
     /// Draws the end of an element's cables.
     void socket(Element e, double x, double middle, @Nullable BoardColor state) {
         BoardColor line = state == null ? line(e, BoardColor.CABLE) : state;
-        brush.socket(x, middle, line, chosen(e));
+        brush.socket(x, middle, line, selected(e));
     }
 }

@@ -74,12 +74,12 @@ record CardPainter(CardFrame frame) {
     private void icon(Element element, CardStatus status, double left, double middle) {
         BoardCanvas brush = frame.brush();
         if (element instanceof Element.OfNode n) {
-            boolean silent = status.run().filter(r -> r.mark().tone() == Tone.NEUTRAL).isPresent();
+            boolean silent = status.run().filter(r -> r.badge().tone() == Tone.NEUTRAL).isPresent();
             boolean well = n.card().seen().tone() == Tone.SUCCESS;
             Tone health = n.card().seen().tone();
             Tone tone =
                     well && !silent
-                            ? status.run().map(r -> r.mark().tone()).orElse(health)
+                            ? status.run().map(r -> r.badge().tone()).orElse(health)
                             : health;
             brush.lamp(left + 5 * brush.unit(), middle, BoardCanvas.strong(tone));
         } else if (element.folds().isPresent()) {

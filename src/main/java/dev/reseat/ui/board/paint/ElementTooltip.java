@@ -27,8 +27,8 @@ public record ElementTooltip(BoardState board) {
     }
 
     /// Adds the description for screen readers in front.
-    public String spoken(Element element) {
-        String said = AccessibleText.of(element, board.choosing().chosen(element));
+    public String accessibleText(Element element) {
+        String said = AccessibleText.of(element, board.selection().selected(element));
         return (said + " " + of(element)).strip();
     }
 
@@ -40,7 +40,7 @@ public record ElementTooltip(BoardState board) {
     }
 
     private String changed(Element element) {
-        int count = board.fresh().of(element);
+        int count = board.recentChanges().of(element);
         if (count == 0) {
             return "";
         }

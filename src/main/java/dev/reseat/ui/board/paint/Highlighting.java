@@ -5,14 +5,14 @@ import dev.reseat.ui.board.content.Element;
 import dev.reseat.ui.board.content.MountIndex;
 import dev.reseat.ui.board.content.PluginName;
 import dev.reseat.ui.board.model.BoardState;
-import dev.reseat.ui.board.model.ChosenParts;
+import dev.reseat.ui.board.model.SelectedParts;
 import java.util.Optional;
 
 /// Decides what is highlighted and what is dimmed. Highlights the hovered element and its connections, otherwise the selection.
 /// Dims only while something is hovered.
 ///
 /// @param pointed the hovered element, if it has cables
-public record Highlighting(Optional<Element> pointed, ChosenParts chosen, MountIndex all) {
+public record Highlighting(Optional<Element> pointed, SelectedParts selected, MountIndex all) {
     private static final double CARD_BACK = 0.6;
     private static final double CABLE_BACK = 0.22;
 
@@ -23,7 +23,7 @@ public record Highlighting(Optional<Element> pointed, ChosenParts chosen, MountI
                         .filter(e ->
                                 e instanceof Element.OfPlugin
                                         || e.mounts().below(all.size()).size() > 0),
-                board.shownChoice(),
+                board.shownSelection(),
                 all);
     }
 
@@ -61,7 +61,7 @@ public record Highlighting(Optional<Element> pointed, ChosenParts chosen, MountI
     /// Returns true if the cable from a plugin to an element is highlighted.
     boolean lights(Element element, PluginName plugin) {
         return pointed.map(p -> p.key().equals(plugin) || leads(p, element))
-                .orElseGet(() -> chosen.count(plugin, element.mounts()) > 0);
+                .orElseGet(() -> selected.count(plugin, element.mounts()) > 0);
     }
 
     /// Opacity of a cable, 0 to 1.

@@ -98,8 +98,8 @@ public record Minimap(
     Optional<Tone> worst(Range rows) {
         Range mounts = rows.below(all.size());
         return mounts.in(all.problems()).stream()
-                .mapToObj(i -> all.mount(mounts.from() + i).mark())
-                .map(mark -> mark.map(BadgeText::tone).orElse(Tone.ATTENTION))
+                .mapToObj(i -> all.mount(mounts.from() + i).shownBadge())
+                .map(badge -> badge.map(BadgeText::tone).orElse(Tone.ATTENTION))
                 .reduce((a, b) -> a == Tone.ATTENTION ? b : a)
                 .filter(t -> t != Tone.ATTENTION || mounts.in(reloading).isEmpty())
                 .or(() ->

@@ -52,7 +52,7 @@ public final class ConnectModel {
     private final PodSearch pods;
     private final UiServices services;
     private final Attempt attempt;
-    private final BooleanProperty practising = new SimpleBooleanProperty();
+    private final BooleanProperty practicing = new SimpleBooleanProperty();
     private final ObjectBinding<NextStep> nextStep;
     private Runnable wayWanted = () -> {};
 
@@ -69,18 +69,18 @@ public final class ConnectModel {
             SignIn signIn,
             EnvironmentDefaults offer,
             Practice practice,
-            UiServices host,
+            UiServices services,
             Consumer<Connection> connected) {
         this.signIn = signIn;
         this.practice = practice;
         this.connected = connected;
-        this.form = new Form(offer, host.connections());
-        this.attempt = new Attempt(host.threads());
-        this.saved = new ConnectionEditor(form, host, why -> attempt.show(Problem.typed(why)));
-        this.asked = new SignInQuestions(host);
-        this.services = host;
-        this.preview = new ServerPreview(signIn, host);
-        this.pods = new PodSearch(form, host);
+        this.form = new Form(offer, services.connections());
+        this.attempt = new Attempt(services.threads());
+        this.saved = new ConnectionEditor(form, services, why -> attempt.show(Problem.typed(why)));
+        this.asked = new SignInQuestions(services);
+        this.services = services;
+        this.preview = new ServerPreview(signIn, services);
+        this.pods = new PodSearch(form, services);
         form.whenFilled(pods::stop);
         pods.status().subscribe(this::forgetPreview);
         form.address().subscribe(this::forgetServer);
@@ -97,10 +97,10 @@ public final class ConnectModel {
     }
 
     private NextStep recommended() {
-        boolean remedied =
+        boolean fixable =
                 Stream.of(problemProperty().get(), preview.property().get().problem())
-                        .anyMatch(p -> p.flatMap(Problem::remedy).isPresent());
-        return remedied || asked.property().get().isPresent()
+                        .anyMatch(p -> p.flatMap(Problem::fix).isPresent());
+        return fixable || asked.property().get().isPresent()
                 ? NextStep.CARD
                 : form.address().get().isBlank() && form.route().typed().direct()
                         ? NextStep.PRACTICE
@@ -146,13 +146,13 @@ public final class ConnectModel {
             pods.begin();
         } else {
             pods.stop();
-            look();
+            previewServer();
         }
     }
 
     /// Reads the server at the typed address without signing in. Opens no tunnel, because a link or the start shows connections
     /// too.
-    public void look() {
+    public void previewServer() {
         Optional<String> mistake = form.mistake();
         if (form.route().typed().tunnel().isPresent()) {
             forgetPreview();
@@ -162,7 +162,7 @@ public final class ConnectModel {
             preview.show(ServerDescription.hint(mistake.get()));
         } else if (form.typed().extras().headers().isEmpty()) {
             GuardedSignIn guarded = guarded();
-            preview.look(form.server(), shortener(guarded), guarded);
+            preview.request(form.server(), shortener(guarded), guarded);
         } else {
             // Secrets must not reach an address that isn't typed completely.
             preview.show(ServerDescription.hint(Messages.text("connect.headers.unasked")));
@@ -181,7 +181,7 @@ public final class ConnectModel {
             attempt.show(Problem.typed(mistake.get()));
             return;
         }
-        practising.set(false);
+        practicing.set(false);
         services.prompts().forgetLines();
         Optional<Tunnel.Kubernetes> unlocated = form.unlocated();
         if (unlocated.isPresent()) {
@@ -265,7 +265,7 @@ public final class ConnectModel {
         if (attempt.busyProperty().get()) {
             return;
         }
-        practising.set(true);
+        practicing.set(true);
         SavedConnection unsaved =
                 SavedConnection.of(
                         Map.of("name", name, "environment", Environment.PRACTICE.name()));
@@ -296,7 +296,7 @@ public final class ConnectModel {
         if (attempt.busyProperty().get()) {
             return;
         }
-        practising.set(false);
+        practicing.set(false);
         String address = form.address().get();
         attempt.begin(() -> {
             try {
@@ -371,7 +371,7 @@ public final class ConnectModel {
                 Connection.of(used, in.cluster(), address).withoutMarks(saved.all().unmarked()));
         if (!in.markedLike().isEmpty()) {
             services.notifications()
-                    .say(
+                    .show(
                             Messages.text(
                                     "connect.other.marked",
                                     in.markedLike().getFirst(),
@@ -388,7 +388,7 @@ public final class ConnectModel {
     public void useOffer() {
         saved.create();
         form.takeOffer();
-        look();
+        previewServer();
     }
 
     /// Begins a new connection to a server, with nothing else filled in.
@@ -396,14 +396,14 @@ public final class ConnectModel {
         saved.create();
         form.namespace().set(namespace);
         form.address().set(address);
-        look();
+        previewServer();
     }
 
     /// Shows a saved connection in the form, with what was typed about it before.
     public void select(SavedConnection connection) {
         saved.select(connection);
         attempt.clear();
-        look();
+        previewServer();
     }
 
     /// Shows a saved connection without what was typed about it, because one key connects to it.
@@ -467,8 +467,8 @@ public final class ConnectModel {
         return attempt.busyProperty();
     }
 
-    public ReadOnlyBooleanProperty practisingProperty() {
-        return practising;
+    public ReadOnlyBooleanProperty practicingProperty() {
+        return practicing;
     }
 
     public SignInQuestions asked() {

@@ -45,12 +45,12 @@ public final class ConnectionEditor {
     private final StringProperty unsaved = new SimpleStringProperty();
 
     /// @param trouble receives a sentence about a secret that can't be kept or deleted
-    ConnectionEditor(Form form, UiServices host, Consumer<String> trouble) {
+    ConnectionEditor(Form form, UiServices services, Consumer<String> trouble) {
         this.form = form;
-        this.saved = host.connections();
-        this.windows = host.windows();
-        this.remembered = host.remembered();
-        this.secrets = new KeychainModel(host, trouble);
+        this.saved = services.connections();
+        this.windows = services.windows();
+        this.remembered = services.remembered();
+        this.secrets = new KeychainModel(services, trouble);
         this.changed =
                 Bindings.createBooleanBinding(
                         () -> selected.get().filter(s -> !s.equals(form.typed())).isPresent(),
@@ -59,7 +59,7 @@ public final class ConnectionEditor {
         saved.all().addListener(new WeakListChangeListener<>(others));
         // After signing in, nobody sees the Connect screen.
         unsaved.bind(saved.troubleProperty());
-        unsaved.addListener((_, _, why) -> host.notifications().say(why));
+        unsaved.addListener((_, _, why) -> services.notifications().show(why));
     }
 
     /// Begins with the server from the user's environment, else with the connection used last, else with the first one, else with
@@ -125,9 +125,9 @@ public final class ConnectionEditor {
     }
 
     /// Starts keeping the secret in the system's keychain if there is one, or stops and deletes it.
-    public void keepSecret(boolean wished) {
+    public void keepSecret(boolean wanted) {
         SavedConnection typed = form.typed();
-        if (wished) {
+        if (wanted) {
             secrets.check(() -> {
                 if (form.typed().equals(typed)) {
                     markKept(true);

@@ -15,20 +15,21 @@ import javafx.beans.property.ReadOnlyStringWrapper;
 
 /// Saves all connections to a file, and adds those of another file. FX thread only.
 public final class ConnectionTransfer {
-    private final UiServices host;
+    private final UiServices services;
     private final ReadOnlyStringWrapper result = new ReadOnlyStringWrapper("");
 
-    public ConnectionTransfer(UiServices host) {
-        this.host = host;
+    public ConnectionTransfer(UiServices services) {
+        this.services = services;
     }
 
     public void save(FileQuestion.Answer to) {
-        List<SavedConnection> all = List.copyOf(host.connections().all());
-        host.threads()
+        List<SavedConnection> all = List.copyOf(services.connections().all());
+        services.threads()
                 .ask(
                         () -> {
-                            byte[] content = host.connectionFiles().content(all);
-                            String trouble = host.files().write(to.file(), content, to.confirmed());
+                            byte[] content = services.connectionFiles().content(all);
+                            String trouble =
+                                    services.files().write(to.file(), content, to.confirmed());
                             return trouble.isEmpty()
                                     ? Messages.text("connect.export.done", all.size(), to.file())
                                     : trouble;
@@ -37,7 +38,7 @@ public final class ConnectionTransfer {
     }
 
     public void add(Path file) {
-        host.threads().ask(() -> read(file), said -> result.set(said.get()));
+        services.threads().ask(() -> read(file), said -> result.set(said.get()));
     }
 
     /// Returns what to do with the connections of a file, or why it has none.
@@ -45,7 +46,7 @@ public final class ConnectionTransfer {
         Path name = file.getFileName();
         try {
             List<String> remarks = new ArrayList<>();
-            List<SavedConnection> read = host.connectionFiles().read(file, remarks::add);
+            List<SavedConnection> read = services.connectionFiles().read(file, remarks::add);
             return () -> add(name, read, remarks);
         } catch (IOException e) {
             String why = String.valueOf(e.getMessage());
@@ -56,7 +57,7 @@ public final class ConnectionTransfer {
     /// Leaves out trusted certificates and kept secrets, because each user decides on them.
     private String add(Path name, List<SavedConnection> read, List<String> remarks) {
         int added =
-                host.connections()
+                services.connections()
                         .addMissing(
                                 read.stream().map(c -> c.pinned("").keepingSecret(false)).toList());
         remarks.addFirst(Messages.text("connect.import.done", added, read.size() - added));
@@ -73,7 +74,7 @@ public final class ConnectionTransfer {
     }
 
     private boolean mayWrite(String name, String address) {
-        return host.connections()
+        return services.connections()
                 .named(name)
                 .filter(here -> !here.readOnly() && here.address().equals(address))
                 .isPresent();

@@ -33,7 +33,7 @@ public final class HeadersForm {
         Map<String, String> typed = values();
         rows.clear();
         Stream.of(saved.split(" ")).filter(n -> !n.isEmpty()).forEach(n -> add(n, typed));
-        tidy();
+        addRowIfFull();
     }
 
     private void add(String name, Map<String, String> typed) {
@@ -41,12 +41,12 @@ public final class HeadersForm {
                 new Row(
                         new SimpleStringProperty(name),
                         new SimpleStringProperty(typed.getOrDefault(name, "")));
-        row.name().addListener((_, _, _) -> tidy());
+        row.name().addListener((_, _, _) -> addRowIfFull());
         rows.add(row);
     }
 
     /// Offers one more row once the last one is used.
-    private void tidy() {
+    private void addRowIfFull() {
         if (rows.isEmpty() || !rows.getLast().typedName().isEmpty()) {
             add("", Map.of());
         }

@@ -13,15 +13,15 @@ import java.util.function.Consumer;
 
 /// Uses the system's keychain for the Connect screen, and tells the user what fails.
 final class KeychainModel {
-    private final UiServices host;
+    private final UiServices services;
     private final Keychain keychain;
     private final KeychainSecrets kept;
     private final Consumer<String> trouble;
 
     /// @param trouble receives a sentence on the FX thread if a secret can't be kept or deleted
-    KeychainModel(UiServices host, Consumer<String> trouble) {
-        this.host = host;
-        this.keychain = host.keychain();
+    KeychainModel(UiServices services, Consumer<String> trouble) {
+        this.services = services;
+        this.keychain = services.keychain();
         this.kept = new KeychainSecrets(keychain);
         this.trouble = trouble;
     }
@@ -33,7 +33,7 @@ final class KeychainModel {
         try {
             return kept.complete(typed, used);
         } catch (IOException e) {
-            throw worded(e);
+            throw withUserMessage(e);
         }
     }
 
@@ -42,11 +42,11 @@ final class KeychainModel {
         try {
             return kept.complete(typed, used);
         } catch (IOException e) {
-            throw worded(e);
+            throw withUserMessage(e);
         }
     }
 
-    private static IOException worded(IOException e) {
+    private static IOException withUserMessage(IOException e) {
         return new IOException(
                 e instanceof KeychainSecrets.Missing
                         ? Messages.text("connect.keep.none")
@@ -73,7 +73,7 @@ final class KeychainModel {
         }
         Map<String, String> secrets = KeychainSecrets.toStore(used, secret, server);
         if (!secrets.keySet().stream().allMatch(this::isKept)) {
-            host.notifications().say(Messages.text("connect.keep.unsaved"));
+            services.notifications().show(Messages.text("connect.keep.unsaved"));
             return;
         }
         ask(
@@ -82,7 +82,7 @@ final class KeychainModel {
                         keychain.store(each.getKey(), each.getValue());
                     }
                 },
-                why -> host.notifications().say(text("connect.keep.unstored", why)),
+                why -> services.notifications().show(text("connect.keep.unstored", why)),
                 () -> {});
     }
 
@@ -100,7 +100,7 @@ final class KeychainModel {
     }
 
     private boolean isKept(String entry) {
-        return host.connections().all().stream()
+        return services.connections().all().stream()
                 .filter(SavedConnection::keepSecret)
                 .flatMap(KeychainSecrets::entries)
                 .anyMatch(entry::equals);
@@ -111,7 +111,7 @@ final class KeychainModel {
     }
 
     private void ask(Question question, Consumer<IOException> failed, Runnable done) {
-        host.threads()
+        services.threads()
                 .<Runnable>ask(
                         () -> {
                             try {

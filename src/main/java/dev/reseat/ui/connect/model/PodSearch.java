@@ -44,13 +44,13 @@ public final class PodSearch {
 
     private record Found(String namespace, List<Installation> installations) {}
 
-    PodSearch(Form form, UiServices host) {
+    PodSearch(Form form, UiServices services) {
         this.form = form;
         this.route = form.route();
-        this.tunnels = host.tunnels();
-        this.prompts = host.prompts();
-        this.answered = host.prompts()::forgetLines;
-        this.attempt = new Attempt(host.threads());
+        this.tunnels = services.tunnels();
+        this.prompts = services.prompts();
+        this.answered = services.prompts()::forgetLines;
+        this.attempt = new Attempt(services.threads());
     }
 
     /// Lists the contexts and goes on with the typed one, or else with kubectl's current one.
@@ -62,7 +62,7 @@ public final class PodSearch {
                     contexts.set(all);
                     form.contexts().set(all);
                     if (route.context().get().isBlank() && all.isEmpty()) {
-                        say(Messages.text("connect.kubernetes.noContext"), Tone.ATTENTION);
+                        showStatus(Messages.text("connect.kubernetes.noContext"), Tone.ATTENTION);
                         return;
                     }
                     if (route.context().get().isBlank()) {
@@ -167,7 +167,7 @@ public final class PodSearch {
             route.namespace().set(found.get().namespace());
             take(found.get().installations());
         } else {
-            say(Messages.text("connect.kubernetes.noNamespace"), Tone.ATTENTION);
+            showStatus(Messages.text("connect.kubernetes.noNamespace"), Tone.ATTENTION);
         }
     }
 
@@ -194,13 +194,13 @@ public final class PodSearch {
                         pod.addressIn(namespace)));
         pods.set(all.stream().map(Pod::name).toList());
         if (all.isEmpty()) {
-            say(Messages.text("connect.kubernetes.noPod", namespace), Tone.ATTENTION);
+            showStatus(Messages.text("connect.kubernetes.noPod", namespace), Tone.ATTENTION);
             return;
         }
         if (route.pod().get().isBlank() && found.size() > 1) {
             // A guess would send the token to a cluster that the user may not mean.
             String names = found.stream().map(Installation::name).collect(Collectors.joining(", "));
-            say(Messages.text("connect.kubernetes.several", names), Tone.ATTENTION);
+            showStatus(Messages.text("connect.kubernetes.several", names), Tone.ATTENTION);
             return;
         }
         if (route.pod().get().isBlank()) {
@@ -224,7 +224,7 @@ public final class PodSearch {
                         .findFirst();
         if (own.isEmpty()) {
             if (!installations.isEmpty()) {
-                say(Messages.text("connect.kubernetes.later"), Tone.NEUTRAL);
+                showStatus(Messages.text("connect.kubernetes.later"), Tone.NEUTRAL);
             }
             return;
         }
@@ -238,7 +238,7 @@ public final class PodSearch {
         String sentence =
                 Messages.text(
                         "connect.kubernetes.found", own.get().name(), running, members.size());
-        say(
+        showStatus(
                 others.isEmpty()
                         ? sentence
                         : Messages.text("connect.kubernetes.more", sentence, others),
@@ -246,7 +246,7 @@ public final class PodSearch {
     }
 
     private <T> void ask(Question<T> question, Consumer<T> then) {
-        say(Messages.text("connect.kubernetes.asking"), Tone.NEUTRAL);
+        showStatus(Messages.text("connect.kubernetes.asking"), Tone.NEUTRAL);
         attempt.begin(() -> {
             try {
                 T answer = question.ask();
@@ -262,9 +262,9 @@ public final class PodSearch {
 
     private void failed(TunnelFailure why) {
         switch (why.kind()) {
-            case BAD_NAME -> say(why.sentence(), Tone.NEUTRAL);
+            case BAD_NAME -> showStatus(why.sentence(), Tone.NEUTRAL);
             case FORBIDDEN ->
-                    say(
+                    showStatus(
                             Messages.text("connect.kubernetes.unlisted", why.sentence()),
                             Tone.ATTENTION);
             default -> {
@@ -275,7 +275,7 @@ public final class PodSearch {
         }
     }
 
-    private void say(String sentence, Tone tone) {
+    private void showStatus(String sentence, Tone tone) {
         status.set(Optional.of(ServerDescription.of(new Notice(sentence, "", tone))));
     }
 

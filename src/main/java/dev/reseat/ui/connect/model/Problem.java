@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 /// @param advice what to do, as a sentence; may be empty
 /// @param words the original message of the server or system; may be empty
 /// @param certificate what the server has shown, if the user can decide to trust it
-/// @param remedy solves the problem if the user agrees
+/// @param fix solves the problem if the user agrees
 /// @param steps how far a failed connection got; may be empty
 public record Problem(
         String what,
@@ -36,7 +36,7 @@ public record Problem(
         String advice,
         String words,
         Optional<ServerCertificate> certificate,
-        Optional<FormFix> remedy,
+        Optional<FormFix> fix,
         List<TextLine> steps) {
     private static final DateTimeFormatter DAY = ServerDescription.DAY.withZone(ZoneOffset.UTC);
 
@@ -150,8 +150,8 @@ public record Problem(
                     card.with(TextLine.plain(Messages.text("connect.trust.about")))
                             .with(facts(certificate.get()));
         }
-        if (remedy.isPresent()) {
-            FormFix way = remedy.get();
+        if (fix.isPresent()) {
+            FormFix way = fix.get();
             Runnable run = () -> use.accept(way);
             card =
                     card.with(

@@ -25,49 +25,49 @@ public final class ServerPreview {
     private final FxValue<ServerDescription> shown;
     private final FxValue<String> waiting;
     private final FxValue<List<AuthMount>> authMounts;
-    private final AtomicInteger looks = new AtomicInteger();
+    private final AtomicInteger requests = new AtomicInteger();
 
-    ServerPreview(SignIn signIn, UiServices host) {
+    ServerPreview(SignIn signIn, UiServices services) {
         this.signIn = signIn;
-        this.background = host.threads().background();
-        this.clock = host.clock();
-        this.shown = new FxValue<>(ServerDescription.hint(""), host.threads().fx());
-        this.waiting = new FxValue<>(LOOKING.brief().sentence(), host.threads().fx());
-        this.authMounts = new FxValue<>(List.of(), host.threads().fx());
+        this.background = services.threads().background();
+        this.clock = services.clock();
+        this.shown = new FxValue<>(ServerDescription.hint(""), services.threads().fx());
+        this.waiting = new FxValue<>(LOOKING.brief().sentence(), services.threads().fx());
+        this.authMounts = new FxValue<>(List.of(), services.threads().fx());
     }
 
     /// Shows a text instead of asking, and ignores an answer that is still to come.
     void show(ServerDescription text) {
-        looks.incrementAndGet();
+        requests.incrementAndGet();
         waiting.publish(LOOKING.brief().sentence());
         shown.publish(text);
     }
 
     /// Asks the server in the background.
-    void look(ServerAddress typed, AddressShortener shortener, GuardedSignIn guarded) {
+    void request(ServerAddress typed, AddressShortener shortener, GuardedSignIn guarded) {
         show(LOOKING);
-        int mine = looks.get();
+        int mine = requests.get();
         background.execute(() -> {
             ServerAddress server = shortener.shorten(typed);
             ServerDescription seen = greet(guarded, server, mine);
             // Ignore the answer if the address has changed meanwhile.
-            if (looks.get() == mine) {
+            if (requests.get() == mine) {
                 shown.publish(seen);
                 // Asked afterwards, so that nobody waits for it.
                 List<AuthMount> named = seen.open() ? signIn.authMounts(server) : List.of();
-                if (looks.get() == mine) {
+                if (requests.get() == mine) {
                     authMounts.publish(named);
                 }
             }
         });
     }
 
-    private ServerDescription greet(GuardedSignIn guarded, ServerAddress server, int look) {
+    private ServerDescription greet(GuardedSignIn guarded, ServerAddress server, int request) {
         SignIn.Greeting greeting =
                 guarded.greet(
                         server,
                         stage -> {
-                            if (looks.get() == look) {
+                            if (requests.get() == request) {
                                 waiting.publish(ServerDescription.waiting(stage));
                             }
                         });

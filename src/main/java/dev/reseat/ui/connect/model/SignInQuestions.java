@@ -21,9 +21,9 @@ public final class SignInQuestions implements SignInQuestion.Asker {
 
     public record Asked(SignInQuestion question, CompletableFuture<String> answer) {}
 
-    SignInQuestions(UiServices host) {
-        remembered = host.remembered();
-        shown = new FxValue<>(Optional.empty(), host.threads().fx());
+    SignInQuestions(UiServices services) {
+        remembered = services.remembered();
+        shown = new FxValue<>(Optional.empty(), services.threads().fx());
     }
 
     @Override

@@ -95,7 +95,7 @@ public record Card(
     }
 
     /// Returns what a screen reader says of the card.
-    public String spoken() {
+    public String accessibleText() {
         return said().map(s -> s.matches(".*[.?!:]") ? s : s + ".")
                 .collect(Collectors.joining(" "));
     }

@@ -98,7 +98,7 @@ public final class CardView extends HBox {
         boolean banner = card.look() == Look.BANNER;
         Children.style(this, card.look().frame, card.tone().styleClass());
         setFocusTraversable(card.look() != Look.SECTION);
-        setAccessibleText(card.spoken());
+        setAccessibleText(card.accessibleText());
         title.setText(banner ? sentences(card) : card.title());
         Children.style(title, "label", card.look().heading);
         List<ButtonBase> actions = controls.show(card.actions(), this::control);

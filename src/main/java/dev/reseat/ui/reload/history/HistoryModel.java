@@ -27,13 +27,13 @@ public final class HistoryModel implements OpenedRun {
 
     private static final System.Logger LOG = System.getLogger(HistoryModel.class.getName());
 
-    private final UiServices host;
+    private final UiServices services;
     private final LatestOnlyWorker<Boolean> latest;
-    private final FxValue<Result> told;
-    private final ReadOnlyObjectWrapper<ShownRun> looking =
+    private final FxValue<Result> recent;
+    private final ReadOnlyObjectWrapper<ShownRun> shown =
             new ReadOnlyObjectWrapper<>(new ShownRun.AtNow());
     private final ObservableValue<Optional<Shown>> opened =
-            looking.map(now ->
+            shown.map(now ->
                     now instanceof ShownRun.AtPast(var run) ? Optional.of(run) : Optional.empty());
     private final ReadOnlyObjectProperty<Optional<Connection>> connection;
     private final Supplier<Optional<RunId>> current;
@@ -47,23 +47,24 @@ public final class HistoryModel implements OpenedRun {
 
     /// @param current the run in this window whose page is open
     public HistoryModel(
-            UiServices host,
+            UiServices services,
             ReadOnlyObjectProperty<Optional<Connection>> connection,
             Supplier<Optional<RunId>> current,
             Runnable show) {
         this.show = show;
         this.connection = connection;
         this.current = current;
-        this.host = host;
-        this.told = new FxValue<>(new Result(false, List.of(), ""), host.threads().fx());
+        this.services = services;
+        this.recent = new FxValue<>(new Result(false, List.of(), ""), services.threads().fx());
         this.latest =
-                new LatestOnlyWorker<>(host.threads().background(), _ -> told.publish(recent()));
+                new LatestOnlyWorker<>(
+                        services.threads().background(), _ -> recent.publish(recent()));
         connection.addListener((_, _, _) -> now());
     }
 
     private Result recent() {
         try {
-            return new Result(true, host.past().recent(MOST), "");
+            return new Result(true, services.history().recent(MOST), "");
         } catch (JournalException e) {
             LOG.log(System.Logger.Level.WARNING, "the journal could not be asked", e);
             return new Result(
@@ -71,7 +72,7 @@ public final class HistoryModel implements OpenedRun {
         }
     }
 
-    public void look() {
+    public void refresh() {
         latest.ask(true);
     }
 
@@ -84,36 +85,36 @@ public final class HistoryModel implements OpenedRun {
             return;
         }
         ShownRun loading = new ShownRun.Message(Messages.text("past.reading"), "");
-        looking.set(loading);
+        shown.set(loading);
         show.run();
-        host.threads().ask(() -> read(run), found -> replace(loading, found));
+        services.threads().ask(() -> read(run), found -> replace(loading, found));
     }
 
     /// Compares by identity, so that the answer to an earlier call is dropped.
     @SuppressWarnings("ReferenceEquality")
     private void replace(ShownRun loading, ShownRun found) {
-        if (looking.get() == loading) {
-            looking.set(found);
+        if (shown.get() == loading) {
+            shown.set(found);
         }
     }
 
     private ShownRun read(RunId run) {
         try {
-            return host.past()
+            return services.history()
                     .read(run)
                     .map(HistoryModel::past)
-                    .orElseGet(() -> notRead(Messages.text("past.gone")));
+                    .orElseGet(() -> unreadable(Messages.text("past.gone")));
         } catch (JournalException e) {
             LOG.log(System.Logger.Level.WARNING, "a run of the past could not be read", e);
-            return notRead(String.valueOf(e.getMessage()));
+            return unreadable(String.valueOf(e.getMessage()));
         } catch (RuntimeException e) {
             // the events don't fit the plan, so something else has written to the record
             LOG.log(System.Logger.Level.ERROR, "a run of the past makes no sense", e);
-            return notRead(Messages.text("past.senseless"));
+            return unreadable(Messages.text("past.senseless"));
         }
     }
 
-    private static ShownRun notRead(String why) {
+    private static ShownRun unreadable(String why) {
         return new ShownRun.Message(Messages.text("past.notRead"), why);
     }
 
@@ -130,21 +131,21 @@ public final class HistoryModel implements OpenedRun {
     /// Shows a past run with what was found since, unless another one is open by now.
     @Override
     public void show(RunView later) {
-        if (looking.get() instanceof ShownRun.AtPast p && p.run().view().isSameRun(later)) {
-            looking.set(new ShownRun.AtPast(new Shown(later, true)));
+        if (shown.get() instanceof ShownRun.AtPast p && p.run().view().isSameRun(later)) {
+            shown.set(new ShownRun.AtPast(new Shown(later, true)));
         }
     }
 
     @Override
     public void list() {
-        looking.set(new ShownRun.AtList());
+        shown.set(new ShownRun.AtList());
         show.run();
-        look();
+        refresh();
     }
 
     @Override
     public void now() {
-        looking.set(new ShownRun.AtNow());
+        shown.set(new ShownRun.AtNow());
     }
 
     /// Returns true if a run was at the connected address, context and namespace. The list of runs doesn't know more.
@@ -170,15 +171,15 @@ public final class HistoryModel implements OpenedRun {
         return connection;
     }
 
-    public ReadOnlyObjectProperty<Result> toldProperty() {
-        return told.property();
+    public ReadOnlyObjectProperty<Result> recentProperty() {
+        return recent.property();
     }
 
-    ReadOnlyObjectProperty<ShownRun> lookingProperty() {
-        return looking.getReadOnlyProperty();
+    ReadOnlyObjectProperty<ShownRun> shownProperty() {
+        return shown.getReadOnlyProperty();
     }
 
     public HistoryText words() {
-        return new HistoryText(host.clock());
+        return new HistoryText(services.clock());
     }
 }

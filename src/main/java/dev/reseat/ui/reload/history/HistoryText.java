@@ -42,7 +42,7 @@ public record HistoryText(Clock clock) {
     }
 
     /// Returns the badge of the verdict. Without a verdict, its tooltip says that the run may still be active in another window.
-    static BadgeText mark(Journal.Summary run) {
+    static BadgeText badge(Journal.Summary run) {
         return run.verdict().isEmpty()
                 ? new BadgeText(
                         VerdictBadge.none().word(), Tone.UNKNOWN, Messages.text("past.open.why"))
@@ -67,7 +67,7 @@ public record HistoryText(Clock clock) {
     public String beside(Journal.Summary run) {
         return joined(
                 " · ",
-                mark(run).word(),
+                badge(run).word(),
                 run.note(),
                 when(run.begunAt()),
                 place(run.where(), List.of()),
@@ -86,13 +86,13 @@ public record HistoryText(Clock clock) {
     }
 
     String accessible(Journal.Summary run) {
-        BadgeText mark = mark(run);
+        BadgeText badge = badge(run);
         return Messages.text(
                 "past.accessible",
                 joined(", ", run.what(), how(run)),
                 when(run.begunAt()),
-                mark.word(),
-                mark.why(),
+                badge.word(),
+                badge.why(),
                 Messages.text("past.where")
                         + ": "
                         + joined(", ", place(run.where(), List.of()), run.where().place()));

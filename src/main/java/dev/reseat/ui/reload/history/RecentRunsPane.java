@@ -37,28 +37,28 @@ final class RecentRunsPane extends VBox {
     /// The padding of list and cell, and the scroll bar, in pixels.
     private static final double MARGINS = 36;
 
-    private final HistoryModel past;
+    private final HistoryModel history;
     private final Label counts = PanelWidgets.label("", "page-counts");
     private final StackPane body = new StackPane();
     private final ListView<Summary> list = new ListView<>();
     private final EmptyState empty = new EmptyState(Icon.HISTORY);
     private Set<String> contexts = Set.of();
 
-    RecentRunsPane(ReloadModel model, HistoryModel past) {
-        this.past = past;
+    RecentRunsPane(ReloadModel model, HistoryModel history) {
+        this.history = history;
         getStyleClass().add("evidence-pane");
         Label title = PanelWidgets.label(Messages.text("past.recent"), "page-title");
         counts.setId("past-counts");
-        Button back = PanelWidgets.button("past-to-now", Messages.text("past.toNow"), past::now);
+        Button back = PanelWidgets.button("past-to-now", Messages.text("past.toNow"), history::now);
         model.shownProperty().subscribe(s -> Visibility.show(back, s.isPresent()));
         HBox heading = PanelWidgets.row("page-heading", title, counts, PanelWidgets.space(), back);
         VBox.setVgrow(body, Priority.ALWAYS);
         buildList();
         getChildren().setAll(heading, body);
-        past.toldProperty().subscribe(this::show);
-        past.connectionProperty()
+        history.recentProperty().subscribe(this::show);
+        history.connectionProperty()
                 .addListener((_, _, _) -> {
-                    show(past.toldProperty().get());
+                    show(history.recentProperty().get());
                     list.refresh();
                 });
     }
@@ -68,7 +68,8 @@ final class RecentRunsPane extends VBox {
         list.getStyleClass().add("past-list");
         list.setAccessibleText(Messages.text("past.recent"));
         list.setCellFactory(_ -> {
-            LineCell<Summary> cell = new LineCell<>(this::row, past.words()::accessible, _ -> {});
+            LineCell<Summary> cell =
+                    new LineCell<>(this::row, history.words()::accessible, _ -> {});
             cell.setOnMouseClicked(e -> {
                 if (e.getButton() == MouseButton.PRIMARY && e.getClickCount() == 2) {
                     open(cell.getItem());
@@ -86,10 +87,10 @@ final class RecentRunsPane extends VBox {
 
     /// Wraps each text instead of cutting it, because any part may tell two runs apart.
     private Node row(Summary run) {
-        BadgeText mark = HistoryText.mark(run);
-        Badge verdict = new Badge(mark.word(), mark.tone());
-        PanelWidgets.explain(verdict, mark.why());
-        Label when = PanelWidgets.muted(past.words().when(run.begunAt()));
+        BadgeText badge = HistoryText.badge(run);
+        Badge verdict = new Badge(badge.word(), badge.tone());
+        PanelWidgets.explain(verdict, badge.why());
+        Label when = PanelWidgets.muted(history.words().when(run.begunAt()));
         Label what = PanelWidgets.words(run.what(), "code");
         Label how = PanelWidgets.muted(HistoryText.how(run));
         Label where = PanelWidgets.words(where(run), "past-where");
@@ -118,24 +119,26 @@ final class RecentRunsPane extends VBox {
         }
         String name = at.connection();
         String host = new NodeAddress(at.address()).host();
-        boolean plain = past.here(at) || name.startsWith(host);
+        boolean plain = history.here(at) || name.startsWith(host);
         return HistoryText.place(plain ? name : name + " · " + host, at.namespace());
     }
 
     private void show(HistoryModel.Result all) {
-        HistoryModel.Result told = past.listed(all);
+        HistoryModel.Result recent = history.listed(all);
         contexts =
-                told.runs().stream().map(run -> run.where().context()).collect(Collectors.toSet());
-        int n = told.runs().size();
+                recent.runs().stream()
+                        .map(run -> run.where().context())
+                        .collect(Collectors.toSet());
+        int n = recent.runs().size();
         counts.setText(
                 n == 0
                         ? ""
                         : Messages.text(
                                 all.runs().size() < HistoryModel.MOST ? "past.counts" : "past.most",
                                 n));
-        body.getChildren().setAll(content(told));
-        if (!list.getItems().equals(told.runs())) {
-            select(told.runs());
+        body.getChildren().setAll(content(recent));
+        if (!list.getItems().equals(recent.runs())) {
+            select(recent.runs());
         }
         // without a list, the message itself gets the focus
         boolean wordsOnly = list.getScene() == null;
@@ -159,26 +162,26 @@ final class RecentRunsPane extends VBox {
         list.getSelectionModel().clearAndSelect(same);
     }
 
-    private Node content(HistoryModel.Result told) {
-        if (!told.trouble().isEmpty()) {
+    private Node content(HistoryModel.Result recent) {
+        if (!recent.trouble().isEmpty()) {
             CardView trouble = new CardView("past-trouble");
             trouble.show(
-                    Card.banner("past-trouble", Tone.ATTENTION, told.trouble())
+                    Card.banner("past-trouble", Tone.ATTENTION, recent.trouble())
                             .with(TextLine.plain(Messages.text("past.trouble.advice"))));
             return new VBox(trouble);
         }
-        if (!told.runs().isEmpty()) {
+        if (!recent.runs().isEmpty()) {
             return list;
         }
         empty.show(
-                Messages.text(told.read() ? "reload.evidence.empty" : "past.reading"),
-                told.read() ? Messages.text("reload.evidence.empty.advice") : "");
+                Messages.text(recent.read() ? "reload.evidence.empty" : "past.reading"),
+                recent.read() ? Messages.text("reload.evidence.empty.advice") : "");
         return empty;
     }
 
     private void open(@Nullable Summary run) {
         if (run != null) {
-            past.open(run.run());
+            history.open(run.run());
         }
     }
 

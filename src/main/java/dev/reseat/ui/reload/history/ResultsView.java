@@ -16,47 +16,47 @@ import javafx.scene.layout.VBox;
 /// The Results screen. Shows the evidence of the current or last run or of a past one, or the list of recent runs.
 public final class ResultsView extends VBox implements Page {
     private final ReloadModel model;
-    private final HistoryModel past;
-    private final EvidencePane evidence;
+    private final HistoryModel history;
+    private final ResultsPane results;
     private final RecentRunsPane recent;
 
-    public ResultsView(ReloadModel model, HistoryModel past, ZoneId zone) {
+    public ResultsView(ReloadModel model, HistoryModel history, ZoneId zone) {
         this.model = model;
-        this.past = past;
-        this.evidence = new EvidencePane(zone, past::list);
-        this.recent = new RecentRunsPane(model, past);
+        this.history = history;
+        this.results = new ResultsPane(zone, history::list);
+        this.recent = new RecentRunsPane(model, history);
         setId("reload-evidence");
         getStyleClass().add("page");
-        VBox.setVgrow(evidence, Priority.ALWAYS);
+        VBox.setVgrow(results, Priority.ALWAYS);
         VBox.setVgrow(recent, Priority.ALWAYS);
         model.shownProperty().subscribe(_ -> show());
-        past.lookingProperty().subscribe(_ -> show());
+        history.shownProperty().subscribe(_ -> show());
         addEventHandler(KeyEvent.KEY_PRESSED, this::pressed);
     }
 
     private void show() {
-        switch (past.lookingProperty().get()) {
+        switch (history.shownProperty().get()) {
             case ShownRun.AtNow _ ->
                     model.shownProperty()
                             .get()
                             .ifPresentOrElse(run -> show(run, ""), this::showRecent);
             case ShownRun.AtList _ -> showRecent();
             case ShownRun.AtPast(var run) ->
-                    show(run.view(), past.words().when(RunSummary.begun(run.view())));
+                    show(run.view(), history.words().when(RunSummary.begun(run.view())));
             case ShownRun.Message(String heading, String why) -> {
-                evidence.say(heading, why);
-                show(evidence);
+                results.showMessage(heading, why);
+                show(results);
             }
         }
     }
 
     private void show(RunView run, String when) {
-        evidence.show(run, when);
-        show(evidence);
+        results.show(run, when);
+        show(results);
     }
 
     private void showRecent() {
-        evidence.clear();
+        results.clear();
         show(recent);
     }
 
@@ -72,9 +72,9 @@ public final class ResultsView extends VBox implements Page {
     }
 
     private void pressed(KeyEvent e) {
-        boolean old = !(past.lookingProperty().get() instanceof ShownRun.AtNow);
-        if (e.getCode() == KeyCode.ESCAPE && old && getChildren().contains(evidence)) {
-            past.list();
+        boolean old = !(history.shownProperty().get() instanceof ShownRun.AtNow);
+        if (e.getCode() == KeyCode.ESCAPE && old && getChildren().contains(results)) {
+            history.list();
             e.consume();
         }
     }
@@ -91,8 +91,8 @@ public final class ResultsView extends VBox implements Page {
 
     @Override
     public void focusContent() {
-        if (getChildren().contains(evidence)) {
-            evidence.focusContent();
+        if (getChildren().contains(results)) {
+            results.focusContent();
         } else {
             recent.focusContent();
         }

@@ -36,8 +36,8 @@ public final class RehearsalModel {
             Optional<RehearsedVersions> rehearsed,
             List<Trial> trials) {}
 
-    /// @param learned runs when a rehearsal has ended or the nodes have answered, because plans can have other checks then
-    RehearsalModel(WindowSession session, Threads threads, Runnable learned) {
+    /// @param onResult runs when a rehearsal has ended or the nodes have answered, because plans can have other checks then
+    RehearsalModel(WindowSession session, Threads threads, Runnable onResult) {
         this.session = session;
         this.threads = threads;
         this.newest = new FxValue<>(Optional.empty(), threads.fx());
@@ -46,13 +46,13 @@ public final class RehearsalModel {
                         threads.background(),
                         asked -> {
                             if (asked.getAsBoolean()) {
-                                threads.fx().execute(learned);
+                                threads.fx().execute(onResult);
                             }
                         });
         newest.property()
                 .subscribe(() -> {
                     if (!running()) {
-                        learned.run();
+                        onResult.run();
                     }
                 });
         session.connectionProperty().subscribe(this::cancel);

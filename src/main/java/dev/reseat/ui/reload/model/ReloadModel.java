@@ -46,13 +46,13 @@ import javafx.beans.property.StringProperty;
 /// The state of a reload from selection to verdict, without a scene graph. Plans are made in the background, and only the newest
 /// counts.
 public final class ReloadModel {
-    private final Selection choice;
+    private final Selection selection;
     private final CurrentSnapshot snapshots;
     private final Threads threads;
     private final Clock clock;
     private final WindowSession session;
     private final ReportModel report;
-    private final CheckAgainModel later;
+    private final CheckAgainModel checkAgain;
     private final NextStepsModel nextSteps;
     private final RehearsalModel rehearsal;
     private final LatestOnlyWorker<Supplier<PlanInput.Planned>> latest;
@@ -80,18 +80,18 @@ public final class ReloadModel {
     private long asked;
     private long answered;
 
-    public ReloadModel(Selection choice, WindowSession session, UiServices host) {
+    public ReloadModel(Selection selection, WindowSession session, UiServices services) {
         this.connection = session.connectionProperty();
-        this.choice = choice;
+        this.selection = selection;
         this.snapshots = session.snapshots();
-        this.threads = host.threads();
-        this.clock = host.clock();
+        this.threads = services.threads();
+        this.clock = services.clock();
         this.session = session;
-        this.remembered = host.remembered();
+        this.remembered = services.remembered();
         connection.subscribe(
                 now -> logs.set(now.filter(c -> c.cluster().logsAllowed()).isPresent()));
-        this.report = new ReportModel(host);
-        this.later = new CheckAgainModel(session, threads);
+        this.report = new ReportModel(services);
+        this.checkAgain = new CheckAgainModel(session, threads);
         this.nextSteps = new NextStepsModel(session, threads);
         this.rehearsal = new RehearsalModel(session, threads, this::plan);
         this.planned = new FxValue<>(Optional.empty(), threads.fx());
@@ -100,7 +100,8 @@ public final class ReloadModel {
                 new LatestOnlyWorker<>(
                         threads.background(), q -> planned.publish(Optional.of(q.get())));
         planned.property().addListener((_, _, now) -> now.ifPresent(this::show));
-        choice.mountsProperty()
+        selection
+                .mountsProperty()
                 .addListener((_, _, now) -> {
                     options.selected(now);
                     plan();
@@ -137,7 +138,7 @@ public final class ReloadModel {
         asked++;
         Optional<Assessment> assessment = snapshots.shownProperty().get();
         if (assessment.isEmpty()
-                || (choice.mounts().isEmpty() && !options.changes())
+                || (selection.mounts().isEmpty() && !options.changes())
                 || session.get().isEmpty()) {
             answered = asked;
             offered = Optional.empty();
@@ -145,7 +146,7 @@ public final class ReloadModel {
             state.set(new ReloadState.Nothing());
             return;
         }
-        PlanInput input = options.wanted(choice.mounts(), assessment.get().snapshot());
+        PlanInput input = options.wanted(selection.mounts(), assessment.get().snapshot());
         long number = asked;
         Session on = session.get().get();
         latest.ask(() -> input.plan(number, assessment.get(), on));
@@ -181,7 +182,7 @@ public final class ReloadModel {
     }
 
     public void clear() {
-        choice.clear();
+        selection.clear();
         options.reset();
         plan();
     }
@@ -190,7 +191,7 @@ public final class ReloadModel {
     public void change(ReloadTarget target) {
         if (!state.get().underWay()) {
             state.set(new ReloadState.Nothing());
-            choice.clear();
+            selection.clear();
             options.change(target);
             plan();
         }
@@ -348,7 +349,7 @@ public final class ReloadModel {
             ReloadRun run = e.view().run();
             state.set(new ReloadState.Nothing());
             if (reaches(run.plan())) {
-                choice.drop(ChoiceBuilder.dealtWith(run));
+                selection.drop(ChoiceBuilder.dealtWith(run));
             }
             options.reset();
             plan();
@@ -361,7 +362,7 @@ public final class ReloadModel {
             state.set(new ReloadState.Nothing());
             options.reset();
         }
-        choice.set(mounts);
+        selection.set(mounts);
         plan();
     }
 
@@ -383,7 +384,7 @@ public final class ReloadModel {
             change(wanted.target());
         } else if (!state.get().underWay()) {
             state.set(new ReloadState.Nothing());
-            choice.set(mounts);
+            selection.set(mounts);
             options.follow(mounts, wanted);
             plan();
         }
@@ -398,7 +399,7 @@ public final class ReloadModel {
         if (now.nodes().known().isPresent() && elsewhere.isPresent()) {
             ReloadPlan plan = elsewhere.get();
             elsewhere = Optional.empty();
-            choice.set(plan.mounts().stream().map(PlannedMount::path).toList());
+            selection.set(plan.mounts().stream().map(PlannedMount::path).toList());
             options.like(plan, now);
         }
     }
@@ -419,7 +420,7 @@ public final class ReloadModel {
                             .filter(Assessment.Assessed::down)
                             .count();
             if (seenDown > before && view.damage().none()) {
-                later.of(view, this::showChecked);
+                checkAgain.of(view, this::showChecked);
             }
         }
     }
@@ -435,8 +436,8 @@ public final class ReloadModel {
         return nextSteps;
     }
 
-    public CheckAgainModel later() {
-        return later;
+    public CheckAgainModel checkAgain() {
+        return checkAgain;
     }
 
     public ReadOnlyObjectProperty<Optional<Connection>> connectionProperty() {
@@ -485,7 +486,7 @@ public final class ReloadModel {
     }
 
     /// Returns the shown plan if it reloads mounts, which a copy of the cluster can repeat.
-    public Optional<ReloadPlan> toPractise() {
+    public Optional<ReloadPlan> planToPractice() {
         return state.get() instanceof ReloadState.Planning(ReloadPlan plan, _)
                         && !plan.steps().isEmpty()
                         && !plan.mounts().isEmpty()

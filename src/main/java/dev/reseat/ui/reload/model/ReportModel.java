@@ -15,10 +15,10 @@ import java.util.function.Consumer;
 public final class ReportModel {
     private static final String FAILED = Messages.text("report.failed");
 
-    private final UiServices host;
+    private final UiServices services;
 
-    public ReportModel(UiServices host) {
-        this.host = host;
+    public ReportModel(UiServices services) {
+        this.services = services;
     }
 
     /// Suggests a file name, such as `reseat-2026-11-24-verified.md`. The date is the run's start in UTC, as in the report.
@@ -39,22 +39,24 @@ public final class ReportModel {
     }
 
     public void copy(RunView shown, Consumer<String> clipboard) {
-        host.notifications()
-                .sayAfter(
+        services.notifications()
+                .showResultOf(
                         () -> {
-                            String text = host.past().report(stored(shown), ReportFormat.MARKDOWN);
-                            host.threads().fx().execute(() -> clipboard.accept(text));
+                            String text =
+                                    services.history().report(stored(shown), ReportFormat.MARKDOWN);
+                            services.threads().fx().execute(() -> clipboard.accept(text));
                             return Messages.text("report.copied");
                         },
                         FAILED);
     }
 
     public void save(RunView shown, ReportFormat format, FileQuestion.Answer to) {
-        host.notifications()
-                .sayAfter(
+        services.notifications()
+                .showResultOf(
                         () -> {
-                            String text = host.past().report(stored(shown), format);
-                            String trouble = host.files().write(to.file(), text, to.confirmed());
+                            String text = services.history().report(stored(shown), format);
+                            String trouble =
+                                    services.files().write(to.file(), text, to.confirmed());
                             return trouble.isEmpty()
                                     ? Messages.text("report.saved", to.file())
                                     : trouble;

@@ -23,14 +23,17 @@ public final class WindowSession {
     public WindowSession(
             ReadOnlyObjectProperty<Optional<Connection>> connection,
             CurrentSnapshot snapshots,
-            UiServices host,
+            UiServices services,
             Runs runs) {
         this.connection = connection;
         this.snapshots = snapshots;
         this.first =
                 on ->
                         Session.open(
-                                on, runs, host.clock(), new SavedTestReads(host.remembered())::of);
+                                on,
+                                runs,
+                                services.clock(),
+                                new SavedTestReads(services.remembered())::of);
         connection.subscribe(this::follow);
         snapshots.shownProperty().subscribe(this::see);
     }

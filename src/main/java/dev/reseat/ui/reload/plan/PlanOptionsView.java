@@ -72,7 +72,7 @@ final class PlanOptionsView extends VBox {
                         row("reload.pace", pace.control()),
                         paceNote);
         stepDown.setId("reload-how");
-        Visibility.whileSaying(stepDown);
+        Visibility.whileNotEmpty(stepDown);
         getChildren().setAll(rows, stepDown);
     }
 
@@ -95,7 +95,7 @@ final class PlanOptionsView extends VBox {
     static Label note(String id) {
         Label note = PanelWidgets.words("", "muted", "plan-note");
         note.setId(id);
-        Visibility.whileSaying(note);
+        Visibility.whileNotEmpty(note);
         return note;
     }
 

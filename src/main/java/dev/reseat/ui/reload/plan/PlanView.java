@@ -119,24 +119,24 @@ public final class PlanView extends VBox {
                 Stream.of(denied, rehearsal.results(), plan.failedBefore())
                         .flatMap(List::stream)
                         .toList();
-        List<Card> news = new ArrayList<>();
+        List<Card> notices = new ArrayList<>();
         if (!trouble.isEmpty()) {
-            news.add(PlanCards.notStarted(trouble));
+            notices.add(PlanCards.notStarted(trouble));
         }
-        PlanCards.failedBefore(plan).ifPresent(news::add);
-        PlanCards.stops(plan).ifPresent(news::add);
+        PlanCards.failedBefore(plan).ifPresent(notices::add);
+        PlanCards.stops(plan).ifPresent(notices::add);
         if (plan.steps().isEmpty() && !plan.leftOut().isEmpty()) {
-            news.add(PlanCards.skipped(plan));
+            notices.add(PlanCards.skipped(plan));
         }
         if (!denied.isEmpty()) {
-            news.add(PlanCards.denied(denied));
+            notices.add(PlanCards.denied(denied));
         }
         List<Card> tried = rehearsal.all();
-        news.addAll(tried);
-        if (first.getChildren().isEmpty() && !news.isEmpty()) {
+        notices.addAll(tried);
+        if (first.getChildren().isEmpty() && !notices.isEmpty()) {
             toTop();
         }
-        first.show(news);
+        first.show(notices);
         Optional<Card> risky = PlanCards.risks(plan, said);
         risks.show(risky.stream().toList());
         riskCount.set(risky.map(c -> c.lines().size()).orElse(0));

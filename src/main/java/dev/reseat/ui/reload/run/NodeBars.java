@@ -24,19 +24,19 @@ final class NodeBars extends WrappingPane {
     private static final double WORD = 6.3;
 
     private final List<Row> lines = new ArrayList<>();
-    private final IntConsumer choose;
+    private final IntConsumer onSelect;
 
     /// @param ground lies behind the others, and takes clicks and the focus
     private record Row(Button ground, Label name, NodeBar bar, Label word) {}
 
-    /// @param choose receives the number of the node that the user selects
-    NodeBars(IntConsumer choose) {
-        this.choose = choose;
+    /// @param onSelect receives the number of the node that the user selects
+    NodeBars(IntConsumer onSelect) {
+        this.onSelect = onSelect;
         setId("reload-nodes");
     }
 
-    /// @param chosen the number of the selected node; negative for none
-    void show(List<NodeFact> facts, int chosen) {
+    /// @param selected the number of the selected node; negative for none
+    void show(List<NodeFact> facts, int selected) {
         if (lines.size() != facts.size()) {
             lines.clear();
             getChildren().clear();
@@ -46,8 +46,8 @@ final class NodeBars extends WrappingPane {
             NodeFact fact = facts.get(i);
             Row line = lines.get(i);
             line.ground.setId("reload-node-" + fact.number());
-            line.ground.setOnAction(_ -> choose.accept(fact.number()));
-            line.ground.pseudoClassStateChanged(SELECTED, fact.number() == chosen);
+            line.ground.setOnAction(_ -> onSelect.accept(fact.number()));
+            line.ground.pseudoClassStateChanged(SELECTED, fact.number() == selected);
             line.ground.setAccessibleText(
                     Messages.text("reload.node.accessible", fact.name(), fact.word()));
             line.name.setText(fact.name());

@@ -127,7 +127,7 @@ final class RunCards {
         cards.add(notRecorded());
         cards.add(RunRecord.trials(now.view()));
         cards.add(
-                spoken("run-cause")
+                focusableCard("run-cause")
                         .with(said)
                         .with(elsewhere())
                         .with(quotes.cause(trouble.suspect().map(this::cause).orElse(""), notes)));
@@ -157,7 +157,7 @@ final class RunCards {
     }
 
     /// Creates a card without a frame at which the keyboard stops, so that a screen reader reads it.
-    static Card spoken(String id) {
+    static Card focusableCard(String id) {
         return Card.headline(id, Tone.NEUTRAL, "");
     }
 
@@ -268,7 +268,7 @@ final class RunCards {
     /// What the verdict says beside the title, without what the cards below show.
     private String remarks(Verdict verdict) {
         // the title has the first sentence, unless it says what else is down
-        boolean untold = plan.mounts().isEmpty() && !damage.none();
+        boolean titleShowsDamage = plan.mounts().isEmpty() && !damage.none();
         // where earlier releases gave advice of that day
         boolean old =
                 now.past()
@@ -277,7 +277,7 @@ final class RunCards {
                         && verdict.word() == Verdict.Word.PARTIAL;
         String rest = old ? "" : VerdictBadge.sentences(verdict)[1];
         String beside = verdict.besideWithout(this::hasOwnCard);
-        return ((untold ? withoutDamage(verdict) : rest) + " " + beside).strip();
+        return ((titleShowsDamage ? withoutDamage(verdict) : rest) + " " + beside).strip();
     }
 
     private boolean hasOwnCard(Remark remark) {
@@ -338,7 +338,7 @@ final class RunCards {
     /// Sums up the connections of reloaded engines that aren't down.
     private Card connections() {
         boolean listed = plan.changesSettings();
-        return spoken("run-connections")
+        return focusableCard("run-connections")
                 .with(
                         new TextLine(
                                 TextLine.Mark.UNKNOWN, listed ? "" : connections.openSentences()),
@@ -361,7 +361,7 @@ final class RunCards {
     private Card warnings() {
         List<String> standbys = now.known() ? trouble.endangered() : List.of();
         String words = Messages.text("run.noWrites", RunSummary.named(standbys));
-        return spoken("run-warning")
+        return focusableCard("run-warning")
                 .with(
                         new TextLine(TextLine.Mark.WARNING, standbys.isEmpty() ? "" : words),
                         new TextLine(TextLine.Mark.WARNING, leftovers));

@@ -57,7 +57,7 @@ public final class RunPage extends VBox {
     private final CardView headline = new CardView("reload-verdict");
     private final Label facts = PanelWidgets.muted("");
     private final VBox head = PanelWidgets.column("run-head", headline, facts);
-    private final NodeBars nodes = new NodeBars(this::choose);
+    private final NodeBars nodes = new NodeBars(this::selectNode);
     private final Label otherNodes = PanelWidgets.muted("");
     private final VBox progress;
     private final CardStack cards = new CardStack("run-cards", headline::requestFocus);
@@ -67,7 +67,7 @@ public final class RunPage extends VBox {
 
     private final Fold details;
     private final ScrollPane scroll;
-    private final StickyLine blue;
+    private final StickyLine stickyButton;
     private final Label stopWords = PanelWidgets.muted("");
     private final Button stop = new Button(Messages.text("reload.stop"));
     private final Button unwatch = new Button(Messages.text("reload.unwatch"));
@@ -76,7 +76,7 @@ public final class RunPage extends VBox {
     private final Button done;
     private final Timeline tick = new Timeline(new KeyFrame(Duration.seconds(1), _ -> showFacts()));
     private @Nullable RunSituation now;
-    private int chosen = -1;
+    private int selectedNode = -1;
 
     /// @param opened the past run that may be shown instead of the current one
     /// @param elsewhere true unless that screen is shown
@@ -90,8 +90,8 @@ public final class RunPage extends VBox {
         this.actions = new RunActions(this::follow, this::checkAgain, host::go, host::copying);
         this.zone = model.clock().getZone();
         facts.setId("reload-run-scope");
-        Visibility.whileSaying(facts);
-        Visibility.whileSaying(otherNodes);
+        Visibility.whileNotEmpty(facts);
+        Visibility.whileNotEmpty(otherNodes);
         progress =
                 PanelWidgets.column(
                         "run-nodes",
@@ -112,7 +112,7 @@ public final class RunPage extends VBox {
                         PanelWidgets.column(
                                 "reload-body", head, progress, cards, mounts, offers, details));
         scroll.setId("run-page");
-        blue = new StickyLine(scroll, nodes);
+        stickyButton = new StickyLine(scroll, nodes);
         VBox.setVgrow(scroll, Priority.ALWAYS);
         check = PanelWidgets.button("reload-check-again", "", this::checkAgain);
         report =
@@ -148,7 +148,7 @@ public final class RunPage extends VBox {
         RunSituation before = now;
         now = shown;
         if (before == null || !before.view().isSameRun(shown.view())) {
-            chosen = -1;
+            selectedNode = -1;
             stopWords.setText("");
             details.open(false);
             scroll.setVvalue(0);
@@ -173,7 +173,7 @@ public final class RunPage extends VBox {
         int node = showNodes(shown);
         Node focused = getScene() == null ? null : getScene().getFocusOwner();
         cards.show(page.cards());
-        blue.hold(cards.lookup(".primary"));
+        stickyButton.hold(cards.lookup(".primary"));
         if (focused != null && focused.getScene() == null) {
             // the button is gone, and the headline says why
             headline.requestFocus();
@@ -213,22 +213,24 @@ public final class RunPage extends VBox {
         List<NodeFact> urgent =
                 all.stream().sorted(Comparator.comparingInt(NodeFact::rank)).toList();
         boolean many = all.size() > NODES + 1;
-        nodes.show(many ? urgent.subList(0, NODES) : all, chosen);
+        nodes.show(many ? urgent.subList(0, NODES) : all, selectedNode);
         otherNodes.setText(many ? NodeFact.count(urgent.subList(NODES, all.size())) : "");
-        return chosen >= 0 ? chosen : urgent.getFirst().number();
+        return selectedNode >= 0 ? selectedNode : urgent.getFirst().number();
     }
 
-    private void choose(int node) {
-        chosen = node == chosen && details.isOpen() ? -1 : node;
+    private void selectNode(int node) {
+        selectedNode = node == selectedNode && details.isOpen() ? -1 : node;
         show();
-        details.open(chosen >= 0);
+        details.open(selectedNode >= 0);
         applyCss();
         layout();
         // brings the beginning of the fold into sight
-        double room = scroll.getViewportBounds().getHeight();
-        double hidden = details.getLayoutY() + Math.min(details.getHeight(), room * 2 / 3) - room;
-        if (chosen >= 0 && hidden > 0) {
-            scroll.setVvalue(hidden / (scroll.getContent().getLayoutBounds().getHeight() - room));
+        double available = scroll.getViewportBounds().getHeight();
+        double hidden =
+                details.getLayoutY() + Math.min(details.getHeight(), available * 2 / 3) - available;
+        if (selectedNode >= 0 && hidden > 0) {
+            scroll.setVvalue(
+                    hidden / (scroll.getContent().getLayoutBounds().getHeight() - available));
         }
     }
 
@@ -280,7 +282,7 @@ public final class RunPage extends VBox {
 
     private void checkAgain() {
         if (now != null) {
-            model.later().of(now.view(), now.past() ? opened::show : model::showChecked);
+            model.checkAgain().of(now.view(), now.past() ? opened::show : model::showChecked);
         }
     }
 }

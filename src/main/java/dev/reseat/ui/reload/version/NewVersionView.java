@@ -130,7 +130,7 @@ public final class NewVersionView extends Overlay {
         });
         card.setOnDragDropped(this::drop);
         inherited.setId("version-inherited");
-        Visibility.whileSaying(inherited);
+        Visibility.whileNotEmpty(inherited);
         model.inheritedProperty().addListener((_, _, now) -> showInherited(now));
         version.textProperty().subscribe(this::followVersion);
         model.release().stateProperty().addListener((_, _, now) -> showRelease(now));
@@ -245,11 +245,11 @@ public final class NewVersionView extends Overlay {
 
     /// Takes over what a program tells. A version that the user typed stays, unless the program tells one.
     private void fill(Optional<Program> program) {
-        String told = program.map(Program::version).orElse("");
+        String programVersion = program.map(Program::version).orElse("");
         boolean typed = !version.getText().equals(taken.map(Program::version).orElse(""));
         taken = program;
-        if (!told.isEmpty() || !typed) {
-            version.setText(told);
+        if (!programVersion.isEmpty() || !typed) {
+            version.setText(programVersion);
         }
         // A program's sum isn't that of the old version's image. The plan warns that the container
         // is dropped.

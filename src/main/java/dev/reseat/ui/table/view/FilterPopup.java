@@ -45,7 +45,7 @@ final class FilterPopup {
         list.setPlaceholder(new Label(Messages.text("table.noMatch")));
         list.setCellFactory(_ -> {
             LineCell<FilterOption> cell =
-                    new LineCell<>(FilterPopup::line, FilterPopup::spoken, this::toggle);
+                    new LineCell<>(FilterPopup::line, FilterPopup::accessibleText, this::toggle);
             cell.setAccessibleRole(AccessibleRole.CHECK_BOX);
             return cell;
         });
@@ -151,7 +151,7 @@ final class FilterPopup {
         return PanelWidgets.row("filter-line", box, word, PanelWidgets.space(), count);
     }
 
-    private static String spoken(FilterOption offered) {
+    private static String accessibleText(FilterOption offered) {
         return Messages.text(
                 offered.checked() ? "table.filter.line.on" : "table.filter.line.off",
                 ColumnFilters.said(offered.word()),

@@ -37,17 +37,17 @@ public final class TablePage<R extends Row> extends VBox implements Page {
     private final FilterField filter;
     private final EmptyState placeholder;
 
-    /// @param choice the selected mounts; empty if the rows have none
+    /// @param selection the selected mounts; empty if the rows have none
     public TablePage(
             String title,
             Icon icon,
             TableModel<R> model,
-            Optional<Selection> choice,
+            Optional<Selection> selection,
             DetailsHistory details,
             CurrentSnapshot snapshots) {
         this.model = model;
         this.data = model.data();
-        this.table = new RowTable<>(model, choice.map(RowCheckboxes::new), details, snapshots);
+        this.table = new RowTable<>(model, selection.map(RowCheckboxes::new), details, snapshots);
         this.filter =
                 new FilterField(model.name() + "-filter", data.filterProperty(), this::focusTable);
         this.placeholder = new EmptyState(icon);
@@ -62,8 +62,8 @@ public final class TablePage<R extends Row> extends VBox implements Page {
                         PanelWidgets.heading(title, tools),
                         new FilterChips(model, table::openFilter),
                         table);
-        model.emptyTextProperty().subscribe(_ -> sayEmpty());
-        data.answers().addListener(_ -> sayEmpty());
+        model.emptyTextProperty().subscribe(_ -> showPlaceholder());
+        data.answers().addListener(_ -> showPlaceholder());
     }
 
     private String columnNames() {
@@ -115,7 +115,7 @@ public final class TablePage<R extends Row> extends VBox implements Page {
         return menu;
     }
 
-    private void sayEmpty() {
+    private void showPlaceholder() {
         boolean filtered = !data.all().isEmpty();
         placeholder.show(
                 filtered ? NoMatchesMessage.title(data) : model.emptyTextProperty().getValue(),

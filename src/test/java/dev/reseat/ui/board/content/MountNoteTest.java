@@ -34,8 +34,8 @@ class MountNoteTest {
 
     private static List<Glyph> glyphs(List<MountNote> flags) {
         flags.forEach(f -> {
-            assertFalse(f.mark().word().isBlank());
-            assertTrue(f.mark().why().endsWith("."), f::toString);
+            assertFalse(f.badge().word().isBlank());
+            assertTrue(f.badge().why().endsWith("."), f::toString);
         });
         return flags.stream().map(MountNote::glyph).toList();
     }
@@ -137,7 +137,7 @@ class MountNoteTest {
         Plugin builtin = new Plugin(PluginType.SECRET, "docs", Example.builtin(), true, "");
         List<MountNote> hiding = ofPlugin(List.of(row, builtin), true, false);
         assertEquals(List.of(Glyph.UNVERSIONED), glyphs(hiding));
-        assertTrue(hiding.getFirst().mark().why().contains("takes precedence over the builtin"));
+        assertTrue(hiding.getFirst().badge().why().contains("takes precedence over the builtin"));
     }
 
     @Test

@@ -19,10 +19,10 @@ class BoardModelTest {
     private final QueuedTasks later = new QueuedTasks();
     private final Threads threads = new Threads(Runnable::run, later);
     private final CurrentSnapshot snapshots = new CurrentSnapshot(threads);
-    private final Selection choice = new Selection();
+    private final Selection selection = new Selection();
     private final BoardModel model =
             new BoardModel(
-                    choice,
+                    selection,
                     snapshots,
                     FakeServices.of(threads, Clock.systemUTC()),
                     new DetailsHistory());
@@ -32,10 +32,10 @@ class BoardModelTest {
         snapshots.publish(SampleCluster.full());
         later.runAll();
         model.filterProperty().set("partners");
-        model.chooseShown();
-        assertEquals(Set.of(), choice.mounts());
+        model.selectShown();
+        assertEquals(Set.of(), selection.mounts());
         later.runAll();
-        assertEquals(Set.of(MountPath.auth("corp-partners")), choice.mounts());
+        assertEquals(Set.of(MountPath.auth("corp-partners")), selection.mounts());
     }
 
     @Test
@@ -52,9 +52,9 @@ class BoardModelTest {
         snapshots.publish(SampleCluster.full());
         later.runAll();
         model.filterProperty().set("partners");
-        model.chooseShown();
+        model.selectShown();
         model.filterProperty().set("");
         later.runAll();
-        assertEquals(Set.of(), choice.mounts());
+        assertEquals(Set.of(), selection.mounts());
     }
 }

@@ -24,35 +24,35 @@ class BoardSelectionTest {
     private final BoardState few = Boards.of(SampleCluster.full());
     private final BoardState large = Boards.of(LargeCluster.of(14_000));
 
-    private static Set<String> chosen(BoardState board) {
-        return board.model().choice().mounts().stream()
+    private static Set<String> selected(BoardState board) {
+        return board.model().selection().mounts().stream()
                 .map(MountPath::value)
                 .collect(Collectors.toSet());
     }
 
     @Test
     void aPluginStandsForAllItsMountsAndIsChosenWhenTheyAre() {
-        few.choosing().only(Boards.element(few, SSO));
-        assertEquals(Set.of("auth/corp/", "auth/corp-ci/", "auth/corp-partners/"), chosen(few));
-        assertTrue(few.choosing().chosen(Boards.element(few, SSO)));
+        few.selection().only(Boards.element(few, SSO));
+        assertEquals(Set.of("auth/corp/", "auth/corp-ci/", "auth/corp-partners/"), selected(few));
+        assertTrue(few.selection().selected(Boards.element(few, SSO)));
 
-        few.choosing().toggle(Boards.element(few, MountPath.auth("corp")));
-        assertFalse(few.choosing().chosen(Boards.element(few, SSO)));
-        assertEquals(2, few.choosing().parts().of(Boards.element(few, SSO)));
+        few.selection().toggle(Boards.element(few, MountPath.auth("corp")));
+        assertFalse(few.selection().selected(Boards.element(few, SSO)));
+        assertEquals(2, few.selection().parts().of(Boards.element(few, SSO)));
     }
 
     @Test
     void choosingTheSameAloneAgainDropsIt() {
-        few.choosing().only(Boards.element(few, SSO));
-        few.choosing().only(Boards.element(few, SSO));
-        assertEquals(Set.of(), chosen(few));
+        few.selection().only(Boards.element(few, SSO));
+        few.selection().only(Boards.element(few, SSO));
+        assertEquals(Set.of(), selected(few));
     }
 
     @Test
     void shiftChoosesEverythingFromTheFocusOn() {
         few.focus(Boards.element(few, MountPath.auth("corp-ci")));
-        few.choosing().to(Boards.element(few, MountPath.auth("corp")));
-        assertEquals(Set.of("auth/corp/", "auth/corp-ci/", "auth/corp-partners/"), chosen(few));
+        few.selection().to(Boards.element(few, MountPath.auth("corp")));
+        assertEquals(Set.of("auth/corp/", "auth/corp-ci/", "auth/corp-partners/"), selected(few));
     }
 
     @Test
@@ -60,25 +60,25 @@ class BoardSelectionTest {
         BoardGroup sso = Boards.group(large, "corp-sso");
         large.fold(sso, true);
         large.focus(Boards.element(large, sso.headKey()));
-        large.choosing().to(large.scrolled().plan().slotOf(2).element());
-        assertEquals(3, chosen(large).size());
+        large.selection().to(large.scrolled().plan().slotOf(2).element());
+        assertEquals(3, selected(large).size());
     }
 
     @Test
     void allThatNeedAReloadAreChosenWhateverTheFilterLeaves() {
         large.model().filterProperty().set("tenants");
-        large.model().choose(MountFilter.DUE);
-        assertEquals(149, chosen(large).size());
+        large.model().select(MountFilter.DUE);
+        assertEquals(149, selected(large).size());
         large.model().filterProperty().set("");
-        assertEquals(37, large.choosing().parts().of(Boards.element(large, SSO)));
+        assertEquals(37, large.selection().parts().of(Boards.element(large, SSO)));
         assertEquals(
                 112,
-                large.choosing()
+                large.selection()
                         .parts()
                         .of(Boards.element(large, new PluginName(PluginType.SECRET, "acme-dns"))));
         assertEquals(
                 0,
-                large.choosing()
+                large.selection()
                         .parts()
                         .of(Boards.element(large, new PluginName(PluginType.SECRET, "kv"))));
     }
@@ -87,12 +87,12 @@ class BoardSelectionTest {
     void groupsAndHiddenRowsKnowHowMuchOfThemIsChosen() {
         Boards.group(large, Grouping.PATH);
         BoardGroup edge = Boards.group(large, "dns/us/");
-        large.model().choose(MountFilter.DUE);
-        assertEquals(112, large.choosing().parts().of(new Element.OfGroup(edge, false)));
+        large.model().select(MountFilter.DUE);
+        assertEquals(112, large.selection().parts().of(new Element.OfGroup(edge, false)));
         // two of the first ten rows need no reload
         int hidden =
-                large.choosing().parts().of(new Element.OfMore(edge, new Range(10, edge.size())));
-        int shown = large.choosing().parts().of(new Element.OfMore(edge, new Range(0, 10)));
+                large.selection().parts().of(new Element.OfMore(edge, new Range(10, edge.size())));
+        int shown = large.selection().parts().of(new Element.OfMore(edge, new Range(0, 10)));
         assertEquals(112, hidden + shown);
         assertEquals(8, shown);
     }
@@ -100,19 +100,19 @@ class BoardSelectionTest {
     @Test
     void allOfThisPluginIsThePluginOfTheMountAtTheFocus() {
         few.focus(Boards.element(few, MountPath.auth("corp-ci")));
-        few.choosing().plugin();
-        assertEquals(Set.of("auth/corp/", "auth/corp-ci/", "auth/corp-partners/"), chosen(few));
+        few.selection().plugin();
+        assertEquals(Set.of("auth/corp/", "auth/corp-ci/", "auth/corp-partners/"), selected(few));
     }
 
     @Test
     void aChoiceThatTheFilterHidesIsKept() {
-        few.choosing().only(Boards.element(few, SSO));
+        few.selection().only(Boards.element(few, SSO));
         few.model().filterProperty().set("kv");
         assertEquals(
                 0,
-                few.choosing()
+                few.selection()
                         .parts()
                         .of(Boards.element(few, new PluginName(PluginType.SECRET, "kv"))));
-        assertEquals(3, chosen(few).size());
+        assertEquals(3, selected(few).size());
     }
 }

@@ -18,10 +18,10 @@ class BoardSettingsTest {
 
     @Test
     void howAPersonLikesToLookIsKept() {
-        BoardSettings look = new BoardSettings(remembered, all);
-        look.groupingProperty().set(Grouping.PATH.place());
-        look.denseProperty().set(true);
-        look.zoom(20);
+        BoardSettings settings = new BoardSettings(remembered, all);
+        settings.groupingProperty().set(Grouping.PATH.place());
+        settings.denseProperty().set(true);
+        settings.zoom(20);
 
         BoardSettings next = new BoardSettings(remembered, all);
         assertEquals(Grouping.PATH, next.by());
@@ -31,15 +31,15 @@ class BoardSettingsTest {
 
     @Test
     void theMountsOfAllNamespacesStandByNamespaceUntilAPersonWantsThemOtherwise() {
-        BoardSettings look = new BoardSettings(remembered, all);
-        look.groupingProperty().set(Grouping.PATH.place());
+        BoardSettings settings = new BoardSettings(remembered, all);
+        settings.groupingProperty().set(Grouping.PATH.place());
         all.set(true);
-        assertEquals(Grouping.NAMESPACE, look.by());
-        look.groupingProperty().set(Grouping.PLUGIN.place());
+        assertEquals(Grouping.NAMESPACE, settings.by());
+        settings.groupingProperty().set(Grouping.PLUGIN.place());
         all.set(false);
-        assertEquals(Grouping.PATH, look.by());
+        assertEquals(Grouping.PATH, settings.by());
         all.set(true);
-        assertEquals(Grouping.PLUGIN, look.by());
+        assertEquals(Grouping.PLUGIN, settings.by());
     }
 
     @Test
@@ -47,40 +47,40 @@ class BoardSettingsTest {
         remembered.keep("board.grouping", "by moon");
         remembered.keep("board.dense", "perhaps");
         remembered.keep("board.zoom", "99999999999");
-        BoardSettings look = new BoardSettings(remembered, all);
-        assertEquals(Grouping.PLUGIN, look.by());
-        assertFalse(look.denseProperty().get());
-        assertEquals(100, look.zoomProperty().get());
+        BoardSettings settings = new BoardSettings(remembered, all);
+        assertEquals(Grouping.PLUGIN, settings.by());
+        assertFalse(settings.denseProperty().get());
+        assertEquals(100, settings.zoomProperty().get());
     }
 
     @Test
     void itIsDrawnNeitherTooSmallToReadNorTooLargeToUse() {
-        BoardSettings look = new BoardSettings(remembered, all);
-        look.zoom(-1_000);
-        assertEquals(BoardSettings.SMALLEST, look.zoomProperty().get());
-        look.zoom(1_000);
-        assertEquals(BoardSettings.LARGEST, look.zoomProperty().get());
-        look.usual();
-        assertEquals(100, look.zoomProperty().get());
-        look.fit(600, 800);
-        assertEquals(75, look.zoomProperty().get());
-        look.fit(600, 90_000);
-        assertEquals(BoardSettings.SMALLEST, look.zoomProperty().get());
+        BoardSettings settings = new BoardSettings(remembered, all);
+        settings.zoom(-1_000);
+        assertEquals(BoardSettings.SMALLEST, settings.zoomProperty().get());
+        settings.zoom(1_000);
+        assertEquals(BoardSettings.LARGEST, settings.zoomProperty().get());
+        settings.usual();
+        assertEquals(100, settings.zoomProperty().get());
+        settings.fit(600, 800);
+        assertEquals(75, settings.zoomProperty().get());
+        settings.fit(600, 90_000);
+        assertEquals(BoardSettings.SMALLEST, settings.zoomProperty().get());
     }
 
     @Test
     void itGrowsAndShrinksFromWhatIsSeenAndNeverUnseen() {
-        BoardSettings look = new BoardSettings(remembered, all);
-        look.room(80);
-        look.zoom(10);
-        assertEquals(100, look.zoomProperty().get(), "no room to be larger");
-        look.zoom(-10);
-        assertEquals(70, look.zoomProperty().get(), "ten less than is seen");
-        look.zoom(10);
-        assertEquals(80, look.zoomProperty().get());
-        look.room(50);
-        look.zoom(-10);
-        assertEquals(80, look.zoomProperty().get(), "kept for a larger window");
+        BoardSettings settings = new BoardSettings(remembered, all);
+        settings.limitZoom(80);
+        settings.zoom(10);
+        assertEquals(100, settings.zoomProperty().get(), "no room to be larger");
+        settings.zoom(-10);
+        assertEquals(70, settings.zoomProperty().get(), "ten less than is seen");
+        settings.zoom(10);
+        assertEquals(80, settings.zoomProperty().get());
+        settings.limitZoom(50);
+        settings.zoom(-10);
+        assertEquals(80, settings.zoomProperty().get(), "kept for a larger window");
     }
 
     @Test
@@ -89,7 +89,7 @@ class BoardSettingsTest {
         board.fold(Boards.group(board, "corp-sso"), true);
         double usual = board.scrolled().plan().mounts().height();
         int elements = board.scrolled().plan().mounts().size();
-        board.model().look().denseProperty().set(true);
+        board.model().settings().denseProperty().set(true);
         assertEquals(elements, board.scrolled().plan().mounts().size());
         assertTrue(board.scrolled().plan().mounts().height() < usual * 0.7);
     }

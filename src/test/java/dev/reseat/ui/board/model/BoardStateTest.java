@@ -122,7 +122,7 @@ class BoardStateTest {
     @Test
     void whatHasTheFocusIsSeenWhereverItStands() {
         Boards.group(large, Grouping.PATH);
-        large.resize(500, large.room());
+        large.resize(500, large.widths());
         for (int i = 0; i < 160; i++) {
             walk.nextProblem(1);
             BoardColumn lane = large.scrolled().plan().mounts();
@@ -193,10 +193,10 @@ class BoardStateTest {
     @Test
     void centringShowsWhatAMountIsFoldedInto() {
         Boards.group(large, Grouping.PATH);
-        large.resize(400, large.room());
+        large.resize(400, large.widths());
         int size = large.model().picture().all().size();
         for (int number : new int[] {0, 411, 5_000, 9_999, size - 1}) {
-            large.centre(number);
+            large.center(number);
             Range seen = large.scrolled().seen();
             assertTrue(seen.from() <= number && number < seen.to(), () -> number + " " + seen);
         }

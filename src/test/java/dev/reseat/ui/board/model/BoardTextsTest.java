@@ -50,8 +50,8 @@ class BoardTextsTest {
     void everyTextIsWholeAndFits(double width, double unit) {
         BoardState board = Boards.of(similar());
         TextSizes sizes = (face, text) -> text.length() * size(face) * unit;
-        CardWidths room = new CardWidths(Columns.of(width, unit), sizes);
-        board.resize(600, room);
+        CardWidths widths = new CardWidths(Columns.of(width, unit), sizes);
+        board.resize(600, widths);
         BoardPlan plan = board.scrolled().plan();
         for (BoardColumn lane : plan.lanes()) {
             lane.slots()
@@ -65,7 +65,9 @@ class BoardTextsTest {
                         status.badge()
                                 .ifPresent(b -> assertTrue(all.contains(bare(b.word())), all));
                         for (CardLine line : lines) {
-                            assertTrue(width(line, sizes, unit) <= room.lines(element).room(), all);
+                            assertTrue(
+                                    width(line, sizes, unit) <= widths.lines(element).available(),
+                                    all);
                         }
                         assertEquals(plan.sizes().height(element, lines.size()), slot.height());
                     });

@@ -65,11 +65,11 @@ class RunOnBoardTest {
     }
 
     private BadgeText mount(int mount) {
-        return staged().mount(mount).mark();
+        return staged().mount(mount).badge();
     }
 
     private BadgeText node(int node) {
-        return staged().node(node).mark();
+        return staged().node(node).badge();
     }
 
     private RunBadge group(int... mounts) {
@@ -216,18 +216,18 @@ class RunOnBoardTest {
     @Test
     void aGroupCountsItsMountsAndSaysWhatIsDown() {
         begin(Pace.ONE_BY_ONE, 4);
-        assertEquals("waiting", group(0, 1, 2, 3).mark().word());
+        assertEquals("waiting", group(0, 1, 2, 3).badge().word());
         runs.sent(0).done(0);
         seenEverywhere(0);
         RunBadge some = group(0, 1, 2, 3);
-        assertEquals("1 of 4 done", some.mark().word());
+        assertEquals("1 of 4 done", some.badge().word());
         assertEquals(CellStatus.WAITING, some.standing(), "nothing reloads between two requests");
         runs.sent(1).done(1).down(1, 2);
         RunBadge down = group(0, 1, 2, 3);
-        assertEquals("1 down", down.mark().word());
-        assertEquals(Tone.DANGER, down.mark().tone());
+        assertEquals("1 down", down.badge().word());
+        assertEquals(Tone.DANGER, down.badge().tone());
         runs.stopped(ReloadEvent.Cause.BAD_SIGN, "Stopped.").closed();
-        assertEquals("1 of 3 done", group(0, 2, 3).mark().word());
+        assertEquals("1 of 3 done", group(0, 2, 3).badge().word());
         assertEquals(CellStatus.VERIFIED, group(0).standing());
     }
 }

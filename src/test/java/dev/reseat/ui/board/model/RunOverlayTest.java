@@ -81,7 +81,7 @@ class RunOverlayTest {
 
     private static Optional<String> word(BoardState board, String name, Optional<Element> pointed) {
         board.point(pointed);
-        return board.sign(element(board, name)).map(s -> s.mark().word());
+        return board.runBadge(element(board, name)).map(s -> s.badge().word());
     }
 
     private static Optional<String> word(BoardState board, String name) {
@@ -224,9 +224,9 @@ class RunOverlayTest {
         board.showReloading();
         assertEquals(now.value(), Boards.focus(board));
         assertFalse(
-                board.showsChoice(element(board, "kv/")), "its blue would hide the running one");
+                board.showsSelection(element(board, "kv/")), "its blue would hide the running one");
         runs.done(0).stopped(ReloadEvent.Cause.PERSON, "Stopped by you.").closed();
-        assertTrue(board.showsChoice(element(board, "kv/")));
+        assertTrue(board.showsSelection(element(board, "kv/")));
     }
 
     private static String why(BoardState board, String name) {
@@ -297,12 +297,12 @@ class RunOverlayTest {
                                 e instanceof Element.OfGroup g && g.group().name().equals("kv"))
                         .findFirst()
                         .orElseThrow();
-        assertEquals("waiting", board.sign(group).orElseThrow().mark().word());
+        assertEquals("waiting", board.runBadge(group).orElseThrow().badge().word());
         runs.then(n -> new dev.reseat.reload.ReloadEvent.Intended(n, SampleCluster.READ, 0));
         assertEquals(
                 "reloading · 0 of " + "%,d".formatted(all),
-                board.sign(group).orElseThrow().mark().word());
+                board.runBadge(group).orElseThrow().badge().word());
         runs.down(0, 1);
-        assertEquals("1 down", board.sign(group).orElseThrow().mark().word());
+        assertEquals("1 down", board.runBadge(group).orElseThrow().badge().word());
     }
 }

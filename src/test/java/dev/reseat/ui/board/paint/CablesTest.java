@@ -34,7 +34,7 @@ class CablesTest {
     @Test
     void noCableEndsFarOutOfSightHoweverFarItsOtherEndIs() {
         BoardState board = Boards.of(LargeCluster.of(14_000));
-        board.resize(600, board.room());
+        board.resize(600, board.widths());
         BoardGroup kv = Boards.group(board, "kv");
         board.fold(kv, true);
         for (int i = 0; i < 8; i++) {
@@ -62,7 +62,7 @@ class CablesTest {
     void aCableFromAPluginOutOfSightBeginsJustPastTheEdge() {
         BoardState board = Boards.of(LargeCluster.of(14_000));
         Boards.group(board, Grouping.PATH);
-        board.resize(120, board.room());
+        board.resize(120, board.widths());
         boolean any = false;
         for (double part = 0; part <= 1; part += 0.05) {
             board.scroll(board.scrolled().range() * part - board.scrolled().offset());
@@ -77,14 +77,14 @@ class CablesTest {
     @Test
     void asManyCablesAsMountsStandAtTheirPluginsWhenAllIsSeen() {
         BoardState board = Boards.of(SampleCluster.full());
-        board.resize(3_000, board.room());
+        board.resize(3_000, board.widths());
         assertEquals(26 + 2, cables(board).size(), "and as many as there are connections");
     }
 
     @Test
     void whatIsDueIsDashedAndABundleIsThickerTheMoreIsInIt() {
         BoardState board = Boards.of(LargeCluster.of(14_000));
-        board.resize(3_000, board.room());
+        board.resize(3_000, board.widths());
         List<Cables.Cable> cables = cables(board);
         assertEquals(8 + 2, cables.size(), "one bundle per plugin, those of connections too");
         assertEquals(2, cables.stream().filter(c -> c.style().dashed()).count());
@@ -95,15 +95,15 @@ class CablesTest {
     @Test
     void aChosenMountsCableLightsAndLiesOverTheOthers() {
         BoardState board = Boards.of(SampleCluster.full());
-        board.resize(3_000, board.room());
-        board.model().choice().set(List.of(MountPath.secret("kv")));
+        board.resize(3_000, board.widths());
+        board.model().selection().set(List.of(MountPath.secret("kv")));
         List<Cables.Cable> cables = cables(board);
         assertEquals(1, cables.stream().filter(c -> c.style().lights()).count());
         assertTrue(cables.getLast().style().lights());
         Highlighting light = Highlighting.of(board);
-        Element chosen = Boards.element(board, MountPath.secret("kv"));
+        Element selected = Boards.element(board, MountPath.secret("kv"));
         Element other = Boards.element(board, MountPath.secret("transit"));
-        assertEquals(1, light.of(chosen));
+        assertEquals(1, light.of(selected));
         assertEquals(1, light.of(other), "only pointing dims");
     }
 
@@ -153,7 +153,7 @@ class CablesTest {
     void theStripShowsWhereSomethingIsWrongAndWhatIsSeen() {
         BoardState board = Boards.of(LargeCluster.of(14_000));
         Boards.group(board, Grouping.PATH);
-        board.resize(400, board.room());
+        board.resize(400, board.widths());
         Minimap strip = Minimap.of(board, COLUMNS).orElseThrow();
         MountIndex all = board.model().picture().all();
         int first = all.problems().nextSetBit(0);
@@ -163,7 +163,7 @@ class CablesTest {
 
         int number = 9_000;
         assertEquals(number, strip.number(strip.y(number)), 60);
-        board.centre(strip.number(strip.y(number)));
+        board.center(strip.number(strip.y(number)));
         Minimap moved = Minimap.of(board, COLUMNS).orElseThrow();
         assertTrue(moved.frameTop() <= strip.y(number));
         assertTrue(moved.frameTop() + moved.frameHeight() >= strip.y(number));

@@ -22,7 +22,7 @@ class MinimapTest {
 
     private void show(AllNamespaces read) {
         board = Boards.ofAll(read, _ -> {});
-        board.resize(500, board.room());
+        board.resize(500, board.widths());
         board.renew();
     }
 
@@ -57,7 +57,7 @@ class MinimapTest {
             double middle = strip().y(reason.first() + reason.size() / 2);
             int number = strip().number(middle);
             assertTrue(reason.range().has(number), () -> number + " " + reason.name());
-            board.centre(number);
+            board.center(number);
             Range seen = board.scrolled().seen();
             assertTrue(seen.from() <= number && number < seen.to(), () -> number + " " + seen);
             assertTrue(strip().frameTop() <= middle + 1);
@@ -74,7 +74,7 @@ class MinimapTest {
             board.more(new Element.OfMore(denied, new Range(10, denied.size())), denied);
         }
         int number = denied.first() + 200;
-        board.centre(number);
+        board.center(number);
         Range seen = board.scrolled().seen();
         assertTrue(seen.from() > denied.first(), seen::toString);
         assertTrue(seen.to() - seen.from() < 20, seen::toString);
@@ -108,7 +108,7 @@ class MinimapTest {
         ElementTooltip tooltip = new ElementTooltip(board);
         for (UnreadableGroup reason : board.model().picture().all().unread()) {
             String said = tooltip.of(strip(), strip().y(reason.first() + reason.size() / 2));
-            assertTrue(said.startsWith(reason.mark().word() + ": "), said);
+            assertTrue(said.startsWith(reason.badge().word() + ": "), said);
             assertTrue(said.contains("namespaces were not read"), said);
             assertTrue(said.endsWith(reason.why()), said);
         }

@@ -86,7 +86,7 @@ class AddressShortenerTest {
     @Test
     void onlyTheUserShortensAStoredAddress() {
         model.select(
-                screen.host()
+                screen.services()
                         .connections()
                         .add(SavedConnection.of(Map.of("address", BELOW + "/ui"))));
         model.form().secret().set("s.token");
@@ -95,12 +95,12 @@ class AddressShortenerTest {
         assertEquals(BELOW + "/ui", screen.saved().address());
         Problem problem = model.problemProperty().get().orElseThrow();
         assertTrue(problem.what().contains("responds only at " + BELOW), problem.what());
-        assertTrue(problem.remedy().isPresent());
+        assertTrue(problem.fix().isPresent());
     }
 
     @Test
     void aPageOfASavedServerIsProtectedLikeIt() {
-        screen.host()
+        screen.services()
                 .connections()
                 .add(
                         SavedConnection.of(

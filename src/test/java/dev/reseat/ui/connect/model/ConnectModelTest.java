@@ -59,8 +59,8 @@ class ConnectModelTest {
 
     private ConnectModel later(EnvironmentDefaults offer) {
         Threads threads = new Threads(Runnable::run, waiting::add);
-        UiServices host = FakeServices.of(threads, Clock.systemUTC());
-        return new ConnectScreen(host, screen.practice(), working, made).model(working, offer);
+        UiServices services = FakeServices.of(threads, Clock.systemUTC());
+        return new ConnectScreen(services, screen.practice(), working, made).model(working, offer);
     }
 
     @Test
@@ -90,9 +90,10 @@ class ConnectModelTest {
     @Test
     void eachServerHasANameOfItsOwn() {
         ConnectModel model = screen.model();
-        for (String host : List.of("bao.example.com:8200", "bao.example.com:8300", "vault_prod")) {
+        for (String services :
+                List.of("bao.example.com:8200", "bao.example.com:8300", "vault_prod")) {
             model.saved().create();
-            ConnectScreen.signIn(model, "https://" + host, "s.token");
+            ConnectScreen.signIn(model, "https://" + services, "s.token");
         }
         assertEquals(
                 List.of("bao.example.com", "bao.example.com 2", "vault_prod"),
@@ -167,8 +168,8 @@ class ConnectModelTest {
     @Test
     void anOfferedSecondFactorIsNeverSentToAnotherAddress() {
         ConnectModel model = screen.model(working, OFFER);
-        for (String host : List.of("bao.eu.example.com", "evil.example.com")) {
-            model.form().address().set("https://" + host + ":8200");
+        for (String services : List.of("bao.eu.example.com", "evil.example.com")) {
+            model.form().address().set("https://" + services + ":8200");
             model.form().method().set(AuthMethod.USERPASS);
             model.form().user().set("alex");
             model.form().secret().set("pw");
@@ -205,7 +206,7 @@ class ConnectModelTest {
                 problem.advice());
         assertEquals("Connection refused", problem.words());
         assertFalse(model.busyProperty().get());
-        model.look();
+        model.previewServer();
         assertEquals(problem.what(), model.preview().property().get().brief().sentence());
         assertEquals(List.of(), made);
     }
@@ -214,7 +215,7 @@ class ConnectModelTest {
     void anAddressThatCannotBeOneIsSaidBeforeAnythingIsSent() {
         ConnectModel model = screen.model();
         model.form().address().set("vault.example.com");
-        model.look();
+        model.previewServer();
         String said = model.preview().property().get().brief().sentence();
         assertTrue(said.startsWith("Begin the address with https://"), said);
         assertEquals(List.of(), working.greeted());
@@ -223,7 +224,7 @@ class ConnectModelTest {
     @Test
     void theServerIsLookedAtInTheTypedNamespace() {
         ConnectModel model = screen.model(working, OFFER);
-        model.look();
+        model.previewServer();
         assertTrue(model.preview().property().get().facts().isPresent());
         assertEquals(new Namespace("team-payments"), working.greeted().getFirst().namespace());
     }
@@ -231,7 +232,7 @@ class ConnectModelTest {
     @Test
     void anAnswerAboutAnAddressThatIsNoLongerTypedIsDropped() {
         ConnectModel model = later(OFFER);
-        model.look();
+        model.previewServer();
         model.form().address().set("https://other.example.com:8200");
         waiting.remove().run();
         assertEquals(ServerDescription.hint(""), model.preview().property().get());

@@ -20,19 +20,19 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class ConnectionEditorTest {
-    private final UiServices host = FakeServices.atOnce();
-    private final SavedConnections saved = host.connections();
+    private final UiServices services = FakeServices.atOnce();
+    private final SavedConnections saved = services.connections();
     private final Form form = new Form(EnvironmentDefaults.NOTHING, saved);
-    private final ConnectionEditor editor = new ConnectionEditor(form, host, _ -> {});
+    private final ConnectionEditor editor = new ConnectionEditor(form, services, _ -> {});
 
     /// Another window.
     private final Form otherForm = new Form(EnvironmentDefaults.NOTHING, saved);
 
-    private final ConnectionEditor other = new ConnectionEditor(otherForm, host, _ -> {});
+    private final ConnectionEditor other = new ConnectionEditor(otherForm, services, _ -> {});
 
-    private SavedConnection save(String host) {
+    private SavedConnection save(String services) {
         editor.create();
-        form.address().set("https://" + host + ":8200");
+        form.address().set("https://" + services + ":8200");
         editor.save();
         return saved.all().getLast();
     }
@@ -86,7 +86,7 @@ class ConnectionEditorTest {
                         connection,
                         new FakeCluster(SampleCluster.full()),
                         new NodeAddress(connection.address()));
-        host.windows()
+        services.windows()
                 .tell(
                         connection,
                         Optional.of(

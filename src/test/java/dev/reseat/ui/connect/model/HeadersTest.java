@@ -31,7 +31,7 @@ class HeadersTest {
     private static final String NAME = "CF-Access-Client-Secret";
 
     private final ConnectScreen screen = new ConnectScreen();
-    private final FakeKeychain keychain = (FakeKeychain) screen.host().keychain();
+    private final FakeKeychain keychain = (FakeKeychain) screen.services().keychain();
     private final Recorder server = new Recorder(screen.server(), new ArrayList<>());
     private final ConnectModel model = screen.model(server);
 
@@ -65,7 +65,7 @@ class HeadersTest {
     void aValueReachesTheServerOnlyWithTheSignInAndNoFile() {
         model.form().address().set("https://vault.example.com");
         type(NAME, "cf-secret");
-        model.look();
+        model.previewServer();
         assertEquals(List.of(), server.sent, "the address may not be complete yet");
         signIn();
         assertEquals(List.of(Map.of(NAME, "cf-secret")), server.sent);

@@ -21,13 +21,13 @@ class KeychainModelTest {
     private static final String ENTRY = "Reseat: " + ADDRESS + "/v1/auth/token";
 
     private final ConnectScreen screen = new ConnectScreen();
-    private final UiServices host = screen.host();
-    private final FakeKeychain keychain = (FakeKeychain) host.keychain();
+    private final UiServices services = screen.services();
+    private final FakeKeychain keychain = (FakeKeychain) services.keychain();
     private final ConnectModel model = screen.model();
 
     /// Signs in with a kept password.
     private SavedConnection keep() {
-        model.select(host.connections().add(connection(ADDRESS)));
+        model.select(services.connections().add(connection(ADDRESS)));
         model.saved().keepSecret(true);
         model.form().secret().set("s.kept");
         model.signIn();
@@ -109,7 +109,7 @@ class KeychainModelTest {
         keep();
         model.saved().create();
         ConnectScreen.signIn(model, ADDRESS, "s.other");
-        assertEquals(1, host.connections().all().size());
+        assertEquals(1, services.connections().all().size());
     }
 
     /// Signs in with what the environment names, so without a saved connection.
@@ -128,7 +128,7 @@ class KeychainModelTest {
         assertEquals(Map.of(ENTRY, "s.kept"), keychain.secrets());
 
         SavedConnection saved = screen.saved();
-        assertEquals(List.of(saved), host.connections().all());
+        assertEquals(List.of(saved), services.connections().all());
         assertTrue(saved.keepSecret());
         model.saved().delete(saved);
         assertEquals(Map.of(), keychain.secrets());
@@ -148,7 +148,7 @@ class KeychainModelTest {
         keep();
         ConnectScreen.signIn(model, "https://other.example.com:8200", "s.other");
         assertEquals(Map.of(ENTRY, "s.kept"), keychain.secrets());
-        String said = host.notifications().textProperty().get();
+        String said = services.notifications().textProperty().get();
         assertTrue(said.endsWith("your changes to this connection aren’t saved."), said);
     }
 
@@ -159,7 +159,7 @@ class KeychainModelTest {
         model.form().secret().set("s.again");
         model.signIn();
 
-        List.copyOf(host.connections().all()).forEach(model.saved()::delete);
+        List.copyOf(services.connections().all()).forEach(model.saved()::delete);
         assertEquals(Map.of(), keychain.secrets());
     }
 
@@ -198,6 +198,7 @@ class KeychainModelTest {
         model.signIn();
 
         assertEquals(2, screen.made().size());
-        assertTrue(host.notifications().textProperty().get().startsWith("You are signed in, but"));
+        assertTrue(
+                services.notifications().textProperty().get().startsWith("You are signed in, but"));
     }
 }

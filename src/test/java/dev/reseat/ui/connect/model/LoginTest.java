@@ -71,10 +71,10 @@ class LoginTest {
                         "refused",
                         "",
                         "");
-        FormFix remedy = remedy(refused).orElseThrow();
-        assertEquals("Sign in at root, then work in team-a", remedy.label());
+        FormFix fix = fix(refused).orElseThrow();
+        assertEquals("Sign in at root, then work in team-a", fix.label());
 
-        remedy.change().accept(model.form());
+        fix.change().accept(model.form());
         assertEquals(Namespace.ROOT, model.form().login().namespace());
         assertEquals(new Namespace("team-a"), model.form().server().namespace());
         SavedConnection kept = SavedConnection.of(model.form().typed().texts());
@@ -83,17 +83,17 @@ class LoginTest {
                 "Reseat: https://bao.example.com:8200/v1/auth/userpass alex",
                 KeychainSecrets.entry(kept));
 
-        FormFix back = remedy(refused).orElseThrow();
+        FormFix back = fix(refused).orElseThrow();
         assertEquals("Sign in to namespace team-a", back.label());
         back.change().accept(model.form());
         assertNull(model.form().login().namespace());
     }
 
-    private Optional<FormFix> remedy(VaultFailure refused) {
+    private Optional<FormFix> fix(VaultFailure refused) {
         Form form = model.form();
         return Problem.of(refused, List.of())
                 .orElsewhere(refused, form.server().namespace(), form.login())
-                .remedy();
+                .fix();
     }
 
     @Test

@@ -32,7 +32,7 @@ class OtherClusterTest {
         model.form().name().set("staging");
         model.form().environment().set(Environment.STAGING);
         ConnectScreen.signIn(model, port.address(), "s.staging");
-        screen.host()
+        screen.services()
                 .connections()
                 .add(
                         SavedConnection.of(
@@ -74,7 +74,7 @@ class OtherClusterTest {
         ConnectScreen.signIn(model, port.address(), "s.prod");
         model.problemProperty()
                 .get()
-                .flatMap(Problem::remedy)
+                .flatMap(Problem::fix)
                 .orElseThrow()
                 .change()
                 .accept(model.form());

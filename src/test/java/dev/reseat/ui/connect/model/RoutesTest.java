@@ -32,7 +32,7 @@ class RoutesTest {
             new ConnectScreen(FakeServices.with(FakeServices.atOnce(), kubectl));
 
     private SavedConnection save(String through) {
-        return screen.host()
+        return screen.services()
                 .connections()
                 .add(
                         SavedConnection.of(
@@ -171,7 +171,7 @@ class RoutesTest {
         SavedConnection saved = save(through);
 
         ConnectModel model = screen.model();
-        model.look();
+        model.previewServer();
         model.select(saved);
 
         assertEquals(saved, model.form().typed());
@@ -226,7 +226,7 @@ class RoutesTest {
     @Test
     void aSavedForwardKeepsItsPlaceWhenItGetsARouteToTheSameCluster() {
         SavedConnection forward =
-                screen.host()
+                screen.services()
                         .connections()
                         .add(
                                 SavedConnection.of(

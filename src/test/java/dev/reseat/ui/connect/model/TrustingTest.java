@@ -109,7 +109,7 @@ class TrustingTest {
     @Test
     void whoTrustsTheCertificateBeforeSigningInStillDecidesWhenToDoThat() {
         type("https://bao.example.com:8200");
-        model.look();
+        model.previewServer();
         trust(() -> {});
         assertEquals("AB:CD", model.form().tls().pinned().get());
         assertEquals(List.of(), screen.made());

@@ -71,7 +71,7 @@ class CardTest {
         assertEquals(
                 "2 mounts are down on bao-3. 1. Copy the program. 2. Reload on bao-3."
                         + " auth/corp/: reloaded. backend is nil. Version: v1.0.0. kv/.",
-                card.spoken());
+                card.accessibleText());
     }
 
     @Test

@@ -55,9 +55,9 @@ class HistoryModelTest {
     void aRunOfThePastIsShownAsTheJournalHasItAndNothingIsAskedOfAnyCluster() {
         HistoryModel model = over(new FakePast().whole(PastRun.partial()));
         model.open(PARTIAL);
-        assertEquals(new ShownRun.Message("Loading history…", ""), model.lookingProperty().get());
+        assertEquals(new ShownRun.Message("Loading history…", ""), model.shownProperty().get());
         waiting.runAll();
-        ShownRun.AtPast at = assertInstanceOf(ShownRun.AtPast.class, model.lookingProperty().get());
+        ShownRun.AtPast at = assertInstanceOf(ShownRun.AtPast.class, model.shownProperty().get());
         assertEquals(PastRun.partial().run().verdict(), at.run().view().run().verdict());
         assertEquals(PastRun.partial().events(), at.run().view().events().all());
     }
@@ -83,9 +83,9 @@ class HistoryModelTest {
     }
 
     private List<String> listed(HistoryModel model) {
-        model.look();
+        model.refresh();
         waiting.runAll();
-        return model.listed(model.toldProperty().get()).runs().stream()
+        return model.listed(model.recentProperty().get()).runs().stream()
                 .map(Journal.Summary::what)
                 .toList();
     }
@@ -96,7 +96,7 @@ class HistoryModelTest {
         model.open(PARTIAL);
         model.list();
         waiting.runAll();
-        assertEquals(new ShownRun.AtList(), model.lookingProperty().get());
+        assertEquals(new ShownRun.AtList(), model.shownProperty().get());
     }
 
     @Test
@@ -105,7 +105,7 @@ class HistoryModelTest {
         current = Optional.of(PARTIAL);
         model.open(PARTIAL);
         waiting.runAll();
-        assertEquals(new ShownRun.AtNow(), model.lookingProperty().get());
+        assertEquals(new ShownRun.AtNow(), model.shownProperty().get());
         assertEquals(1, shown);
     }
 
@@ -117,17 +117,17 @@ class HistoryModelTest {
         assertEquals(
                 new ShownRun.Message(
                         "This reload can’t be shown", "This reload is no longer in the history."),
-                model.lookingProperty().get());
+                model.shownProperty().get());
         HistoryModel broken = over(new FakePast().broken());
         broken.open(PARTIAL);
-        broken.look();
+        broken.refresh();
         waiting.runAll();
         assertEquals(
                 new ShownRun.Message("This reload can’t be shown", "The file is damaged."),
-                broken.lookingProperty().get());
+                broken.shownProperty().get());
         assertEquals(
                 "Can’t read the reload history: The file is damaged.",
-                broken.toldProperty().get().trouble());
+                broken.recentProperty().get().trouble());
     }
 
     @Test
@@ -143,7 +143,7 @@ class HistoryModelTest {
         waiting.runAll();
         assertEquals(
                 "The record of this reload is inconsistent. See the log for details.",
-                assertInstanceOf(ShownRun.Message.class, model.lookingProperty().get()).why());
+                assertInstanceOf(ShownRun.Message.class, model.shownProperty().get()).why());
     }
 
     @Test
@@ -185,10 +185,10 @@ class HistoryModelTest {
     void aRunWithoutAVerdictMayBeAnotherWindows() {
         FakePast past = new FakePast().run(0, "kv/", "", "");
         HistoryModel model = over(past);
-        model.look();
+        model.refresh();
         waiting.runAll();
-        Journal.Summary run = model.toldProperty().get().runs().getFirst();
-        assertTrue(HistoryText.mark(run).why().contains("Another copy of Reseat"));
+        Journal.Summary run = model.recentProperty().get().runs().getFirst();
+        assertTrue(HistoryText.badge(run).why().contains("Another copy of Reseat"));
         assertEquals(
                 "no verdict · Today 14:02 · prod-eu / team-payments", model.words().beside(run));
     }

@@ -61,7 +61,7 @@ class LeaveModelTest {
         desk.connect(Environment.LOCAL);
         ReloadModel model = desk.model(FakeRuns.refusing("The disk is full."));
         LeaveModel leaving = new LeaveModel(model);
-        desk.choice.set(List.of(MountPath.auth("corp")));
+        desk.selection.set(List.of(MountPath.auth("corp")));
         model.review();
         desk.hold();
         model.send("");
@@ -74,7 +74,7 @@ class LeaveModelTest {
     @Test
     void whoLeavesWhileARunStartsLeavesOnceItHasStarted() {
         desk.connect(Environment.LOCAL);
-        desk.choice.set(List.of(MountPath.auth("corp")));
+        desk.selection.set(List.of(MountPath.auth("corp")));
         desk.model.review();
         desk.hold();
         desk.model.send("");

@@ -43,16 +43,16 @@ class ReloadModelTest {
     void withoutAChoiceThereIsNothingToPlan() {
         desk.connect(Environment.LOCAL);
         assertInstanceOf(ReloadState.Nothing.class, desk.model.stateProperty().get());
-        desk.choice.set(List.of(CORP));
+        desk.selection.set(List.of(CORP));
         assertEquals(List.of(CORP), desk.planned().mounts().stream().map(m -> m.path()).toList());
-        desk.choice.clear();
+        desk.selection.clear();
         assertInstanceOf(ReloadState.Nothing.class, desk.model.stateProperty().get());
     }
 
     @Test
     void everySwitchMakesAnotherPlan() {
         desk.connect(Environment.LOCAL);
-        desk.choice.set(List.of(CORP, PARTNERS));
+        desk.selection.set(List.of(CORP, PARTNERS));
         assertEquals(ReloadScope.GLOBAL, desk.planned().choice().scope());
         assertEquals(5, desk.planned().nodes().size());
         desk.model.options().scopeProperty().set(0);
@@ -92,20 +92,20 @@ class ReloadModelTest {
     void nodeByNodeReloadsEveryNodeThatAnswersAndIsNotTheScopeOfTheNextPlan() {
         desk.connect(Environment.LOCAL);
         desk.snapshots.publish(SampleCluster.full());
-        desk.choice.set(List.of(CORP));
+        desk.selection.set(List.of(CORP));
         desk.model.options().scopeProperty().set(PlanOptions.SCOPES.indexOf(Scope.NODE_BY_NODE));
         assertEquals(
                 List.of("bao-1", "bao-2", "bao-3", "bao-0"),
                 desk.planned().nodes().stream().map(PlannedNode::name).toList());
-        desk.choice.clear();
-        desk.choice.set(List.of(PARTNERS));
+        desk.selection.clear();
+        desk.selection.set(List.of(PARTNERS));
         assertEquals(ReloadScope.GLOBAL, desk.planned().choice().scope());
     }
 
     @Test
     void allOptionsCanOutlastTheirConnection() {
         desk.connect(Environment.LOCAL);
-        desk.choice.set(List.of(CORP, PARTNERS, CI));
+        desk.selection.set(List.of(CORP, PARTNERS, CI));
         desk.model.options().targetProperty().set(PlanOptions.BY_PLUGIN);
         desk.model.options().scopeProperty().set(PlanOptions.SCOPES.indexOf(Scope.NODE_BY_NODE));
         desk.model.options().paceProperty().set(Pace.TOGETHER);
@@ -133,7 +133,7 @@ class ReloadModelTest {
     @Test
     void aMountStaysChosenUntilEveryNodeHasReloadedIt() {
         desk.connect(Environment.LOCAL);
-        desk.choice.set(List.of(CORP));
+        desk.selection.set(List.of(CORP));
         desk.model.options().scopeProperty().set(PlanOptions.SCOPES.indexOf(Scope.NODE_BY_NODE));
         desk.model.review();
         desk.model.send("");
@@ -145,22 +145,22 @@ class ReloadModelTest {
         desk.runs.stopped(ReloadEvent.Cause.PERSON, "Stopped by you before step 2.");
         assertEquals(Verdict.Detail.UNFINISHED, desk.runs.closed().detail());
         desk.model.done();
-        assertEquals(Set.of(CORP), desk.choice.mounts());
+        assertEquals(Set.of(CORP), desk.selection.mounts());
     }
 
     @Test
     void aPluginIsOfferedOnlyWhereAllItsMountsAndNoOtherAreChosen() {
         desk.connect(Environment.LOCAL);
-        desk.choice.set(List.of(CORP, PARTNERS, CI));
+        desk.selection.set(List.of(CORP, PARTNERS, CI));
         Optional<ReloadTarget.OfPlugin> corp =
                 Optional.of(new ReloadTarget.OfPlugin(PluginType.AUTH, "corp-sso"));
         assertEquals(corp, desk.model.wholePlugin());
         desk.model.options().targetProperty().set(PlanOptions.BY_PLUGIN);
         assertEquals(corp.get(), desk.planned().choice().target());
-        desk.choice.set(List.of(CORP, PARTNERS));
+        desk.selection.set(List.of(CORP, PARTNERS));
         assertEquals(Optional.empty(), desk.model.wholePlugin());
         assertInstanceOf(ReloadTarget.OfMounts.class, desk.planned().choice().target());
-        desk.choice.set(List.of(CORP, PARTNERS, CI, MountPath.secret("kv")));
+        desk.selection.set(List.of(CORP, PARTNERS, CI, MountPath.secret("kv")));
         assertEquals(Optional.empty(), desk.model.wholePlugin());
     }
 
@@ -168,7 +168,7 @@ class ReloadModelTest {
     void whatGrowsWithTheMountsIsWorkedOutInTheBackground() {
         desk.connect(Environment.LOCAL);
         desk.hold();
-        desk.choice.set(List.of(CORP, PARTNERS, CI));
+        desk.selection.set(List.of(CORP, PARTNERS, CI));
         assertEquals(Optional.empty(), desk.model.wholePlugin());
         desk.letGo();
         assertTrue(desk.model.wholePlugin().isPresent());
@@ -178,8 +178,8 @@ class ReloadModelTest {
     void onlyTheNewestPlanIsShown() {
         desk.connect(Environment.LOCAL);
         desk.hold();
-        desk.choice.set(List.of(CORP));
-        desk.choice.set(List.of(CORP, PARTNERS));
+        desk.selection.set(List.of(CORP));
+        desk.selection.set(List.of(CORP, PARTNERS));
         assertInstanceOf(ReloadState.Nothing.class, desk.model.stateProperty().get());
         desk.letGo();
         assertEquals(2, desk.planned().mounts().size());
@@ -188,7 +188,7 @@ class ReloadModelTest {
     @Test
     void whatARunDidNotComeToIsStillChosenAfterwards() {
         desk.connect(Environment.LOCAL);
-        desk.choice.set(List.of(CORP, PARTNERS, CI));
+        desk.selection.set(List.of(CORP, PARTNERS, CI));
         desk.model.options().scopeProperty().set(0);
         desk.model.review();
         desk.model.send("");
@@ -203,7 +203,7 @@ class ReloadModelTest {
         desk.model.done();
         Set<MountPath> rest = new HashSet<>(Set.of(CORP, PARTNERS, CI));
         rest.remove(first);
-        assertEquals(rest, desk.choice.mounts());
+        assertEquals(rest, desk.selection.mounts());
         assertEquals(2, desk.planned().mounts().size());
     }
 
@@ -211,7 +211,7 @@ class ReloadModelTest {
     void aRunIsShownUntilItsVerdictIsPutAway() {
         desk.begin();
         assertInstanceOf(ReloadState.Running.class, desk.model.stateProperty().get());
-        desk.choice.set(List.of(CI));
+        desk.selection.set(List.of(CI));
         assertInstanceOf(
                 ReloadState.Running.class,
                 desk.model.stateProperty().get(),
@@ -248,7 +248,7 @@ class ReloadModelTest {
     void aRunThatCannotBeWrittenDownSaysSoAndCanBeTriedAgain() {
         ReloadModel refused = desk.model(FakeRuns.refusing("The disk is full."));
         desk.connect(Environment.LOCAL);
-        desk.choice.set(List.of(CORP));
+        desk.selection.set(List.of(CORP));
         refused.review();
         refused.send("");
         assertEquals(
@@ -263,7 +263,7 @@ class ReloadModelTest {
     void whyARunCouldNotStartIsSaidUntilSomethingElseIsChosen() {
         ReloadModel refused = desk.model(FakeRuns.refusing("The disk is full."));
         desk.connect(Environment.LOCAL);
-        desk.choice.set(List.of(CORP));
+        desk.selection.set(List.of(CORP));
         refused.review();
         refused.send("");
         desk.snapshots.publish(SampleCluster.denied());
@@ -271,7 +271,7 @@ class ReloadModelTest {
                 "The disk is full.",
                 assertInstanceOf(ReloadState.Planning.class, refused.stateProperty().get())
                         .trouble());
-        desk.choice.set(List.of(PARTNERS));
+        desk.selection.set(List.of(PARTNERS));
         assertEquals(
                 "",
                 assertInstanceOf(ReloadState.Planning.class, refused.stateProperty().get())
@@ -290,7 +290,7 @@ class ReloadModelTest {
                         ReloadScope.LOCAL,
                         List.of(standby),
                         null));
-        desk.choice.set(List.of(CORP));
+        desk.selection.set(List.of(CORP));
         assertEquals(5, desk.planned().nodes().size());
     }
 

@@ -31,16 +31,17 @@ class ReportModelTest {
         desk.model.report().copy(shown, copied::add);
         int events = shown.events().all().size();
         assertEquals(List.of("MARKDOWN of " + events + " events"), copied);
-        assertEquals("Report copied as Markdown.", desk.host.notifications().textProperty().get());
+        assertEquals(
+                "Report copied as Markdown.", desk.services.notifications().textProperty().get());
         FileQuestion.Answer file = new FileQuestion.Answer(Path.of("here.csv"), 0, true);
         desk.model.report().save(shown, ReportFormat.CSV, file);
-        assertEquals("There is no disk.", desk.host.notifications().textProperty().get());
+        assertEquals("There is no disk.", desk.services.notifications().textProperty().get());
 
         List<String> written = new ArrayList<>();
         UiServices disk =
                 FakeServices.of(
                         desk.threads,
-                        desk.host.clock(),
+                        desk.services.clock(),
                         FakeServices.preferences(),
                         (to, content, over) -> {
                             written.add(to + " " + over + " " + new String(content, UTF_8));

@@ -97,7 +97,7 @@ class RowTableTest {
     private static String meant(Stone s) {
         return s.name()
                 + s.tone().map(_ -> "!").orElse("")
-                + s.mark().map(m -> " " + m.word()).orElse("");
+                + s.badge().map(m -> " " + m.word()).orElse("");
     }
 
     private void assertRowsSayWhatTheyAre(Scene scene) {

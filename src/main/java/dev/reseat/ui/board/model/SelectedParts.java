@@ -9,13 +9,13 @@ import java.util.BitSet;
 import java.util.Set;
 
 /// The selected part of each element. Computed when the selection or the content changes, so that drawing only counts bits.
-public final class ChosenParts {
+public final class SelectedParts {
     private final MountIndex all;
     private final BitSet numbers = new BitSet();
 
-    ChosenParts(MountIndex all, Set<MountPath> chosen) {
+    SelectedParts(MountIndex all, Set<MountPath> selected) {
         this.all = all;
-        chosen.forEach(path -> all.number(path).ifPresent(numbers::set));
+        selected.forEach(path -> all.number(path).ifPresent(numbers::set));
     }
 
     public int count(PluginName plugin, Range range) {

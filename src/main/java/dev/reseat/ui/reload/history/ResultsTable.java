@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The cells of one run, by mount and node. Rows are mount numbers, and cells read the newest run. So an update costs only the
 /// visible cells.
-public final class EvidenceTable extends TableView<Integer> {
+public final class ResultsTable extends TableView<Integer> {
     /// Width of a letter in a path or version, in pixels.
     private static final double LETTER = 7.2;
 
@@ -41,7 +41,7 @@ public final class EvidenceTable extends TableView<Integer> {
 
     private final ObjectProperty<ReloadRun> run;
 
-    public EvidenceTable(ReloadRun first, String id) {
+    public ResultsTable(ReloadRun first, String id) {
         this.run = new SimpleObjectProperty<>(first);
         ReloadPlan plan = first.plan();
         setId(id);
@@ -58,13 +58,13 @@ public final class EvidenceTable extends TableView<Integer> {
                 .add(
                         TableCells.column(
                                 Messages.text("reload.before"),
-                                width(plan.mounts(), EvidenceTable::before, 22, 74),
+                                width(plan.mounts(), ResultsTable::before, 22, 74),
                                 TableCells.code(m -> before(plan.mounts().get(m)))));
         double name = width(plan.nodes(), PlannedNode::name, ACTIVE, 98);
         for (int n = 0; n < plan.nodes().size(); n++) {
             int node = n;
             TableColumn<Integer, Integer> column =
-                    TableCells.column("", name, () -> new MarkCell(run, node));
+                    TableCells.column("", name, () -> new BadgeCell(run, node));
             // Another node can become active, and the column is about that one then.
             column.textProperty().bind(run.map(r -> title(r.nodes().get(node))));
             getColumns().add(column);
@@ -130,13 +130,13 @@ public final class EvidenceTable extends TableView<Integer> {
         }
     }
 
-    private static final class MarkCell extends TableCell<Integer, Integer> {
+    private static final class BadgeCell extends TableCell<Integer, Integer> {
         private final ObjectProperty<ReloadRun> run;
         private final int node;
         private final Badge badge = new Badge();
         private @Nullable BadgeText shown;
 
-        MarkCell(ObjectProperty<ReloadRun> run, int node) {
+        BadgeCell(ObjectProperty<ReloadRun> run, int node) {
             this.run = run;
             this.node = node;
             run.addListener((_, _, _) -> show());
@@ -156,20 +156,20 @@ public final class EvidenceTable extends TableView<Integer> {
                 setTooltip(null);
                 return;
             }
-            BadgeText mark = CellBadge.of(run.get(), mount, node);
-            if (mark.equals(shown) && getGraphic() != null) {
+            BadgeText text = CellBadge.of(run.get(), mount, node);
+            if (text.equals(shown) && getGraphic() != null) {
                 return;
             }
-            shown = mark;
-            badge.show(mark.word(), mark.tone());
+            shown = text;
+            badge.show(text.word(), text.tone());
             setGraphic(badge);
-            PanelWidgets.explain(this, mark.why());
+            PanelWidgets.explain(this, text.why());
             setAccessibleText(
                     Messages.text(
                             "reload.cell.accessible",
                             run.get().nodes().get(node).name(),
-                            mark.word(),
-                            mark.why()));
+                            text.word(),
+                            text.why()));
         }
     }
 }

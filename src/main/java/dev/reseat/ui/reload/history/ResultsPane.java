@@ -33,7 +33,7 @@ import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
 /// The evidence of a run: its cells, events and requests. Its answer is in the side panel.
-final class EvidencePane extends VBox {
+final class ResultsPane extends VBox {
     private static final int IDS = 200;
 
     private final Label title = PanelWidgets.label(Messages.text("reload.evidence"), "page-title");
@@ -49,10 +49,10 @@ final class EvidencePane extends VBox {
     private final StackPane lower;
     private final EmptyState empty = new EmptyState(Icon.HISTORY);
     private final Button recent;
-    private @Nullable EvidenceTable table;
+    private @Nullable ResultsTable table;
 
     /// @param list shows the history
-    EvidencePane(ZoneId zone, Runnable list) {
+    ResultsPane(ZoneId zone, Runnable list) {
         getStyleClass().add("evidence-pane");
         verdict.setId("reload-evidence-verdict");
         counts.setId("reload-evidence-counts");
@@ -80,19 +80,19 @@ final class EvidencePane extends VBox {
         boolean past = !when.isEmpty();
         ReloadRun of = run.run();
         boolean cells = !of.plan().mounts().isEmpty();
-        BadgeText mark = VerdictBadge.of(of);
-        verdict.show(mark.word(), mark.tone());
+        BadgeText badge = VerdictBadge.of(of);
+        verdict.show(badge.word(), badge.tone());
         Visibility.show(verdict, past || run.over());
         counts.setText(
                 Stream.of(when, cells ? counts(of) : "")
                         .filter(words -> !words.isEmpty())
                         .collect(Collectors.joining(" · ")));
-        EvidenceTable now = table;
+        ResultsTable now = table;
         if (now != null && now.of(of.plan())) {
             now.show(of);
             events.show(run);
         } else {
-            now = new EvidenceTable(of, "reload-evidence-table");
+            now = new ResultsTable(of, "reload-evidence-table");
             table = now;
             events.clear();
             events.show(run);
@@ -116,7 +116,7 @@ final class EvidencePane extends VBox {
     }
 
     /// Shows a message instead of a run.
-    void say(String heading, String sentence) {
+    void showMessage(String heading, String sentence) {
         clear();
         empty.show(heading, sentence);
         body.getChildren().setAll(empty);
@@ -140,7 +140,7 @@ final class EvidencePane extends VBox {
     }
 
     void focusContent() {
-        EvidenceTable now = table;
+        ResultsTable now = table;
         Node first = now != null && now.getScene() != null ? now : now != null ? events : recent;
         first.requestFocus();
     }

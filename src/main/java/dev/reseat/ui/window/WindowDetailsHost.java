@@ -10,7 +10,7 @@ import dev.reseat.vault.plugins.MountPath;
 import java.util.List;
 
 /// Connects the details to the Reload panel, the results and the token's addresses.
-record ShellDetailsHost(WindowModel shell, Workspace workspace, ReloadFeature reload)
+record WindowDetailsHost(WindowModel shell, Workspace workspace, ReloadFeature reload)
         implements DetailsHost {
     @Override
     public void reload(List<MountPath> mounts) {
@@ -50,7 +50,7 @@ record ShellDetailsHost(WindowModel shell, Workspace workspace, ReloadFeature re
 
     @Override
     public void open(RunId run) {
-        reload.past().open(run);
+        reload.history().open(run);
     }
 
     @Override

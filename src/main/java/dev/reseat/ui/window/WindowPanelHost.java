@@ -19,7 +19,7 @@ import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 
 /// Connects the Reload panel to the rest of the window.
-record ShellPanelHost(WindowModel shell, NewVersionModel newVersion) implements PanelHost {
+record WindowPanelHost(WindowModel shell, NewVersionModel newVersion) implements PanelHost {
     @Override
     public void showResults() {
         shell.go(Screen.RESULTS);
@@ -72,7 +72,7 @@ record ShellPanelHost(WindowModel shell, NewVersionModel newVersion) implements 
         String names = String.join(", ", nodes);
         shell.services()
                 .notifications()
-                .sayAfter(
+                .showResultOf(
                         () -> {
                             nodes.forEach(shell.practice()::copyPrograms);
                             return Messages.text("run.copied", names);
