@@ -108,8 +108,4 @@ public record BoardPicture(
     public String emptyText() {
         return assessment.map(a -> Notice.noMounts(a.snapshot())).orElse("");
     }
-
-    public boolean folds() {
-        return all.size() > FOLDS_ABOVE;
-    }
 }
