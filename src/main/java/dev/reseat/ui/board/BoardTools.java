@@ -25,8 +25,8 @@ import javafx.scene.layout.Region;
 
 /// The controls above the board: filter, grouping, facets, next problem, selection and view.
 ///
-/// If the line is too short, some are only in the view menu: first the grouping, then the next problem, then the facets. Rare
-/// facets are only there. An active one of these has a chip here.
+/// If the line is too short, some are only in the view menu: first the grouping, then the next problem, then the facets.
+/// Rare facets are always in that menu, and get a chip here while they are active.
 final class BoardTools extends FlowPane {
     /// Least width of the filter field, in multiples of the font size. Other controls make room for it.
     private static final double FIELD = 7;
@@ -83,7 +83,7 @@ final class BoardTools extends FlowPane {
         model.facetProperty().subscribe(this::showFacetChip);
     }
 
-    /// Updates the chip, which drops the active facet, or leads to the mounts that are down.
+    /// Updates the chip. It clears the active facet, or shows the mounts that are down.
     private void showFacetChip() {
         boolean active = model.facet() != MountFilter.ALL;
         String text =
@@ -136,7 +136,7 @@ final class BoardTools extends FlowPane {
         return counts.get(MountFilter.DOWN.place()) > 0;
     }
 
-    /// Returns true if the active facet has no button here, or none leads to the mounts that are down.
+    /// Returns true if the chip is needed: the active facet has no button here, or mounts are down and no button shows them.
     private boolean chip(List<Region> beside) {
         boolean buttons = beside.contains(facets);
         return model.facet() == MountFilter.ALL

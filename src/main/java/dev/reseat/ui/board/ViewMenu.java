@@ -18,7 +18,7 @@ import javafx.scene.control.RadioMenuItem;
 import javafx.scene.control.SeparatorMenuItem;
 import javafx.scene.control.ToggleGroup;
 
-/// The view menu: how the board is drawn, and the controls above it, which don't always fit there.
+/// The view menu. It has the board's display settings, and repeats the controls that may not fit above the board.
 final class ViewMenu {
     private static final int ZOOM_STEP = 10;
 

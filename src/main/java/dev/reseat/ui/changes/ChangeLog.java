@@ -53,7 +53,7 @@ final class ChangeLog {
         return since;
     }
 
-    /// Returns true if it was found when the user came back, so that nobody knows its time.
+    /// Returns true if the change happened while the user was away, so that its time is unknown.
     boolean away(Change change) {
         return since.filter(back::isAfter).isPresent() && !change.at().isAfter(back);
     }

@@ -61,7 +61,7 @@ public final class ChangesModel {
         changed.explainedBy(this::what);
     }
 
-    /// Sets whether the next sessions are told what has changed since this one. A practice cluster ends with its session.
+    /// Turns on or off storing the snapshot for a comparison in the next session. A practice cluster has no next session.
     public void remember(boolean wanted, ClusterIdentity of) {
         cluster = of;
         remembers = wanted;
@@ -96,7 +96,7 @@ public final class ChangesModel {
         }
     }
 
-    /// Adds what single nodes run from the earlier snapshot as long as the newer one lacks it, because that is read last.
+    /// Copies the nodes' builds from the earlier snapshot while the newer one lacks them, because they are read last.
     private static Assessment withNodesOf(Assessment earlier, Assessment now) {
         Part<ExternalMounts> before = earlier.snapshot().everywhere();
         return now.snapshot().everywhere().known().isPresent() || before.known().isEmpty()

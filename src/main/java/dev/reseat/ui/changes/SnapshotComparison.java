@@ -85,7 +85,7 @@ final class SnapshotComparison {
         add(subject, Aspect.ASKS, asks(was.configuredVersion()), asks(is.configuredVersion()));
         MountState state = now.mount(is.path()).map(Assessed::state).orElseThrow();
         MountState earlier = before.mount(is.path()).map(Assessed::state).orElseThrow();
-        // a missing answer is no change, but trouble that shows after one is
+        // a missing answer is no change, but a problem that follows it is one
         boolean unanswered =
                 state instanceof MountState.Unanswered
                         || (earlier instanceof MountState.Unanswered

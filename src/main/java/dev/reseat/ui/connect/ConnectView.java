@@ -85,7 +85,7 @@ public final class ConnectView extends HBox {
         PracticeCard practice = new PracticeCard(model, none);
         VBox cards = new VBox(8, new ConnectionsHeading(model, saved), saved, offerCard());
         VBox content = new VBox(20, cards, practice);
-        // Who has connections begins with them, everybody else with practicing.
+        // Saved connections come first. Without any, the practice cluster does.
         none.subscribe(first -> (first ? practice : cards).toBack());
         ScrollPane scroll = PanelWidgets.scroll(content);
         VBox.setVgrow(scroll, Priority.ALWAYS);
@@ -168,7 +168,7 @@ public final class ConnectView extends HBox {
                 .filter(owner -> TabStops.holds(form, owner));
     }
 
-    /// Scrolls down to the end of a card, which has its button, as far as another node stays in sight.
+    /// Scrolls down to the button at the end of a card, but keeps another node visible.
     private void reveal(ScrollPane scroll, Node card, Node kept) {
         if (getScene() == null) {
             return;

@@ -27,7 +27,7 @@ import javafx.scene.layout.VBox;
 
 /// The heading of the saved connections: buttons, the result of an import or export, and a search field if there are many.
 final class ConnectionsHeading extends VBox {
-    /// As many are seen at once in most windows.
+    /// Most windows show this many connections at once, so they need no search field.
     private static final int FEW = 6;
 
     private final ConnectModel model;

@@ -33,8 +33,8 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import javafx.util.Duration;
 
-/// The form of the Connect screen. What few people need is folded below it, and what the server says comes last, so that
-/// nothing moves when it answers.
+/// The form of the Connect screen. Rarely used fields are folded. The server's description comes last, so that nothing moves
+/// when it arrives.
 public final class FormView extends VBox {
     /// Debounce time before the server preview.
     private static final Duration QUIET = Duration.millis(450);
@@ -93,7 +93,7 @@ public final class FormView extends VBox {
                 .forEach(typed -> typed.addListener((_, _, _) -> quiet.playFromStart()));
     }
 
-    /// Shows each fact once. What the server's description has in common with the problem stands there.
+    /// Shows the problem and the server's description. If both report the same problem, shows only one card.
     private void showCards() {
         ServerDescription seen = model.preview().property().get();
         Optional<Problem> same =
@@ -138,7 +138,7 @@ public final class FormView extends VBox {
         }
     }
 
-    /// The name of the saved connection, and what can be done with it.
+    /// Creates the row with the saved connection's name and actions.
     private Node titleRow() {
         Label title = PanelWidgets.words("", "form-title");
         HBox.setHgrow(title, Priority.ALWAYS);

@@ -34,7 +34,7 @@ public final class HelperLinesView extends VBox {
                 });
     }
 
-    /// Only a link asks something of the user. A failure has a banner of its own.
+    /// Highlights the card only if it has a link for the user to open. Failures have their own banner.
     private Card card(TunnelPrompts.Output output) {
         String text = String.join("\n", output.lines());
         List<String> links = LINK.matcher(text).results().map(MatchResult::group).toList();

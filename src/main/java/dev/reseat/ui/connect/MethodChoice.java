@@ -25,7 +25,7 @@ final class MethodChoice {
     private final ObjectProperty<List<AuthMount>> offered = new SimpleObjectProperty<>(USUAL);
     private final ObjectProperty<AuthMount> selected = new SimpleObjectProperty<>(USUAL.getFirst());
 
-    /// What the form shows unless the user selects something.
+    /// The default until the user selects another method.
     private AuthMount preselected = USUAL.getFirst();
 
     private boolean changing;
@@ -47,7 +47,7 @@ final class MethodChoice {
         return mount.method().label() + place + about;
     }
 
-    /// The entry for what the form contains.
+    /// Returns the entry that matches the form.
     private AuthMount current() {
         AuthMethod method = form.method().get();
         return offered.get().stream()
@@ -75,8 +75,8 @@ final class MethodChoice {
         }
     }
 
-    /// Lists first what the server names, and preselects the first of it. Never changes what the user has selected, nor the
-    /// field that a token may be pasted into right now.
+    /// Lists the server's own auth mounts first, and preselects the first one. Never replaces the user's selection, or a
+    /// field into which the user may be pasting a token.
     private void name(List<AuthMount> named) {
         boolean untouched =
                 Objects.equals(current(), preselected)

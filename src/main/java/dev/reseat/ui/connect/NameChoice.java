@@ -9,7 +9,7 @@ import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.util.Duration;
 
-/// A name that the user selects from a list or types. It tells the user's changes from those of the form.
+/// A name that the user selects from a list or types. It reports the user's changes, but not those that the form makes.
 final class NameChoice extends ComboBox<String> {
     /// Debounce time while the user types.
     private static final Duration QUIET = Duration.millis(600);
@@ -52,7 +52,7 @@ final class NameChoice extends ComboBox<String> {
                         }
                     }
                 });
-        // What the user types next must not be replaced by the answer about this name.
+        // A late answer about this name must not replace the user's next input.
         focusedProperty()
                 .addListener((_, _, focused) -> {
                     if (!focused) {

@@ -81,7 +81,7 @@ final class PracticeCard extends VBox {
         return open;
     }
 
-    /// Says what is selected, unless that is what everybody begins with.
+    /// Names the selection, unless it is the default.
     private void name(Fold choice) {
         boolean usual =
                 server.get().equals(practice.servers().getFirst())

@@ -79,7 +79,7 @@ final class RouteFields extends VBox {
         route.through().subscribe(_ -> show());
     }
 
-    /// Creates segments that show a value of the form, and tell only the user's selections.
+    /// Creates segments that show a value of the form, and report only the user's selections.
     private static <T> Segmented segments(
             String id,
             List<String> ids,
@@ -162,7 +162,7 @@ final class RouteFields extends VBox {
                         FieldRow.field(Messages.text("connect.kubernetes.pod"), pod)));
     }
 
-    /// Adds the telling part of a long name, which even a whole line can cut off.
+    /// Adds the distinctive part of a long name, because the field may truncate it.
     private String contextLabel() {
         String context = route.context().get().strip();
         String distinctPart = ContextName.telling(context, model.form().contexts().get());

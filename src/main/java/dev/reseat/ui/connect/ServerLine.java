@@ -16,10 +16,10 @@ import javafx.scene.layout.HBox;
 import javafx.scene.shape.Circle;
 import javafx.util.Duration;
 
-/// Describes the server below the address in a few words, unless a problem says the same. Always takes the same room, so that no
-/// click misses what is below.
+/// Describes the server below the address in a few words, unless a problem says the same. Its height is fixed, so that the
+/// controls below don't move under the pointer.
 final class ServerLine extends HBox {
-    /// How long a server may take before the step that it has to answer is named.
+    /// After this time without an answer, the line names the pending step.
     private static final Duration SLOW_AFTER = Duration.seconds(1);
 
     private final ConnectModel model;

@@ -44,11 +44,11 @@ final class SignInFields extends VBox {
         form.address().subscribe(_ -> promptSecret());
         form.keepSecret().subscribe(_ -> promptSecret());
         form.offerProperty().subscribe(_ -> promptSecret());
-        // What is typed next replaces a refused secret.
+        // The next input replaces a refused secret.
         model.busyProperty().addListener((_, _, _) -> secret.selectAll());
     }
 
-    /// Gives the selected method its room, because a path tells two of them apart.
+    /// Widens the choice for the selected method, because two methods may differ only in their paths.
     private void fit(@Nullable AuthMount selected) {
         int length = selected == null ? 0 : MethodChoice.label(selected).length();
         // as wide as the other fields if the text is short

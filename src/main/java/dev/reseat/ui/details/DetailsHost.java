@@ -8,7 +8,7 @@ import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.plugins.MountPath;
 import java.util.List;
 
-/// What the details need from the rest of the window. Each plan is shown in the Reload panel, and nothing is sent.
+/// The window's actions that the details use. Each plan is shown in the Reload panel, and nothing is sent.
 public interface DetailsHost {
     void reload(List<MountPath> mounts);
 

@@ -177,7 +177,7 @@ record MountFacts(
                         .orElseGet(() -> panel.reload("details-reload", kind, List.of(path()))));
     }
 
-    /// What was checked apart from the answer: only a summary until the user wants more.
+    /// Returns the card with the other checks. It shows a summary until the user unfolds it.
     private Card checked(Panel panel) {
         List<Reason> others =
                 reasoning.reasons().stream()

@@ -25,7 +25,7 @@ import java.util.Optional;
 /// Past reloads that touched the shown item. Read in the background when another item is opened or the journal changes, but not
 /// for new snapshots. FX thread only.
 final class MountHistory extends BackgroundQuery<MountHistory.Result> {
-    /// Limits the list to what is useful here. The Evidence screen has the rest.
+    /// Limits the list to what is useful here. The Results screen has the rest.
     static final int MOST = 20;
 
     private static final int WHOLE = 5;

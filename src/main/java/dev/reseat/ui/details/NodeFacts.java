@@ -131,7 +131,7 @@ record NodeFacts(
                         .with(facts));
     }
 
-    /// What is wrong with the node itself, then with its mounts. Empty if nothing is.
+    /// Returns the card with the node's own problems, then those of its mounts. Empty if there are none.
     private Card trouble(Panel panel) {
         String own = own();
         String mounts = mounts();

@@ -22,7 +22,7 @@ final class TestReadModel extends BackgroundQuery<TestReadModel.Shown> {
     private final SavedTestReads reads;
     private final Function<MountPath, List<MountPath>> others;
 
-    /// What was typed last. A late answer about something else is not saved.
+    /// The last typed paths. A late answer about an earlier path isn't saved.
     private final Map<Subject, TestRead> newest = new ConcurrentHashMap<>();
 
     private Optional<ClusterSnapshot> snapshot = Optional.empty();

@@ -23,7 +23,7 @@ public final class SteadyChoice<T> {
         box.setOnAction(_ -> {
             Item<T> item = box.getValue();
             if (!updating && item != null) {
-                // The choice brings a newer update.
+                // The user's selection causes a newer update.
                 waiting = null;
                 onSelect.accept(item.value());
             }

@@ -76,7 +76,7 @@ record AllNamespacesFacts(
 
     /// Returns one message per reason. If there are many reasons, returns a single message, which leaves room for the mounts.
     private static List<Notice> unread(List<UnreadableNamespace> unread, int all) {
-        // a message of its own already counts the namespaces that were cancelled
+        // a message of its own already counts the namespaces that were canceled
         List<UnreadableNamespace> asked =
                 unread.stream().filter(u -> u.kind() != Kind.NOT_ASKED).toList();
         List<Notice> reasons =

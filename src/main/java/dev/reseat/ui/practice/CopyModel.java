@@ -33,7 +33,7 @@ public final class CopyModel {
     /// The open dialog.
     ///
     /// @param name of the copied cluster
-    /// @param plan what the user wants to practise; empty for nothing particular
+    /// @param plan what the user wants to practice; empty for nothing particular
     record Asked(String name, Practice.Copy copy, Optional<ReloadPlan> plan) {}
 
     public CopyModel(

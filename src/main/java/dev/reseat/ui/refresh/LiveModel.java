@@ -14,7 +14,7 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 /// Refreshes the snapshot automatically: requests a read when one is due. It has no timer of its own. The owner calls [#tick()]
 /// about once a second. FX thread only.
 public final class LiveModel {
-    /// Time between two reads that only keep the token.
+    /// The least time between two reads whose only purpose is to renew the token.
     private static final Duration LEAST = Duration.ofMinutes(1);
 
     private final InstantSource clock;

@@ -65,7 +65,7 @@ public record RefreshSchedule(
     }
 
     public Duration nodesEvery(WindowVisibility visibility) {
-        // A read that only waited for an answer was no load.
+        // A read that only waited for an answer put no load on the server.
         return every(NODES, line > 0 ? Optional.empty() : nodes, REST_NODES, line, visibility);
     }
 

@@ -39,8 +39,7 @@ public final class LatestOnlyWorker<T> {
             finish();
         } finally {
             busy.set(false);
-            // a request may have arrived after the last check but before the flag was cleared, or
-            // the work may have failed
+            // the work may have failed, or a request arrived just before the flag was cleared
             begin();
         }
     }

@@ -95,7 +95,7 @@ public record RunView(
                 nodes, false, String.join(", ", nodes), places.getFirst().words());
     }
 
-    /// What [#newerThan(ClusterSnapshot)] depends on. A large run has far more events than these changes.
+    /// Returns the inputs of [#newerThan(ClusterSnapshot)]. They change far less often than a large run has events.
     List<Object> states() {
         return List.of(places, mounts.stream().filter(CellStatus::done).count(), damage, over());
     }

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// @param value what JSON and CSV contain: a number, a time or another text; null for an empty cell
 /// @param choice the values for its filter; null for a column without a filter
 /// @param words the values that are the program's own words
-/// @param whole the drawn texts for which it makes room; null if it keeps its width
+/// @param whole the texts that widen the column; null if it keeps its width
 public record Column<R>(
         String id,
         String title,
@@ -35,7 +35,7 @@ public record Column<R>(
     /// The appearance of a column's cells.
     ///
     /// @param width in pixels at the default text size; the last column takes the remaining space
-    /// @param copied true if copies and files have it even while it is hidden
+    /// @param copied true if it is exported even while it is hidden
     /// @param exported its title in copies and files
     public record Look<R>(
             Supplier<TableCell<R, R>> cells,
@@ -113,7 +113,7 @@ public record Column<R>(
         return look(new Look<>(look.cells, look.width, false, look.copied, look.exported));
     }
 
-    /// Returns a copy that copies and files have even while it is hidden, because scripts expect it.
+    /// Returns a copy that is exported even while it is hidden, because scripts expect it.
     public Column<R> copied() {
         return look(new Look<>(look.cells, look.width, look.shown, true, look.exported));
     }
@@ -159,7 +159,7 @@ public record Column<R>(
         return new Column<>(id, title, text, look, key, field, value, choice, fixed, whole);
     }
 
-    /// Returns a copy that makes room for what tells its texts apart.
+    /// Returns a copy that widens until its texts can be told apart.
     public Column<R> uncut() {
         return uncut(text);
     }

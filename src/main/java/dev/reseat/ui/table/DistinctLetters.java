@@ -4,7 +4,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.Set;
 
-/// How many letters of each text must be visible, so that no two look the same when long ones are cut in their middle. Pure.
+/// The number of letters that must be visible, so that no two texts look the same after truncation in the middle. Pure.
 ///
 /// @param all also shows all but very long texts whole
 /// @param most also shows the texts of nine in ten rows whole

@@ -19,7 +19,7 @@ public record FixedWords(Map<String, List<String>> words) {
                 .orElse(word);
     }
 
-    /// Earlier versions added where: *down on 2 nodes*.
+    /// Also accepts the suffix that earlier versions added: *down on 2 nodes*.
     private static boolean matches(String word, String known) {
         return word.equals(known) || word.startsWith(known + " on ");
     }

@@ -50,8 +50,7 @@ public final class TableCells {
         table.fixedCellSizeProperty()
                 .addListener((_, _, height) -> {
                     double scale = height.doubleValue() / TableColumns.rowHeight(table);
-                    // a change of the theme takes the height away for a moment, and widths that are
-                    // set again no longer fit
+                    // a theme change clears the height for a moment, which would spoil the widths
                     if (scale < 0
                             || columns.getFirst().getPrefWidth() == widths.getFirst() * scale) {
                         return;

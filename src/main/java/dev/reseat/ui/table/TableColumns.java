@@ -118,7 +118,7 @@ public final class TableColumns<R extends Row> {
         }
         applying = true;
         List<TableColumn<R, ?>> order = new ArrayList<>(fixed);
-        // a second line for all rows only if it isn't for a few
+        // all rows get a second line only if many of them need it
         boolean narrow = tooNarrow(DistinctLetters::all);
         boolean second = narrow && tooNarrow(DistinctLetters::most);
         ToIntFunction<DistinctLetters> seen =

@@ -9,7 +9,7 @@ public enum CellStatus {
     NOT_RELOADED("reload.cell.notTouched", Tone.NEUTRAL),
     /// Its request has not been sent yet.
     WAITING("reload.cell.waiting", Tone.NEUTRAL),
-    /// The node's own report proves the reload.
+    /// The node's own report verifies the reload.
     VERIFIED("board.stage.proved", Tone.SUCCESS),
     /// Done, but without proof.
     UNVERIFIED("reload.cell.done", Tone.SUCCESS_OUTLINE),

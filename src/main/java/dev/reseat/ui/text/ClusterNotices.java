@@ -30,8 +30,7 @@ public final class ClusterNotices {
                             Messages.text("nodes.unlistedAdvice"),
                             Tone.ATTENTION));
         }
-        // without the secrets engines there are no connections either, and the notice above already
-        // explains why
+        // without secrets engines there are no connections, and the notice above says why
         if (snapshot.secrets().known().isPresent()) {
             add("part.databases", snapshot.databases(), notices);
             // the details name the engines that can't be read, because that right is optional

@@ -40,8 +40,7 @@ final class BannerBar extends StackPane {
                             && !ended
                             && !blocks
                             && cards.getFirst().tone().compareTo(cards.get(same).tone()) <= 0;
-            // no other button may come under the pointer, unless the new message is graver or
-            // blocks
+            // only a more serious or blocking message may put another button under the pointer
             turn = stays ? same : 0;
             texts = now;
         }

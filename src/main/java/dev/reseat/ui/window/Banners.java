@@ -38,7 +38,7 @@ import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 
-/// What the window has to tell above its screens, the gravest first. A closed message stays hidden until its text changes.
+/// The messages above the screens, the most serious first. A closed message stays hidden until its text changes.
 final class Banners {
     static final String ANSWER = "shell-asked";
     private static final String LEFT = "run-left";

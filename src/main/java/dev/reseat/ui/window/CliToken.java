@@ -9,7 +9,7 @@ import java.util.Optional;
 
 /// Hands a token that was issued to Reseat to the CLIs, if these have a token helper. So one sign-in is enough for both.
 record CliToken(WindowModel model) {
-    /// What the user can choose, with the program that it runs; empty if there is nothing to hand over.
+    /// Returns the menu text, which names the token helper; empty if there is nothing to hand over.
     Optional<String> offer() {
         return cluster()
                 .flatMap(_ -> helper())

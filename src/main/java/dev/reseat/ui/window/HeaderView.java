@@ -149,7 +149,7 @@ final class HeaderView extends HBox {
     }
 
     private double needed(List<Region> shown) {
-        // The place takes its room from product and token, before name or namespace is cut.
+        // Product and token are hidden to fit the place, before name or namespace is cut.
         boolean whole = shown.contains(place) && shown.contains(token);
         double always =
                 getManagedChildren().stream()

@@ -59,8 +59,7 @@ public final class MainWindow extends BorderPane {
                         new HelperLinesView(model.services().prompts(), this::focusContent)));
         overlays.getStyleClass().add("layers");
         setCenter(overlays);
-        // large text must not make the content larger than the window, because dialogs would lie
-        // outside
+        // large text must not enlarge the content, or dialogs would lie outside the window
         overlays.setMinSize(0, 0);
         overlays.heightProperty().subscribe(this::fitHeight);
         model.textPercentProperty().addListener((_, _, _) -> fitHeight());

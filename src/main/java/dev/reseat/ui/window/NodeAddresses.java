@@ -17,8 +17,8 @@ import java.util.Set;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 
-/// What the user says to addresses that only the cluster names: whether they may get the token, and whether a cluster behind a
-/// loopback address is local. Remembers it for each cluster. FX thread only.
+/// The user's decisions about addresses that only the cluster names. They say which addresses get the token, and if a
+/// loopback address is really local. Stored for each cluster. FX thread only.
 public final class NodeAddresses {
     private final LiveConnection live;
     private final Preferences remembered;

@@ -30,7 +30,7 @@ import java.util.Optional;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.scene.Node;
 
-/// The window's reload views: the side panel, the Evidence screen and the dialogs. Each view is created on first use.
+/// The window's reload views: the side panel, the Results screen and the dialogs. Each view is created on first use.
 public final class ReloadFeature {
     private final ReloadModel reload;
     private final LeaveModel leave;
@@ -136,7 +136,7 @@ public final class ReloadFeature {
         results.get().focusContent();
     }
 
-    /// Makes past runs available to the search, the details and the Evidence screen.
+    /// Makes past runs available to the search, the details and the Results screen.
     private void recall(WindowModel window) {
         window.palette().whenBegun(history::refresh);
         window.placeProperty()

@@ -173,7 +173,7 @@ public final class SidePanel extends StackPane {
         }
     }
 
-    /// Hides the panel again if it was only brought.
+    /// Hides the panel again if only [#bring()] showed it.
     void release() {
         if (brought) {
             hide();

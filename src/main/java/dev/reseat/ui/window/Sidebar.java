@@ -29,7 +29,7 @@ final class Sidebar extends VBox {
         }
     }
 
-    /// Marks the Evidence button with a dot while a reload is running, and tells screen readers.
+    /// Marks the Results button with a dot while a reload is running, and tells screen readers.
     private static void follow(ToggleButton results, ReloadModel reload) {
         Circle lamp = new Circle(4);
         lamp.setId("shell-run-lamp");

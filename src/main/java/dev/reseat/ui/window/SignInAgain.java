@@ -19,7 +19,7 @@ final class SignInAgain {
     private Optional<SignedIn> last = Optional.empty();
     private Optional<Work> interrupted = Optional.empty();
 
-    /// What the user signed in to. Another connection at the same address may be less protected.
+    /// The connection of the last sign-in. Another connection at the same address may be less protected.
     ///
     /// @param environment as saved, because Reseat may regard a tunnel as production later
     /// @param namespace the first one, because the user may enter others
@@ -39,7 +39,7 @@ final class SignInAgain {
         }
     }
 
-    /// What the user worked on when the token ended.
+    /// The user's work at the time when the token ended.
     ///
     /// @param plan shows plan and verdict again
     record Work(
@@ -85,7 +85,7 @@ final class SignInAgain {
         // The user may have stayed because of a reload.
         if (now.isPresent() && model.connectionProperty().get().isEmpty()) {
             interrupted = now;
-            // After practising, the form still has another server.
+            // After practicing, the form still has another server.
             String entered = model.connect().form().address().get();
             if (now.get().address().equals(NodeAddress.typed(entered))) {
                 model.connect().signInAgain();

@@ -20,7 +20,7 @@ public final class SignOut {
         this.model = model;
     }
 
-    /// What the user can choose, with its risk; empty if there is nothing to revoke.
+    /// Returns the menu text, with its risk; empty if there is nothing to revoke.
     Optional<String> offer() {
         return model.connectionProperty()
                 .get()

@@ -167,7 +167,7 @@ public final class WindowModel {
         navigation.all().toggle();
     }
 
-    /// What the user says to addresses that only the cluster names.
+    /// The user's decisions about addresses that only the cluster names.
     public NodeAddresses addresses() {
         return addresses;
     }
@@ -244,7 +244,7 @@ public final class WindowModel {
         connect.previewServer();
     }
 
-    /// Looks like another window from now on, because one theme and one text size are stored for all.
+    /// Shares theme and text size with another window, because they are stored once for all windows.
     public void shareAppearance(WindowModel other) {
         theme.bindBidirectional(other.theme);
         textPercent.bindBidirectional(other.textPercent);

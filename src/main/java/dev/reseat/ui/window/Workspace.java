@@ -60,8 +60,7 @@ final class Workspace extends StackPane {
         all.setBottom(new StatusLine(model, popovers.changes::open, popovers.shortcuts::open));
         getChildren().setAll(all);
         getChildren().addAll(popovers.nodes());
-        // large text must not make the content larger than the window, because dialogs would lie
-        // outside
+        // large text must not enlarge the content, or dialogs would lie outside the window
         List.of(this, all, work, content, panel.split()).forEach(r -> r.setMinSize(0, 0));
         DetailsView details = new DetailsView(model.details());
         model.opening().whenWanted(details::focusContent);

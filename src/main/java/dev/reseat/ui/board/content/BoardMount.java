@@ -70,8 +70,8 @@ public record BoardMount(
                 .collect(Collectors.joining("\n"));
     }
 
-    /// Returns the badge of its state, with the running build in front. In order, that is the configured version if it isn't the
-    /// highest, or the build of an external plugin. A state that can't be determined doesn't hide what runs.
+    /// Returns the badge with the running build and the state. A healthy mount shows its configured version if that isn't
+    /// the highest, otherwise the build of an external plugin. An unknown state doesn't replace the build.
     private static @Nullable BadgeText badge(Assessed assessed, Optional<BadgeText> setTo) {
         PluginBuild running = assessed.mount().running();
         BadgeText build =
@@ -133,8 +133,8 @@ public record BoardMount(
         return MountTrouble.of(assessed);
     }
 
-    /// Returns true if a reload would help it, it is down, has failed or has answered nowhere, its next start will fail, or it can't save.
-    /// F8 stops at such mounts.
+    /// Returns true if F8 stops at the mount. It then needs a reload, is down, has failed, answers nowhere, can't start
+    /// again or can't save.
     public boolean problem() {
         return assessed.needsReload()
                 || assessed.down()

@@ -187,13 +187,13 @@ public sealed interface Element {
         };
     }
 
-    /// The same without rows that are visible themselves.
+    /// Like [#mounts()], but without the mounts that have a visible row of their own.
     default Range own() {
         Range all = mounts();
         return open() && folds().isPresent() ? new Range(all.from(), all.from()) : all;
     }
 
-    /// The mounts that selecting it selects.
+    /// The mounts that are selected together with this element.
     default List<MountPath> paths() {
         return switch (this) {
             case OfPlugin p -> p.card.paths();

@@ -7,7 +7,7 @@ import java.util.List;
 
 /// A plugin on the board, with one card for all its versions.
 ///
-/// @param badge the version that runs; kept, because formatting texts anew was a quarter of the time of a frame
+/// @param badge the version that runs; cached, because formatting it would take a quarter of each frame
 /// @param available names a higher version in the catalog; empty if there is none
 /// @param flags notes about it, most urgent first
 /// @param detail the line below the name, unless something is more urgent

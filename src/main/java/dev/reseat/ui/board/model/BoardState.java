@@ -107,7 +107,7 @@ public final class BoardState {
         changed.run();
     }
 
-    /// Creates a new layout for a visible height in layout units and a room for texts.
+    /// Creates a new layout for a visible height in layout units and new card widths.
     public void resize(double newHeight, CardWidths newWidths) {
         height = newHeight;
         widths = newWidths;

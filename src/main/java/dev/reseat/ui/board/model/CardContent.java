@@ -151,8 +151,7 @@ record CardContent(boolean dense, boolean byNamespace) {
         if (dense) {
             return List.of(name, run.isEmpty() && healthy ? last.withText(card.role()) : last);
         }
-        // the reload takes the last line, so show the node's own problem here, unless it says that
-        // too
+        // the reload takes the last line, so the node's own problem moves here
         boolean lastLineWarns =
                 mountsDown || progress.filter(m -> m.tone() == Tone.DANGER).isPresent();
         String role =

@@ -22,7 +22,7 @@ public record CardLine(
         double width(TextSizes sizes, double unit);
     }
 
-    /// A text on a ground of its own.
+    /// A text on a colored background.
     public record Pill(String text, Tone tone) implements Detail {
         /// Space for the text's round ends, in layout units.
         public static final double ENDS = 16;

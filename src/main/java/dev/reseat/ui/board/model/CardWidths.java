@@ -3,7 +3,7 @@ package dev.reseat.ui.board.model;
 import dev.reseat.ui.board.content.Element;
 import dev.reseat.ui.board.draw.TextSizes;
 
-/// The room for the texts of the cards.
+/// The widths that are available for the texts of the cards.
 public record CardWidths(Columns columns, TextSizes sizes) {
     static final CardWidths UNLIMITED = new CardWidths(Columns.of(1200, 1), TextSizes.NONE);
 

@@ -31,8 +31,7 @@ public final class ChangedOnBoard {
                     MountPath engine =
                             MountPath.secret(
                                     label.substring(0, label.indexOf(DatabaseConnection.BELOW)));
-                    // highlight the engine of a removed connection, because that has no row any
-                    // more
+                    // a removed connection has no row, so highlight its engine
                     (has(all, engine, label) ? above : paths).add(engine);
                 }
                 case List<?> row

@@ -13,7 +13,7 @@ final class DrawnCards {
     private final Map<Object, DrawnCard> cards = new HashMap<>();
     private @Nullable Basis basis;
 
-    /// What the texts depend on. Compared by identity, because comparing the content would take longer than creating the texts.
+    /// The inputs of the texts. Compared by identity, because comparing the content would take longer than creating the texts.
     private record Basis(BoardPicture picture, CardWidths widths, boolean dense) {
         @SuppressWarnings("ReferenceEquality")
         boolean same(Basis other) {

@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 
 /// The longest texts that cards may show in a reload. Reserving room for them keeps the cards in place until its end.
 ///
-/// @param mount at a mount
-/// @param counted at a node, a plugin or a group
+/// @param mount the longest badge of a mount
+/// @param counted the longest badge of a node, a plugin or a group
 record LongestBadges(RunOnBoard run, RunBadge mount, RunBadge counted) {
     static LongestBadges of(RunOnBoard run) {
         int mounts = run.view().run().plan().mounts().size();

@@ -24,7 +24,7 @@ final class Attempt {
             new ReadOnlyObjectWrapper<>(Optional.empty());
     private @Nullable Future<Result> running;
 
-    /// What work leads to.
+    /// The actions that follow the work.
     ///
     /// @param shown runs on the FX thread
     /// @param dropped runs in the background instead if the work was canceled
@@ -86,13 +86,13 @@ final class Attempt {
         }
     }
 
-    /// What the work returns if it failed.
+    /// Returns the result for work that failed.
     Result failed(Problem why) {
         return new Result(() -> show(why));
     }
 
     void show(Problem why) {
-        // Otherwise nobody would be told of the same problem again.
+        // Otherwise listeners wouldn't be notified of a repeated problem.
         clear();
         problem.set(Optional.of(why));
     }

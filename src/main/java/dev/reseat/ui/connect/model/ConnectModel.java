@@ -316,7 +316,7 @@ public final class ConnectModel {
         });
     }
 
-    /// Signs in, and returns how that is shown.
+    /// Signs in, and returns the action that shows the result.
     ///
     /// @param remember saves the connection, and returns its name
     private Attempt.Result signIn(
@@ -399,14 +399,14 @@ public final class ConnectModel {
         previewServer();
     }
 
-    /// Shows a saved connection in the form, with what was typed about it before.
+    /// Shows a saved connection in the form, with its unsaved edits.
     public void select(SavedConnection connection) {
         saved.select(connection);
         attempt.clear();
         previewServer();
     }
 
-    /// Shows a saved connection without what was typed about it, because one key connects to it.
+    /// Shows a saved connection without its unsaved edits, because a shortcut connects to it at once.
     public void selectAsSaved(SavedConnection connection) {
         saved.forgetDraft(connection);
         select(connection);

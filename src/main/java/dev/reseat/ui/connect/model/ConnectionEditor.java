@@ -35,7 +35,7 @@ public final class ConnectionEditor {
     private final ReadOnlyObjectWrapper<Optional<SavedConnection>> selected =
             new ReadOnlyObjectWrapper<>(Optional.empty());
 
-    /// What was typed about connections without saving it.
+    /// Unsaved edits of connections.
     private final Map<SavedConnection, SavedConnection> drafts = new HashMap<>();
 
     private final BooleanBinding changed;
@@ -88,7 +88,7 @@ public final class ConnectionEditor {
                 .min(Comparator.comparing(s -> !s.name().equals(last)));
     }
 
-    /// Shows a saved connection with what was typed about it before. Without that if it is shown already.
+    /// Shows a saved connection with its unsaved edits. Selecting the shown connection again discards them.
     void select(SavedConnection connection) {
         if (selected.get().filter(connection::equals).isPresent()) {
             drafts.remove(connection);
@@ -139,7 +139,7 @@ public final class ConnectionEditor {
         }
     }
 
-    /// Marks what is typed, and the saved connection if its secret is the same.
+    /// Sets `keepSecret` in the form, and in the saved connection if that uses the same secret.
     private void markKept(boolean kept) {
         String entry = KeychainSecrets.entry(form.typed());
         form.keepSecret().set(kept);
@@ -193,8 +193,7 @@ public final class ConnectionEditor {
     /// @return the name to show
     String remember(Optional<SavedConnection> before, SavedConnection used) {
         if (before.isEmpty()) {
-            // A new file would take the place of the unreadable one, and with it of the user's
-            // marks.
+            // A new file would replace the unreadable one, and lose its protections.
             return saved.unmarked().isEmpty() ? remember(used) : used.name();
         }
         SavedConnection stored = before.get();
@@ -204,7 +203,7 @@ public final class ConnectionEditor {
                         && stored.cluster().matches(used.cluster());
         boolean other = !stored.sharesHost(used) && !rerouted;
         if (other && used.route().kubernetes() && used.name().equals(stored.name())) {
-            // That name tells another context or cluster.
+            // The old name refers to another context or cluster.
             return ConnectionName.suggested(
                     new NodeAddress(used.address()),
                     used.route(),
@@ -219,8 +218,8 @@ public final class ConnectionEditor {
         return name;
     }
 
-    /// Saves a connection that was used for the first time, unless there is one like it. That one gets the cluster, and keeps the secret
-    /// too if this one does. Shows it if the form still does.
+    /// Saves a connection that was used for the first time, or merges it into a similar one. Shows the result unless the
+    /// form has changed meanwhile.
     ///
     /// @return its name
     private String remember(SavedConnection used) {

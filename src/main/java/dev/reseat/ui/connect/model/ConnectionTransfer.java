@@ -84,7 +84,7 @@ public final class ConnectionTransfer {
         result.set("");
     }
 
-    /// How it ended, as a sentence; empty for none.
+    /// The result of the last import or export, as a sentence; empty for none.
     public ReadOnlyStringProperty resultProperty() {
         return result.getReadOnlyProperty();
     }

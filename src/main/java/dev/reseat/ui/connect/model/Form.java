@@ -48,7 +48,7 @@ public final class Form {
     private final ObjectProperty<EnvironmentDefaults> offer;
     private final SavedConnections saved;
 
-    /// Comes before the address, which follows it in Kubernetes.
+    /// Declared before the address, because a Kubernetes route determines the address.
     private final RouteForm route =
             new RouteForm(
                     text("reachedThrough"),
@@ -99,7 +99,7 @@ public final class Form {
     private final List<Runnable> filled = new ArrayList<>();
     private EnvironmentSecrets offered;
 
-    /// What was typed for one method.
+    /// The values typed for one auth method.
     private record Account(String mount, String user) {}
 
     Form(EnvironmentDefaults offer, SavedConnections saved) {
@@ -123,7 +123,7 @@ public final class Form {
             ownAddress = address.get();
         }
         if (way.tunnel().orElse(null) instanceof Tunnel.Kubernetes to) {
-            // Until kubectl has told scheme and port, the usual ones stand in.
+            // Use the default scheme and port until kubectl has reported them.
             NodeAddress usual =
                     new Pod(to.pod(), true, "https", USUAL_PORT).addressIn(to.namespace());
             address.set(to.problem().isPresent() ? "" : located.getOrDefault(to, usual).value());
@@ -173,8 +173,7 @@ public final class Form {
     /// Guesses the environment for a new host. A server on this computer is local, and any other is production until the user
     /// changes it. Never replaces the user's selection by a less protected one.
     private void guessAnew(NodeAddress before, NodeAddress typed) {
-        // The address in Kubernetes follows the answers of kubectl, which may come after the user's
-        // selection.
+        // In Kubernetes, kubectl may change the address after the user has selected an environment.
         if (!typed.host().equals(before.host()) && !(way.kubernetes() && before.host().isEmpty())) {
             guess(typed);
         }
@@ -201,8 +200,7 @@ public final class Form {
                 .filter(e -> e.compareTo(environment.get()) < 0)
                 .min(Comparator.naturalOrder())
                 .ifPresent(environment::set);
-        // A page of a saved server doesn't select its connection, because the path may be another
-        // server's.
+        // A longer path doesn't select a saved connection, because it may lead to another server.
         if (saved.all().stream().anyMatch(s -> s.readOnly() && meant.indexOf(s.address()) > 0)) {
             readOnly.set(true);
         }
@@ -340,7 +338,7 @@ public final class Form {
 
     /// Returns an error message for an invalid address, path or proxy. Doesn't access the disk.
     Optional<String> mistake() {
-        // Only the typed texts still have a password in an address. Only the connection is used.
+        // Check both: the connection is what is used, but it has lost any password in an address.
         return ConnectionMistake.in(typedTexts(), entered())
                 .or(() -> access().mistake())
                 .map(Form::sentence);

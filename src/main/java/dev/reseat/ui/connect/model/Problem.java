@@ -52,12 +52,11 @@ public record Problem(
         Optional<FormFix> instead = failure.instead().map(FormFix::use);
         return new Problem(
                 failure.what(),
-                // Nothing was sent to a server whose certificate isn't trusted, or whose tunnel
-                // failed.
+                // Nothing was sent if the certificate isn't trusted or the tunnel failed.
                 shown.isPresent() || failure instanceof VaultFailure.RouteFailed
                         ? ""
                         : failure.tried().toString(),
-                // A button does what it says.
+                // The button replaces the advice.
                 instead.isPresent() ? "" : failure.advice(),
                 failure.words(),
                 shown,
@@ -115,7 +114,7 @@ public record Problem(
                 : environment;
     }
 
-    /// Adds a way to sign in in the other namespace if an auth method has refused: at the root, or where the user works.
+    /// Offers to sign in at another namespace after an auth method has refused: the root, or the user's working namespace.
     Problem orElsewhere(VaultFailure failure, Namespace work, Login login) {
         if (!(failure instanceof VaultFailure.NoToken)
                 || !login.method().mounted()

@@ -80,7 +80,7 @@ public final class ServerPreview {
                 .orElseGet(() -> ServerDescription.of(greeting, server, clock));
     }
 
-    /// Where people can sign in, as the server tells everyone.
+    /// The auth mounts that the server lists without a token.
     public ReadOnlyObjectProperty<List<AuthMount>> authMountsProperty() {
         return authMounts.property();
     }

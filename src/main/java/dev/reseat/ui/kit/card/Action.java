@@ -12,10 +12,10 @@ import org.jspecify.annotations.Nullable;
 public record Action(String id, String text, Kind kind, String about, Runnable run) {
     /// The rank of an action.
     public enum Kind {
-        /// What the evidence recommends. A screen has at most one.
+        /// The recommended action. A screen has at most one.
         RECOMMENDED,
         PLAIN,
-        /// Possible, but against the evidence.
+        /// Possible, but likely to fail or do harm.
         RISKY,
         LINK,
         /// Copies a text. The link says so until the focus leaves it.

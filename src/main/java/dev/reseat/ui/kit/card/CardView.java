@@ -56,8 +56,8 @@ public final class CardView extends HBox {
         title.setId(id + "-title");
         column.getStyleClass().add("card-column");
         column.setMinWidth(0);
-        // Only the card asks for room. If each container inside did, each would lay out all texts
-        // below it once more.
+        // Only the card computes a minimum size. Each inner container would lay out all texts
+        // again.
         setMinHeight(USE_PREF_SIZE);
         column.setMinHeight(0);
         buttons.setMinWidth(0);

@@ -7,8 +7,7 @@ import java.util.Map;
 import java.util.function.Function;
 import javafx.scene.Node;
 
-/// The nodes of a list of parts. A part that says the same as before keeps its node, and with it the focus and a click that has
-/// begun.
+/// The nodes of a list of parts. An unchanged part keeps its node, so that neither the focus nor a click in progress is lost.
 final class ReusedNodes<T, N extends Node> {
     private Map<T, N> nodes = Map.of();
 

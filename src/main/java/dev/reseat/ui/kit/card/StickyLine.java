@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 public final class StickyLine {
     private static final PseudoClass STUCK = PseudoClass.getPseudoClass("stuck");
 
-    /// The ground above and below the line, as in the style sheet.
+    /// The margin above and below the line, as in the stylesheet.
     private static final double GAP = 6;
 
     private final ScrollPane page;

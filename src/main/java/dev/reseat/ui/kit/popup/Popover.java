@@ -124,7 +124,7 @@ public class Popover extends StackPane {
         return true;
     }
 
-    /// A disabled button can't take the keyboard, which would go to the first one in the window.
+    /// A disabled button can't take the focus, which would then go to the window's first button.
     private static Node enabled(Node node) {
         Node enabled = node;
         while (enabled.isDisabled() && enabled.getParent() != null) {

@@ -51,7 +51,7 @@ public record HistoryText(Clock clock) {
 
     /// Formats `prod-eu`. Adds the namespace unless it is the root.
     ///
-    /// @param contexts those that a Kubernetes context has to be told from
+    /// @param contexts the other Kubernetes contexts, from which the shortened name must differ
     static String place(Journal.Where where, Collection<String> contexts) {
         String listed = where.listed(context -> ContextName.telling(context, contexts));
         return where.kubernetes() == null || where.namespace().root()

@@ -32,7 +32,7 @@ import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
-/// The evidence of a run: its cells, events and requests. Its answer is in the side panel.
+/// The results of a run: its cells, events and requests. The side panel shows its verdict.
 final class ResultsPane extends VBox {
     private static final int IDS = 200;
 

@@ -13,7 +13,7 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
-/// The Results screen. Shows the evidence of the current or last run or of a past one, or the list of recent runs.
+/// The Results screen. Shows the current run, a past one, or the list of recent runs.
 public final class ResultsView extends VBox implements Page {
     private final ReloadModel model;
     private final HistoryModel history;

@@ -2,7 +2,7 @@ package dev.reseat.ui.reload.history;
 
 import dev.reseat.ui.reload.model.OpenedRun;
 
-/// The content of the Evidence screen.
+/// The content of the Results screen.
 sealed interface ShownRun {
     /// The current run, or the last one of this window.
     record AtNow() implements ShownRun {}

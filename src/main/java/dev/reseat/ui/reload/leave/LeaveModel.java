@@ -6,8 +6,7 @@ import dev.reseat.ui.reload.model.ReloadState;
 import javafx.beans.property.ReadOnlyLongProperty;
 import javafx.beans.property.ReadOnlyLongWrapper;
 
-/// Asks what becomes of the rest of a run when the user disconnects or closes its window. The request that is out ends in any
-/// case.
+/// Asks what becomes of the rest of a run when the user disconnects or closes its window. The current request finishes in any case.
 public final class LeaveModel {
     private final ReloadModel reload;
 

@@ -12,7 +12,7 @@ import java.util.Optional;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 
-/// Has the steps after the shown run planned in the background, again for each snapshot. FX thread only.
+/// Plans the next steps of the shown run in the background, again for each snapshot. FX thread only.
 public final class NextStepsModel {
     private final WindowSession session;
     private final Threads threads;

@@ -11,7 +11,7 @@ import java.util.function.Consumer;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 
-/// What the Reload panel needs from its window.
+/// The window's actions that the Reload panel uses.
 public interface PanelHost {
     void showResults();
 

@@ -51,7 +51,7 @@ public final class PlanOptions {
     /// The user's own pace while a verdict has set another one.
     private Optional<Pace> ownPace = Optional.empty();
 
-    /// What to change instead of reloading mounts.
+    /// The planned change, if the plan reloads no mounts.
     private Optional<ReloadTarget> change = Optional.empty();
 
     /// True after signing in again, until the list of nodes is read.
@@ -135,8 +135,8 @@ public final class PlanOptions {
         nodes.set(from.nodes.get());
     }
 
-    /// Resets the options once no mounts are selected. What a verdict offered also ends once other mounts are selected, because they
-    /// need not be down at the same nodes. So does a reload by name, because they belong to another plugin.
+    /// Resets the options once no mounts are selected. Selecting other mounts also resets a verdict's options and a reload
+    /// by name. Those mounts may be down at other nodes, or belong to another plugin.
     void selected(Set<MountPath> mounts) {
         target.set(BY_MOUNTS);
         change = Optional.empty();

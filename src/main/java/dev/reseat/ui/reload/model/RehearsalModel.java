@@ -26,7 +26,7 @@ public final class RehearsalModel {
     private final ReadOnlyObjectWrapper<Optional<ReloadPlan>> unconfirmed =
             new ReadOnlyObjectWrapper<>(Optional.empty());
 
-    /// What is known about the new versions of one plan.
+    /// The rehearsal state of one plan's new versions.
     ///
     /// @param busy true while any rehearsal runs
     /// @param rehearsed the newest rehearsal, if it is about these versions

@@ -240,8 +240,8 @@ public final class ReloadModel {
         return session.get().filter(s -> s.needsName(plan)).isPresent();
     }
 
-    /// A box accepts unseen nodes. The button itself overrides a known failure, and says so. The panel shows a rehearsal's
-    /// results beside the plan.
+    /// Builds the approval. The user accepts unseen nodes with a check box, and a known failure with the button that names
+    /// it. An unclear rehearsal is accepted, because the panel shows its result.
     private Approval approval(ReloadPlan plan, String typed) {
         List<Check.Code> accepted =
                 Approval.risks(plan).stream()
@@ -312,7 +312,7 @@ public final class ReloadModel {
                 why -> {
                     refusal = Optional.of(why);
                     state.set(new ReloadState.Planning(plan, why.why()));
-                    // the nodes may have told something new
+                    // the nodes may have reported something new
                     plan();
                 });
     }

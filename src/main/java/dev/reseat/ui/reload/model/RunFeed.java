@@ -28,7 +28,7 @@ public final class RunFeed {
     private final CompletableFuture<StartResult.Begun> handle = new CompletableFuture<>();
     private boolean forgotten;
 
-    /// Set by whichever comes first: the begin of the run, or the user who withdraws it.
+    /// Set by whichever comes first: the start of the run, or the user who withdraws it.
     private final AtomicBoolean decided = new AtomicBoolean();
 
     // the run publishes one change at a time

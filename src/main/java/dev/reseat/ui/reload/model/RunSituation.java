@@ -6,7 +6,7 @@ import dev.reseat.ui.state.RunView;
 import dev.reseat.vault.snapshot.Assessment;
 import java.util.Optional;
 
-/// A run and what decides about its page.
+/// A run, with everything else that its page depends on.
 ///
 /// @param past true if it was opened from the history
 /// @param known true if it is known how its mounts are now; false for a past run until it is checked again

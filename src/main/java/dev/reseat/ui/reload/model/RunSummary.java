@@ -50,7 +50,7 @@ public final class RunSummary {
         return nodes.size() <= NODES ? String.join(", ", nodes) : Plurals.of(nodes.size(), "node");
     }
 
-    /// Names the request that is out, or what is awaited after it: `Reloading auth/corp/ on 5 nodes`.
+    /// Names the current request, or what is awaited after it: `Reloading auth/corp/ on 5 nodes`.
     public static String currentStep(ReloadRun run) {
         Step step = run.plan().steps().get(run.currentStep());
         if (!(step instanceof Step.Reload reload)) {

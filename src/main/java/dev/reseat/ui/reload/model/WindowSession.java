@@ -19,7 +19,7 @@ public final class WindowSession {
     /// The newest session, also after its connection has ended.
     private Optional<Session> last = Optional.empty();
 
-    /// Create it before the models that use it, so that it hears of each change first.
+    /// Create it before the models that use it, so that its listeners run first.
     public WindowSession(
             ReadOnlyObjectProperty<Optional<Connection>> connection,
             CurrentSnapshot snapshots,

@@ -29,7 +29,7 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
-/// The rows What, Scope, Node, Version and Pace of a plan. What can't be chosen stays in sight, disabled and with its reason.
+/// The rows What, Scope, Node, Version and Pace of a plan. Unavailable options stay visible, disabled and with their reason.
 final class PlanOptionsView extends VBox {
     private final ReloadModel model;
     private final VersionOptionsView version;
@@ -143,7 +143,7 @@ final class PlanOptionsView extends VBox {
                         : moves ? Messages.text("reload.what.moves") : "");
     }
 
-    /// Offers only the paces that make a difference, and tells the price of an unusual one.
+    /// Offers only the paces that make a difference, and names the drawback of an unusual one.
     private void showPace(ReloadPlan plan, boolean byName) {
         boolean fixed = byName || plan.mounts().size() < 2;
         Item<Pace> single = pace(Pace.ONE_BY_ONE, "reload.oneAtATime");

@@ -21,6 +21,7 @@ import dev.reseat.ui.reload.model.RunSummary;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.plugins.MountLocation;
+import dev.reseat.vault.plugins.PluginBuild;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -79,7 +80,7 @@ final class NextStepCards {
         return cards;
     }
 
-    /// Mounts that ran different versions go back separately, and one of those buttons alone would pass for all.
+    /// Mounts that ran different versions go back separately. A single one of their buttons would seem to cover all.
     List<Offer> folded() {
         return next.rest().stream().filter(offer -> offer.kind() != Kind.GO_BACK).toList();
     }
@@ -107,7 +108,7 @@ final class NextStepCards {
                 .with(lines(plain ? List.of() : offer.before(), button(offer)));
     }
 
-    /// Numbers the acts and the button, because their order matters.
+    /// Numbers the manual steps and the button, because their order matters.
     private TextLine[] lines(List<ManualStep> acts, Action then) {
         TextLine button = acts.isEmpty() ? TextLine.plain("", then) : TextLine.step("", then);
         return Stream.concat(acts.stream().map(this::line), Stream.of(button))
@@ -119,22 +120,17 @@ final class NextStepCards {
         Optional<Action> action =
                 act.lacking().isEmpty() ? Optional.empty() : does.copying().apply(act.lacking());
         if (!act.command().isEmpty()) {
-            action =
-                    Optional.of(
-                            Action.copyButton(
-                                    "run-copy-check",
-                                    Messages.text("run.pods.check"),
-                                    act.command()));
+            String label = Messages.text("run.pods.check");
+            action = Optional.of(Action.copyButton("run-copy-check", label, act.command()));
         } else if (action.isEmpty()) {
-            action =
-                    act.program()
-                            .map(b ->
-                                    Action.copyButton(
-                                            "run-copy-sum",
-                                            Messages.text("run.copy.sum", b.shortSha()),
-                                            b.sha256()));
+            action = act.program().map(NextStepCards::copyChecksum);
         }
         return TextLine.step(act.text(), action.stream().toArray(Action[]::new));
+    }
+
+    private static Action copyChecksum(PluginBuild build) {
+        String label = Messages.text("run.copy.sum", build.shortSha());
+        return Action.copyButton("run-copy-sum", label, build.sha256());
     }
 
     /// Creates the button of a step, in blue if it is the recommended one.

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/// What the page of a run offers.
+/// The actions on the page of a run.
 ///
 /// @param follow plans a step, and sends nothing
 /// @param copying copies programs to simulated nodes that lack them; empty on a real cluster

@@ -137,7 +137,7 @@ final class RunCards {
         return cards;
     }
 
-    /// Returns what stands below the mounts, because nothing speaks for it.
+    /// Returns the actions that aren't recommended. They stand below the mounts.
     ///
     /// @param logs offers to read the logs next time
     List<Card> offers(Card logs) {
@@ -156,7 +156,7 @@ final class RunCards {
                 && now.next().best() instanceof Recommendation.Nothing;
     }
 
-    /// Creates a card without a frame at which the keyboard stops, so that a screen reader reads it.
+    /// Creates a frameless card with a tab stop, so that a screen reader reads it.
     static Card focusableCard(String id) {
         return Card.headline(id, Tone.NEUTRAL, "");
     }
@@ -265,11 +265,11 @@ final class RunCards {
         return Messages.text("run.then", said.strip());
     }
 
-    /// What the verdict says beside the title, without what the cards below show.
+    /// Returns the rest of the verdict, without the remarks that have their own cards.
     private String remarks(Verdict verdict) {
         // the title has the first sentence, unless it says what else is down
         boolean titleShowsDamage = plan.mounts().isEmpty() && !damage.none();
-        // where earlier releases gave advice of that day
+        // earlier releases stored advice here, which is outdated now
         boolean old =
                 now.past()
                         && damage.none()
@@ -292,7 +292,7 @@ final class RunCards {
         };
     }
 
-    /// The sentence of a step-down names what is down, which the title does already.
+    /// Returns a step-down's sentence without the mounts that are down, because the title names them.
     private String withoutDamage(Verdict verdict) {
         return run.takenOver()
                 .filter(_ -> plan.stepsDown() && verdict.word() == Verdict.Word.PARTIAL)

@@ -216,7 +216,7 @@ public final class NewVersionModel {
                 .map(Session::connection);
     }
 
-    /// Returns the approval for a form, unless the session objects to it. A running rehearsal is only told when the user sends.
+    /// Returns the approval for a form, unless the session objects to it. A running rehearsal is reported only when the user sends.
     Optional<Approval> approval(VersionForm form, String typed) {
         return plan(form)
                 .map(plan -> Approval.of(plan).named(typed))

@@ -243,7 +243,7 @@ public final class NewVersionView extends Overlay {
         body.setVvalue(0);
     }
 
-    /// Takes over what a program tells. A version that the user typed stays, unless the program tells one.
+    /// Fills the fields from a program. A typed version stays, unless the program has its own.
     private void fill(Optional<Program> program) {
         String programVersion = program.map(Program::version).orElse("");
         boolean typed = !version.getText().equals(taken.map(Program::version).orElse(""));
@@ -251,8 +251,7 @@ public final class NewVersionView extends Overlay {
         if (!programVersion.isEmpty() || !typed) {
             version.setText(programVersion);
         }
-        // A program's sum isn't that of the old version's image. The plan warns that the container
-        // is dropped.
+        // The old image doesn't match a program's sum. The plan warns of dropping it.
         if (program.isPresent()
                 && inheritance().filter(from -> from.image().equals(image.getText())).isPresent()) {
             image.clear();
@@ -303,7 +302,7 @@ public final class NewVersionView extends Overlay {
         return model.takesImage() ? shown.getText() : "";
     }
 
-    /// Does what the blue button says.
+    /// Runs the action of the primary button.
     private void act(VersionForm form) {
         Optional<Declaration> declaration = model.declaration(form);
         if (declaration.isEmpty()) {

@@ -33,7 +33,7 @@ record ReleaseCard(ReleaseModel model, NewVersion rules, VersionForm form, Consu
                             Card.framed(ID, Tone.DANGER, "")
                                     .with(new TextLine(TextLine.Mark.BAD, why)));
             case State.Undecided(var release, var why) -> Optional.of(choice(release, why));
-            // With another sum in the form, nothing that the card says is about what is registered.
+            // With another sum in the form, the card would describe the wrong program.
             case State.Taken taken ->
                     Optional.of(taken)
                             .filter(t -> t.program().sha256().equals(form.entry().build().sha256()))
