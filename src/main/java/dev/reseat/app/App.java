@@ -288,7 +288,7 @@ final class App implements AutoCloseable {
         }
 
         @Override
-        public void practise(PracticeStart copy) {
+        public void practiceOnCopy(PracticeStart copy) {
             AppWindow made = openAnother();
             made.model()
                     .connect()

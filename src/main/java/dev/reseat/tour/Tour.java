@@ -177,7 +177,7 @@ public final class Tour {
         if (request.realServer()) {
             signInToServer();
         } else {
-            practise(request.badDay());
+            practiceOnCopy(request.badDay());
         }
         awaitCluster();
         Assessment seen = assessment();
@@ -194,7 +194,7 @@ public final class Tour {
                                 Plurals.of(seen.needReload(), "mount")));
     }
 
-    private void practise(String badDay) throws Stuck {
+    private void practiceOnCopy(String badDay) throws Stuck {
         String server = Objects.requireNonNullElse(request.practice(), "openbao-2.7.2");
         out.accept("Starting practice: " + server + ", " + badDay);
         models.run(() -> model.connect().startPractice(server, badDay));
@@ -411,7 +411,7 @@ public final class Tour {
     /// Reloads where one node lacks the new binary, and follows the button that repairs it.
     private void repair(TourStage stage) throws Stuck {
         models.run(model::disconnect);
-        practise("one-node-failing");
+        practiceOnCopy("one-node-failing");
         awaitCluster();
         ReloadPlan failing = choose(needingReload());
         stage.pictureWithPanel("repair-begins");

@@ -127,9 +127,11 @@ final class MarkedSession {
             stage.press("shell-go-" + screen);
         }
         stage.run(() ->
-                app.model().opening().open(new DetailsTarget.OfMount(MountPath.auth("corp"))));
+                app.model()
+                        .detailsHistory()
+                        .open(new DetailsTarget.OfMount(MountPath.auth("corp"))));
         copy("details-copy-all");
-        stage.run(() -> app.model().opening().close());
+        stage.run(() -> app.model().detailsHistory().close());
     }
 
     private void copy(String button) throws ModelThread.Stuck {

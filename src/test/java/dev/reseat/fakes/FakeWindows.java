@@ -20,7 +20,7 @@ public final class FakeWindows extends OpenWindows {
     public void open(Optional<SavedConnection> connection) {}
 
     @Override
-    public void practise(PracticeStart copy) {}
+    public void practiceOnCopy(PracticeStart copy) {}
 
     @Override
     public void say(Notice notice) {

@@ -75,7 +75,9 @@ class SmallWindowTest {
     void withTheDetailsOpen() {
         shown = new Shown(SampleCluster.full()).go(Screen.MOUNTS);
         Toolkit.run(() ->
-                shown.model().opening().open(new DetailsTarget.OfMount(MountPath.auth("corp"))));
+                shown.model()
+                        .detailsHistory()
+                        .open(new DetailsTarget.OfMount(MountPath.auth("corp"))));
         shown.node("#details-close");
         shrink();
         shown.node("#details-close");

@@ -110,7 +110,7 @@ class TabKeyTest {
         leadsTo(KeyCode.DIGIT3, "plugins-table");
         leadsTo(KeyCode.DIGIT4, "nodes-table");
         leadsTo(KeyCode.DIGIT1, "board-surface");
-        assertEquals(Screen.BOARD, Toolkit.on(() -> shown.model().placeProperty().get()));
+        assertEquals(Screen.BOARD, Toolkit.on(() -> shown.model().screenProperty().get()));
     }
 
     private void leadsTo(KeyCode digit, String id) {

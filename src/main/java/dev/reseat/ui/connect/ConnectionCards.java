@@ -171,7 +171,7 @@ final class ConnectionCards extends VBox {
         Visibility.show(way, !route.direct());
         Button card = new SourceCard(new PairPane(name, badge), place, way, about, state);
         card.setUserData(connection);
-        String accessibleText =
+        String description =
                 Stream.of(
                                 connection.name(),
                                 route.kubernetes() ? "" : connection.address(),
@@ -180,12 +180,7 @@ final class ConnectionCards extends VBox {
                         .filter(text -> !text.isEmpty())
                         .collect(Collectors.joining(", "));
         card.accessibleTextProperty()
-                .bind(
-                        state.textProperty()
-                                .map(words ->
-                                        words.isEmpty()
-                                                ? accessibleText
-                                                : accessibleText + ", " + words));
+                .bind(state.textProperty().map(words -> withState(description, words)));
         String key = number > 0 ? Messages.text("connect.saved.key", number) : "";
         PanelWidgets.explain(card, key);
         card.setOnAction(_ -> open(connection));
@@ -197,6 +192,10 @@ final class ConnectionCards extends VBox {
         });
         card.setOnKeyPressed(e -> pressed(e, connection));
         return card;
+    }
+
+    private static String withState(String description, String state) {
+        return state.isEmpty() ? description : description + ", " + state;
     }
 
     /// Describes a tunnel in a few words. Empty for a direct connection.

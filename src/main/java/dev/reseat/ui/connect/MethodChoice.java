@@ -37,7 +37,7 @@ final class MethodChoice {
         this.focused = focused;
         form.method().subscribe(this::show);
         form.mount().subscribe(this::show);
-        selected.addListener((_, _, chosen) -> take(chosen));
+        selected.addListener((_, _, entry) -> take(entry));
         model.preview().authMountsProperty().subscribe(this::name);
     }
 
@@ -62,13 +62,13 @@ final class MethodChoice {
         }
     }
 
-    private void take(@Nullable AuthMount chosen) {
-        if (!changing && chosen != null && !chosen.equals(current())) {
+    private void take(@Nullable AuthMount entry) {
+        if (!changing && entry != null && !entry.equals(current())) {
             changing = true;
-            form.method().set(chosen.method());
+            form.method().set(entry.method());
             // otherwise the typed path of this method stays
-            if (!chosen.equals(current())) {
-                form.mount().set(chosen.path());
+            if (!entry.equals(current())) {
+                form.mount().set(entry.path());
             }
             changing = false;
             show();

@@ -103,10 +103,10 @@ final class PracticeCard extends VBox {
     }
 
     private static Node choice(
-            String name, List<Practice.Entry> entries, ObjectProperty<Practice.Entry> chosen) {
+            String name, List<Practice.Entry> entries, ObjectProperty<Practice.Entry> selected) {
         ChoiceBox<Practice.Entry> choice =
                 PanelWidgets.choice(name.replace('.', '-'), entries, Practice.Entry::title);
-        choice.valueProperty().bindBidirectional(chosen);
+        choice.valueProperty().bindBidirectional(selected);
         return FieldRow.field(Messages.text(name), choice);
     }
 }

@@ -157,7 +157,7 @@ record ConnectionFacts(
     private static Fact row(Panel panel, DatabaseConnection c, boolean ofEngine) {
         String name = ofEngine ? c.name() : c.label();
         String id = "details-open-" + c.label();
-        Fact row = new Fact(id, name, says(c));
+        Fact row = new Fact(id, name, describe(c));
         if (ofEngine && !c.read()) {
             return row;
         }
@@ -170,7 +170,7 @@ record ConnectionFacts(
                         name));
     }
 
-    private static String says(DatabaseConnection c) {
+    private static String describe(DatabaseConnection c) {
         if (!c.read()) {
             return Messages.text("details.connections.nameOnly");
         }

@@ -15,7 +15,7 @@ interface DetailsContent {
 
     BadgeText badge();
 
-    /// Returns what the panel shows: the answer first, then the evidence, the facts last.
+    /// Returns what the panel shows: the answer first, then the checks, the facts last.
     List<Card> cards(Panel panel);
 
     default List<Action> actions(Panel panel) {

@@ -49,7 +49,7 @@ public final class DetailsModel implements DetailsActions {
     final TestReadModel pluginRead;
     final NodeRouteModel route;
 
-    final DetailsHistory opening;
+    final DetailsHistory detailsHistory;
     private final Selection selection;
     private final Clock clock;
     private final Notifications notifications;
@@ -75,11 +75,11 @@ public final class DetailsModel implements DetailsActions {
     public DetailsModel(
             Selection selection,
             CurrentSnapshot snapshots,
-            DetailsHistory opening,
+            DetailsHistory detailsHistory,
             UiServices services) {
         this.selection = selection;
         this.snapshots = snapshots;
-        this.opening = opening;
+        this.detailsHistory = detailsHistory;
         this.clock = services.clock();
         this.notifications = services.notifications();
         this.shown = new FxValue<>(Optional.empty(), services.threads().fx());
@@ -94,7 +94,8 @@ public final class DetailsModel implements DetailsActions {
         this.testRead = new TestReadModel(services);
         this.pluginRead = new TestReadModel(services, this::samePlugin);
         this.route = new NodeRouteModel(services.remembered(), () -> host().routesChanged());
-        opening.openedProperty()
+        detailsHistory
+                .openedProperty()
                 .addListener((_, _, _) -> {
                     raw.forget();
                     unfolded.clear();
@@ -130,7 +131,7 @@ public final class DetailsModel implements DetailsActions {
     public void hide(Node node) {
         connection.get().ifPresent(c -> c.cluster().forgetNode(node.apiAddress()));
         assessment().ifPresent(a -> snapshots.publish(a.snapshot().withoutNode(node.apiAddress())));
-        opening.close();
+        detailsHistory.close();
     }
 
     void askRaw() {
@@ -142,7 +143,7 @@ public final class DetailsModel implements DetailsActions {
     }
 
     private Optional<DetailsTarget> opened() {
-        return opening.openedProperty().get();
+        return detailsHistory.openedProperty().get();
     }
 
     private Optional<MountPath> openMount() {
@@ -251,7 +252,7 @@ public final class DetailsModel implements DetailsActions {
 
     @Override
     public void open(DetailsTarget target) {
-        opening.open(target);
+        detailsHistory.open(target);
     }
 
     @Override

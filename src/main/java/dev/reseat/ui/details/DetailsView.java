@@ -58,20 +58,21 @@ public final class DetailsView extends VBox {
     }
 
     private HBox heading() {
-        Button close = button("close", Icon.CLOSE, "details.close", model.opening::close);
+        Button close = button("close", Icon.CLOSE, "details.close", model.detailsHistory::close);
         close.setCancelButton(true);
-        Button back = button("back", Icon.BACK, "details.back", model.opening::back);
-        Button forward = button("forward", Icon.FORWARD, "details.forward", model.opening::forward);
+        Button back = button("back", Icon.BACK, "details.back", model.detailsHistory::back);
+        Button forward =
+                button("forward", Icon.FORWARD, "details.forward", model.detailsHistory::forward);
         ObservableValue<Boolean> ways =
-                model.opening
+                model.detailsHistory
                         .backProperty()
-                        .flatMap(b -> model.opening.forwardProperty().map(f -> b || f));
+                        .flatMap(b -> model.detailsHistory.forwardProperty().map(f -> b || f));
         ways.subscribe(shown -> {
             Visibility.show(back, shown);
             Visibility.show(forward, shown);
         });
-        back.disableProperty().bind(model.opening.backProperty().not());
-        forward.disableProperty().bind(model.opening.forwardProperty().not());
+        back.disableProperty().bind(model.detailsHistory.backProperty().not());
+        forward.disableProperty().bind(model.detailsHistory.forwardProperty().not());
         HBox heading = new HBox(back, forward, title, badge, close);
         heading.getStyleClass().addAll("panel-heading", "details-heading");
         return heading;

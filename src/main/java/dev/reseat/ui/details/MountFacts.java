@@ -37,7 +37,7 @@ import java.util.stream.Stream;
 /// @param sharing other mounts of this namespace with the same external build, which may share its process
 /// @param heal the reload that repairs it at single nodes, if that is enough
 /// @param upgrade the newer version that it can move to
-/// @param first true if no other mount is in graver trouble
+/// @param first true if no other mount has a more serious problem
 record MountFacts(
         Assessed assessed,
         BadgeText badge,
@@ -163,7 +163,7 @@ record MountFacts(
                 Stream.of(back, repair, move).flatMap(Optional::stream).toArray(Action[]::new));
     }
 
-    /// The reload that the evidence recommends. Where only a restart helps, there is none.
+    /// The recommended reload. Where only a restart helps, there is none.
     ///
     /// @param instead true if another action is recommended
     private Optional<Action> repair(Panel panel, boolean instead) {

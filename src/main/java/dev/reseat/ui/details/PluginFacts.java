@@ -40,7 +40,7 @@ import java.util.stream.Stream;
 /// @param mounts those in trouble first
 /// @param catalog why the catalog can't be read; empty if it can
 /// @param heal the reload that repairs everything that is down, if single nodes are enough
-/// @param first true if no other mount is in graver trouble
+/// @param first true if no other mount has a more serious problem
 /// @param versioned true if the server can keep a new version beside the others
 record PluginFacts(
         DetailsTarget.OfPlugin plugin,

@@ -71,7 +71,7 @@ public final class Segmented extends HBox {
         buttons.get(number).setDisable(!enabled);
     }
 
-    /// Shows a segment as selected, whatever was chosen.
+    /// Shows a segment as selected, whatever the user selected.
     public void select(int number) {
         for (int i = 0; i < buttons.size(); i++) {
             buttons.get(i).setSelected(i == number);

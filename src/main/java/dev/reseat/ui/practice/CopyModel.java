@@ -86,7 +86,7 @@ public final class CopyModel {
         close();
         dialog.ifPresent(a ->
                 services.windows()
-                        .practise(new PracticeStart(a.name(), a.copy(), faults, a.plan())));
+                        .practiceOnCopy(new PracticeStart(a.name(), a.copy(), faults, a.plan())));
     }
 
     void save(FileQuestion.Answer to, boolean names) {

@@ -85,9 +85,9 @@ public final class PaletteView extends SearchPopover<PaletteRow> {
 
     @Override
     protected void take(PaletteRow row) {
-        if (row instanceof Entry chosen) {
+        if (row instanceof Entry entry) {
             close();
-            model.run(chosen);
+            model.run(entry);
         }
     }
 

@@ -19,7 +19,7 @@ public abstract class OpenWindows {
     public abstract void open(Optional<SavedConnection> connection);
 
     /// Opens a window in which the copy of a cluster starts.
-    public abstract void practise(PracticeStart copy);
+    public abstract void practiceOnCopy(PracticeStart copy);
 
     /// Tells the user something about a window that may be closed by now.
     public abstract void say(Notice notice);

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// @param key what rows are sorted by
 /// @param field its name in JSON
 /// @param value what JSON and CSV contain: a number, a time or another text; null for an empty cell
-/// @param choice the values for its filter; null for a column without a filter
+/// @param filterKey the values for its filter; null for a column without a filter
 /// @param words the values that are the program's own words
 /// @param whole the texts that widen the column; null if it keeps its width
 public record Column<R>(
@@ -29,7 +29,7 @@ public record Column<R>(
         Key<R, ?> key,
         String field,
         Function<R, @Nullable Object> value,
-        @Nullable Key<R, String> choice,
+        @Nullable Key<R, String> filterKey,
         FixedWords words,
         @Nullable Function<R, String> whole) {
     /// The appearance of a column's cells.
@@ -100,7 +100,7 @@ public record Column<R>(
     }
 
     private Column<R> look(Look<R> other) {
-        return new Column<>(id, title, text, other, key, field, value, choice, words, whole);
+        return new Column<>(id, title, text, other, key, field, value, filterKey, words, whole);
     }
 
     /// Returns a copy with other cells.
@@ -127,17 +127,17 @@ public record Column<R>(
     public <K extends @Nullable Object> Column<R> ordered(
             Function<R, K> of, Comparator<? super K> order) {
         Key<R, K> by = new Key<>(of, order);
-        return new Column<>(id, title, text, look, by, field, value, choice, words, whole);
+        return new Column<>(id, title, text, look, by, field, value, filterKey, words, whole);
     }
 
     /// Returns a copy with the server's name for it as the JSON name.
     public Column<R> field(String name) {
-        return new Column<>(id, title, text, look, key, name, value, choice, words, whole);
+        return new Column<>(id, title, text, look, key, name, value, filterKey, words, whole);
     }
 
     /// Returns a copy that exports another value than its text: a number, a time or null.
     public Column<R> written(Function<R, @Nullable Object> as) {
-        return new Column<>(id, title, text, look, key, field, as, choice, words, whole);
+        return new Column<>(id, title, text, look, key, field, as, filterKey, words, whole);
     }
 
     public Column<R> filtered() {
@@ -156,7 +156,7 @@ public record Column<R>(
     /// Returns a copy whose filter has words of the program.
     public Column<R> worded(Map<String, List<String>> ids) {
         FixedWords fixed = new FixedWords(ids);
-        return new Column<>(id, title, text, look, key, field, value, choice, fixed, whole);
+        return new Column<>(id, title, text, look, key, field, value, filterKey, fixed, whole);
     }
 
     /// Returns a copy that widens until its texts can be told apart.
@@ -166,10 +166,10 @@ public record Column<R>(
 
     /// Like [#uncut()], for cells that draw another text than the copied one.
     public Column<R> uncut(Function<R, String> drawn) {
-        return new Column<>(id, title, text, look, key, field, value, choice, words, drawn);
+        return new Column<>(id, title, text, look, key, field, value, filterKey, words, drawn);
     }
 
     public boolean hasFilter() {
-        return choice != null;
+        return filterKey != null;
     }
 }

@@ -17,7 +17,7 @@ public record Facet<R>(
         Place place,
         String doubt,
         String nothing) {
-    /// Where the user finds a facet. The active one always has a button.
+    /// The place of a facet's control. The active one always has a button.
     public enum Place {
         BUTTON,
         /// A button while it has rows.

@@ -27,9 +27,9 @@ final class FilterQuery<R> {
 
         /// Includes the filter's value, because that can have text for an empty cell.
         private String said(R row) {
-            Column.Key<R, String> choice = column.choice();
+            Column.Key<R, String> filterKey = column.filterKey();
             String shown = column.text().apply(row);
-            return choice == null ? shown : choice.of().apply(row) + "\n" + shown;
+            return filterKey == null ? shown : filterKey.of().apply(row) + "\n" + shown;
         }
     }
 

@@ -86,8 +86,8 @@ record TableQuery<R extends Row>(
                         .map(f -> (int) all.stream().filter(f.holds().and(f.counts())).count())
                         .toList(),
                 column(asked, columns)
-                        .map(Column::choice)
-                        .map(choice -> offered(choice, found, columns))
+                        .map(Column::filterKey)
+                        .map(filterKey -> offered(filterKey, found, columns))
                         .orElse(List.of()),
                 content.letters());
     }
@@ -100,9 +100,9 @@ record TableQuery<R extends Row>(
         Predicate<R> allowed = _ -> true;
         for (Column<R> column : columns) {
             Set<String> words = columnFilters.of(column.id());
-            Column.Key<R, String> choice = column.choice();
-            if (choice != null && !words.isEmpty()) {
-                allowed = allowed.and(r -> words.contains(choice.of().apply(r)));
+            Column.Key<R, String> filterKey = column.filterKey();
+            if (filterKey != null && !words.isEmpty()) {
+                allowed = allowed.and(r -> words.contains(filterKey.of().apply(r)));
             }
         }
         return allowed;
@@ -121,16 +121,16 @@ record TableQuery<R extends Row>(
     }
 
     private List<FilterOption> offered(
-            Column.Key<R, String> choice, List<R> found, List<Column<R>> columns) {
+            Column.Key<R, String> filterKey, List<R> found, List<Column<R>> columns) {
         Map<String, Integer> counts = new HashMap<>();
-        all().forEach(r -> counts.put(choice.of().apply(r), 0));
+        all().forEach(r -> counts.put(filterKey.of().apply(r), 0));
         found.stream()
                 .filter(allowed(columnFilters.with(asked, Set.of()), columns))
-                .forEach(r -> counts.merge(choice.of().apply(r), 1, Integer::sum));
+                .forEach(r -> counts.merge(filterKey.of().apply(r), 1, Integer::sum));
         Set<String> words = columnFilters.of(asked);
         // keep a checked value that no row has any more, so that the user can uncheck it
         Stream<String> gone = words.stream().filter(w -> !counts.containsKey(w));
-        return Stream.concat(counts.keySet().stream().sorted(choice.order()), gone)
+        return Stream.concat(counts.keySet().stream().sorted(filterKey.order()), gone)
                 .map(w -> new FilterOption(w, counts.getOrDefault(w, 0), words.contains(w)))
                 .toList();
     }

@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Number of mounts that are down, of others whose last reload failed, of the rest that need a reload, and of those that may be down. Where there is room for
-/// one number, the gravest comes first.
+/// one number, the most serious comes first.
 public record MountTrouble(int down, int failed, int due, int unanswered) {
     public static final MountTrouble NONE = new MountTrouble(0, 0, 0);
 
@@ -47,7 +47,7 @@ public record MountTrouble(int down, int failed, int due, int unanswered) {
         return down + failed > 0;
     }
 
-    /// Returns the gravest number, as `2 of 3 down` or `3 need reload`; empty without trouble.
+    /// Returns the most serious number, as `2 of 3 down` or `3 need reload`; empty without trouble.
     ///
     /// @param all number of mounts that it is about
     public Optional<BadgeText> badge(int all) {

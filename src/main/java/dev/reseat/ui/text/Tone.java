@@ -1,6 +1,6 @@
 package dev.reseat.ui.text;
 
-/// Colors with a meaning, the gravest last. Always shown with a word that says the same.
+/// Colors with a meaning, the most serious last. Always shown with a word that says the same.
 public enum Tone {
     NEUTRAL("neutral"),
     ACCENT("accent"),

@@ -138,7 +138,7 @@ final class Banners {
                 Action.plain(
                         "shell-routes-open",
                         Messages.text("shell.routes.open"),
-                        () -> model.opening().open(first));
+                        () -> model.detailsHistory().open(first));
         return Card.banner("shell-routes", Tone.NEUTRAL, title)
                 .with(TextLine.plain(Messages.text("shell.routes.about", nodes.size())))
                 .with(show, Action.close("shell-routes-close", this::dismissRoutes));

@@ -64,7 +64,7 @@ final class NamespaceNavigation {
         if (!from.equals(going.namespace())) {
             int dropped = window.selection().mounts().size();
             window.selection().clear();
-            window.opening().forget();
+            window.detailsHistory().forget();
             session.enter(going.namespace());
             if (dropped > 0) {
                 services.notifications()

@@ -107,7 +107,7 @@ public final class ReloadFeature {
         boolean begun = before instanceof ReloadState.Starting && now.run().isPresent();
         boolean ended = before.underWay() && now instanceof ReloadState.Ended;
         // the board itself shows the run
-        if (begun && window.placeProperty().get() != Screen.BOARD) {
+        if (begun && window.screenProperty().get() != Screen.BOARD) {
             window.go(Screen.RESULTS);
         }
         if (begun || ended) {
@@ -139,7 +139,7 @@ public final class ReloadFeature {
     /// Makes past runs available to the search, the details and the Results screen.
     private void recall(WindowModel window) {
         window.palette().whenBegun(history::refresh);
-        window.placeProperty()
+        window.screenProperty()
                 .subscribe(place -> {
                     if (place == Screen.RESULTS) {
                         history.refresh();
@@ -156,8 +156,8 @@ public final class ReloadFeature {
                 .shownProperty()
                 .addListener((_, _, snapshot) -> {
                     if (snapshot.isPresent()
-                            && (window.opening().openedProperty().get().isPresent()
-                                    || window.placeProperty().get() == Screen.RESULTS)) {
+                            && (window.detailsHistory().openedProperty().get().isPresent()
+                                    || window.screenProperty().get() == Screen.RESULTS)) {
                         readJournal(window);
                     }
                 });
@@ -185,7 +185,7 @@ public final class ReloadFeature {
                 reload,
                 history,
                 new WindowPanelHost(window, newVersion),
-                window.placeProperty().map(place -> place != Screen.RESULTS));
+                window.screenProperty().map(place -> place != Screen.RESULTS));
     }
 
     /// Shows a run on the board if it is on the connected cluster and namespace.

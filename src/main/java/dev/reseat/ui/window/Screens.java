@@ -35,7 +35,7 @@ final class Screens extends StackPane {
         this.allNamespaces = new AllNamespacesBar(model.navigation().all());
         setMinSize(0, 0);
         setAlignment(Pos.TOP_LEFT);
-        model.placeProperty().subscribe(this::show);
+        model.screenProperty().subscribe(this::show);
         // The split pane adds the screens to the window only in its first layout.
         sceneProperty()
                 .subscribe(scene -> {
@@ -58,7 +58,7 @@ final class Screens extends StackPane {
                 screen.icon(),
                 table,
                 selection,
-                model.opening(),
+                model.detailsHistory(),
                 model.snapshots());
     }
 
@@ -76,7 +76,7 @@ final class Screens extends StackPane {
     }
 
     Page page() {
-        return page(model.placeProperty().get());
+        return page(model.screenProperty().get());
     }
 
     private Page page(Screen place) {

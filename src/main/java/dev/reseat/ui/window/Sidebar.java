@@ -21,7 +21,7 @@ final class Sidebar extends VBox {
                 model.go(place);
                 button.setSelected(true);
             });
-            model.placeProperty().subscribe(now -> button.setSelected(now == place));
+            model.screenProperty().subscribe(now -> button.setSelected(now == place));
             if (place == Screen.RESULTS) {
                 follow(button, reload);
             }

@@ -79,7 +79,7 @@ final class SignInAgain {
                                         ending.address(),
                                         ending.cluster().namespace(),
                                         Set.copyOf(model.selection().mounts()),
-                                        model.placeProperty().get(),
+                                        model.screenProperty().get(),
                                         plan.get()));
         model.disconnect();
         // The user may have stayed because of a reload.

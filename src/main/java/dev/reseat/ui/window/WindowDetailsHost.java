@@ -10,7 +10,7 @@ import dev.reseat.vault.plugins.MountPath;
 import java.util.List;
 
 /// Connects the details to the Reload panel, the results and the token's addresses.
-record WindowDetailsHost(WindowModel shell, Workspace workspace, ReloadFeature reload)
+record WindowDetailsHost(WindowModel window, Workspace workspace, ReloadFeature reload)
         implements DetailsHost {
     @Override
     public void reload(List<MountPath> mounts) {
@@ -37,7 +37,7 @@ record WindowDetailsHost(WindowModel shell, Workspace workspace, ReloadFeature r
                         plugin.type(),
                         plugin.name(),
                         version -> {
-                            shell.readAgain();
+                            window.readAgain();
                             move(mounts, version);
                         });
     }
@@ -55,16 +55,16 @@ record WindowDetailsHost(WindowModel shell, Workspace workspace, ReloadFeature r
 
     @Override
     public void accept(NodeAddress node) {
-        shell.addresses().accept(List.of(node));
+        window.addresses().accept(List.of(node));
     }
 
     @Override
     public void routesChanged() {
-        shell.readAgain();
+        window.readAgain();
     }
 
     @Override
     public void changeRoute() {
-        shell.changeRoute();
+        window.changeRoute();
     }
 }

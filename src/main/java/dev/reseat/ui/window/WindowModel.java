@@ -42,7 +42,7 @@ public final class WindowModel {
     private final ChangesModel changes;
     private final Practice practice;
     private final Selection selection = new Selection();
-    private final DetailsHistory opening = new DetailsHistory();
+    private final DetailsHistory detailsHistory = new DetailsHistory();
     private final CurrentSnapshot snapshots;
     private final LiveConnection session;
     private final ConnectModel connect;
@@ -57,7 +57,7 @@ public final class WindowModel {
     private final NodeAddresses addresses;
     private final SignInAgain signInAgain = new SignInAgain(this);
     private final SignOut signOut = new SignOut(this);
-    private final ObjectProperty<Screen> place = new SimpleObjectProperty<>(Screen.BOARD);
+    private final ObjectProperty<Screen> screen = new SimpleObjectProperty<>(Screen.BOARD);
     private final ObjectProperty<Theme> theme = new SimpleObjectProperty<>(Theme.SYSTEM);
     private final ObjectProperty<Integer> textPercent = new SimpleObjectProperty<>(100);
     private Predicate<Runnable> mayLeave = _ -> true;
@@ -88,10 +88,10 @@ public final class WindowModel {
         this.connect = new ConnectModel(signIn, offer, practice, services, this::connected);
         this.copies = new CopyModel(snapshots, session.connectionProperty(), practice, services);
         this.mounts = new MountsModel(snapshots, services);
-        this.board = new BoardModel(selection, snapshots, services, opening);
+        this.board = new BoardModel(selection, snapshots, services, detailsHistory);
         this.plugins = new PluginsModel(snapshots, services);
         this.nodes = new NodesModel(snapshots, services);
-        this.details = new DetailsModel(selection, snapshots, opening, services);
+        this.details = new DetailsModel(selection, snapshots, detailsHistory, services);
         this.palette = new PaletteModel(snapshots, services, this::open);
         this.navigation = new NamespaceNavigation(this, session, services);
         this.addresses = new NodeAddresses(session, snapshots, services.remembered());
@@ -103,8 +103,8 @@ public final class WindowModel {
     private void connected(Connection connection) {
         Optional<SignInAgain.Work> back = signInAgain.interrupted(connection);
         selection.clear();
-        opening.forget();
-        place.set(back.map(SignInAgain.Work::screen).orElse(Screen.BOARD));
+        detailsHistory.forget();
+        screen.set(back.map(SignInAgain.Work::screen).orElse(Screen.BOARD));
         changes.remember(connection.environment() != Environment.PRACTICE, connection.identity());
         addresses.begin(connection);
         back.ifPresentOrElse(
@@ -161,7 +161,7 @@ public final class WindowModel {
 
     /// Switches between the mounts of all namespaces and of the current one. Goes to a screen that shows mounts.
     void toggleAllNamespaces() {
-        if (place.get() != Screen.BOARD) {
+        if (screen.get() != Screen.BOARD) {
             go(Screen.MOUNTS);
         }
         navigation.all().toggle();
@@ -232,7 +232,7 @@ public final class WindowModel {
         }
         session.end();
         selection.clear();
-        opening.forget();
+        detailsHistory.forget();
         if (ended.get().environment() == Environment.PRACTICE) {
             services.threads()
                     .background()
@@ -260,7 +260,7 @@ public final class WindowModel {
         switch (item) {
             case DetailsTarget.OfMount _ -> {
                 // the board shows mounts, too, so stay there
-                if (place.get() != Screen.BOARD) {
+                if (screen.get() != Screen.BOARD) {
                     go(Screen.MOUNTS);
                 }
             }
@@ -270,11 +270,11 @@ public final class WindowModel {
             }
             case DetailsTarget.OfNode _ -> go(Screen.NODES);
         }
-        opening.open(item);
+        detailsHistory.open(item);
     }
 
     public void go(Screen next) {
-        place.set(next);
+        screen.set(next);
     }
 
     /// Shows the mounts that match a filter on the board. Includes other namespaces if some are only there.
@@ -316,8 +316,8 @@ public final class WindowModel {
         return session.readingProperty();
     }
 
-    public ObjectProperty<Screen> placeProperty() {
-        return place;
+    public ObjectProperty<Screen> screenProperty() {
+        return screen;
     }
 
     /// The color theme. The application stores it.
@@ -341,8 +341,8 @@ public final class WindowModel {
         return selection;
     }
 
-    public DetailsHistory opening() {
-        return opening;
+    public DetailsHistory detailsHistory() {
+        return detailsHistory;
     }
 
     public DetailsModel details() {

@@ -19,15 +19,15 @@ import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 
 /// Connects the Reload panel to the rest of the window.
-record WindowPanelHost(WindowModel shell, NewVersionModel newVersion) implements PanelHost {
+record WindowPanelHost(WindowModel window, NewVersionModel newVersion) implements PanelHost {
     @Override
     public void showResults() {
-        shell.go(Screen.RESULTS);
+        window.go(Screen.RESULTS);
     }
 
     @Override
     public void go(Namespace namespace) {
-        shell.navigation().namespaces().go(namespace);
+        window.navigation().namespaces().go(namespace);
     }
 
     @Override
@@ -37,28 +37,28 @@ record WindowPanelHost(WindowModel shell, NewVersionModel newVersion) implements
                 plugin.name(),
                 version -> {
                     registered.accept(version);
-                    shell.readAgain();
+                    window.readAgain();
                 });
     }
 
     @Override
     public Node testRead(ObservableValue<MountPath> mount) {
-        return new PluginTestRead(shell.details(), mount);
+        return new PluginTestRead(window.details(), mount);
     }
 
     @Override
-    public void practise(ReloadPlan plan) {
-        shell.copies().open(Optional.of(plan));
+    public void practiceOnCopy(ReloadPlan plan) {
+        window.copies().open(Optional.of(plan));
     }
 
     @Override
     public ObservableValue<Boolean> tokenRefused() {
-        return shell.live().stateProperty().map(LiveState::tokenRefused);
+        return window.live().stateProperty().map(LiveState::tokenRefused);
     }
 
     @Override
     public Optional<Action> copying(List<String> nodes) {
-        return shell.connectionProperty()
+        return window.connectionProperty()
                 .get()
                 .filter(c -> c.environment() == Environment.PRACTICE && !nodes.isEmpty())
                 .map(_ ->
@@ -70,11 +70,11 @@ record WindowPanelHost(WindowModel shell, NewVersionModel newVersion) implements
 
     private void copy(List<String> nodes) {
         String names = String.join(", ", nodes);
-        shell.services()
+        window.services()
                 .notifications()
                 .showResultOf(
                         () -> {
-                            nodes.forEach(shell.practice()::copyPrograms);
+                            nodes.forEach(window.practice()::copyPrograms);
                             return Messages.text("run.copied", names);
                         },
                         Messages.text("run.copied.not", names));

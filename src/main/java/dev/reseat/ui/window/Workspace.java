@@ -63,9 +63,9 @@ final class Workspace extends StackPane {
         // large text must not enlarge the content, or dialogs would lie outside the window
         List.of(this, all, work, content, panel.split()).forEach(r -> r.setMinSize(0, 0));
         DetailsView details = new DetailsView(model.details());
-        model.opening().whenWanted(details::focusContent);
+        model.detailsHistory().whenWanted(details::focusContent);
         model.details().serve(new WindowDetailsHost(model, this, reload));
-        model.opening()
+        model.detailsHistory()
                 .openedProperty()
                 .addListener((_, _, opened) -> showDetails(details, opened.isPresent()));
         sceneProperty()
@@ -105,7 +105,7 @@ final class Workspace extends StackPane {
     /// Shows the panel while a past run is open, because its page is there.
     private void showPastRun(boolean open) {
         if (open) {
-            model.opening().close();
+            model.detailsHistory().close();
             panel.bring();
         } else {
             release();
@@ -132,7 +132,7 @@ final class Workspace extends StackPane {
     }
 
     private boolean showsItem() {
-        return model.opening().openedProperty().get().isPresent();
+        return model.detailsHistory().openedProperty().get().isPresent();
     }
 
     private void arrange() {
@@ -179,14 +179,14 @@ final class Workspace extends StackPane {
     }
 
     void showReload() {
-        model.opening().close();
+        model.detailsHistory().close();
         panel.show();
     }
 
     /// Closes the details in a narrow window, where the panel would cover the screen.
     void uncoverScreen() {
         if (panel.isNarrow()) {
-            model.opening().close();
+            model.detailsHistory().close();
         }
     }
 }

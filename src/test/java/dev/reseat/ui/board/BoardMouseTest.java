@@ -51,7 +51,7 @@ class BoardMouseTest {
     }
 
     @Test
-    void whoRestsOnAMarkIsToldWhy() {
+    void hoveringShowsTheReasonForABadge() {
         board = new ShownBoard(SampleCluster.full());
         hands.moveTo(board.place("auth/corp/"));
         Eyes.until("why it is marked", () -> Shown.tells("v0.9.2"));
@@ -145,7 +145,7 @@ class BoardMouseTest {
                 () ->
                         board.shown()
                                 .model()
-                                .opening()
+                                .detailsHistory()
                                 .openedProperty()
                                 .get()
                                 .filter(o -> o.name().equals("auth/corp/"))

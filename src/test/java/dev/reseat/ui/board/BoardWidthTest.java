@@ -110,7 +110,7 @@ class BoardWidthTest {
     }
 
     @Test
-    void whoWishesItLargerThanThereIsRoomForGetsAsMuchAsThereIsAndLosesNothing() {
+    void aZoomThatDoesNotFitIsLimitedButStaysStored() {
         Toolkit.run(() -> {
             BoardSurface surface = show(new Sight(14_000, 900, 640, 200, Theme.LIGHT));
             double usual = surface.unit();

@@ -24,8 +24,8 @@ class StageCardTest {
         RunView view = RunView.of(new Progress(runs.run(), ""), List.of());
         StageCard line = new StageCard(Boards.of(SampleCluster.reachable()), () -> {}, () -> {});
 
-        String told = line.of(view).title();
-        assertTrue(told.startsWith("Step-down of bao-0 · "), told);
+        String text = line.of(view).title();
+        assertTrue(text.startsWith("Step-down of bao-0 · "), text);
     }
 
     @Test

@@ -165,8 +165,7 @@ class ChangesModelTest {
 
     @Test
     void halfAReadingIsNotComparedWithTheOtherHalf() {
-        // the catalog has arrived, but not the mounts: only both together show that nothing needs a
-        // reload
+        // only the catalog has arrived; without the mounts, a reload would seem to be due
         show(SampleCluster.full());
         ClusterSnapshot next =
                 ClusterSnapshot.awaited(
@@ -313,7 +312,7 @@ class ChangesModelTest {
                 "a practice cluster ends with its session");
     }
 
-    /// What single nodes run is read last, and was the same before.
+    /// The builds of single nodes are read last, and were the same before.
     @Test
     void aMountThatWasDownBeforeIsNoNewsWhenTheNodesFollow() {
         ClusterSnapshot troubled = TroubledCluster.snapshot();

@@ -6,7 +6,7 @@ import dev.reseat.profile.SavedConnection;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/// What is said beside the folded fields.
+/// The summaries beside the folded fields.
 class FoldedFieldsTest {
     private static SavedConnection typed(String... texts) {
         return SavedConnection.of(

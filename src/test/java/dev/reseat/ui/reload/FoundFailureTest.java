@@ -36,7 +36,7 @@ import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
 import org.junit.jupiter.api.Test;
 
-/// What is known about the nodes decides what a plan says and what its buttons do.
+/// The nodes' answers decide what a plan says and what its buttons do.
 @Headless
 class FoundFailureTest {
     private static final String GENERAL = "If a standby can’t start v0.9.2";

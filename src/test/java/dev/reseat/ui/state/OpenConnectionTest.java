@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/// How a cluster is doing, in a few words for those who look at another one.
+/// The short state of a cluster, as other windows show it.
 class OpenConnectionTest {
     private static BadgeText state(
             ClusterSnapshot seen, boolean paused, Optional<VaultFailure> trouble) {

@@ -163,13 +163,13 @@ class TableDataTest {
     @Test
     void eachAnswerIsToldOnceItsRowsAreThereEvenIfThereAreNoneAgain() {
         TableData<Stone> listing = filled();
-        List<String> told = new ArrayList<>();
+        List<String> reported = new ArrayList<>();
         listing.answers()
-                .addListener(_ -> told.add(listing.filterProperty().get() + names(listing)));
+                .addListener(_ -> reported.add(listing.filterProperty().get() + names(listing)));
         listing.filterProperty().set("fig");
         listing.filterProperty().set("figs");
         listing.filterProperty().set("figs?");
-        assertEquals(List.of("fig[Fig]", "figs[]", "figs?[]"), told);
+        assertEquals(List.of("fig[Fig]", "figs[]", "figs?[]"), reported);
     }
 
     @Test

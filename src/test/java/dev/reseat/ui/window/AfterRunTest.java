@@ -16,7 +16,7 @@ import javafx.scene.control.ListView;
 import javafx.scene.control.TableView;
 import org.junit.jupiter.api.Test;
 
-/// What the window shows and offers once a run has its verdict.
+/// The window's content and actions once a run has its verdict.
 @Headless
 class AfterRunTest {
     /// A connected window in a scene, so that its nodes can be found.

@@ -229,11 +229,11 @@ class BannersTest {
             new Scene(window.parts.window(), 1280, 800);
             window.shell.disconnect();
             end(window, PastRun.partial().run());
-            String told = shown(window).getFirst();
-            assertTrue(told.contains("the reload on prod-eu ended: partial."), told);
-            assertTrue(told.contains("auth/corp-partners/ is down on bao-4"), told);
-            assertTrue(told.contains("corp-sso v0.9.2: 3 mounts"), told);
-            assertTrue(told.contains("Connect to " + SampleCluster.ADDRESS.value()), told);
+            String text = shown(window).getFirst();
+            assertTrue(text.contains("the reload on prod-eu ended: partial."), text);
+            assertTrue(text.contains("auth/corp-partners/ is down on bao-4"), text);
+            assertTrue(text.contains("corp-sso v0.9.2: 3 mounts"), text);
+            assertTrue(text.contains("Connect to " + SampleCluster.ADDRESS.value()), text);
 
             window.shell.connect().signIn();
             assertFalse(shown(window).getFirst().contains("Connect to"));
@@ -248,8 +248,8 @@ class BannersTest {
         Toolkit.run(() -> {
             SampleWindow window = SampleWindow.connected();
             show(window, ReloadRun.of(Plans.stepDown(SampleCluster.reachable())), false);
-            String told = shown(window).getFirst();
-            assertTrue(told.contains("in the background: Step-down of bao-0."), told);
+            String text = shown(window).getFirst();
+            assertTrue(text.contains("in the background: Step-down of bao-0."), text);
         });
     }
 

@@ -107,7 +107,7 @@ class BoardJourneyTest {
         robot.push(KeyCode.RIGHT).push(KeyCode.RIGHT);
         until(() -> said().startsWith("Node bao-0"));
         robot.push(KeyCode.LEFT).push(KeyCode.HOME).push(KeyCode.ENTER);
-        until(() -> model.opening().openedProperty().get().isPresent());
+        until(() -> model.detailsHistory().openedProperty().get().isPresent());
     }
 
     @Test
@@ -138,7 +138,7 @@ class BoardJourneyTest {
                         .mounts()
                         .equals(Set.of(MountPath.auth("corp-ci"), MountPath.auth("corp"))));
         robot.doubleClickOn(at(500, 164));
-        until(() -> model.opening().openedProperty().get().isPresent());
+        until(() -> model.detailsHistory().openedProperty().get().isPresent());
         assertEquals(2, model.selection().mounts().size(), "a double click leaves the choice");
     }
 

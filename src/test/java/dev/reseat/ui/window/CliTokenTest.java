@@ -79,7 +79,7 @@ class CliTokenTest {
     }
 
     @Test
-    void whatTheCliUsesIsNotRevokedByAnEarlierWish() {
+    void aTokenThatTheCliUsesIsNotRevokedByAnEarlierRequest() {
         configured();
         cluster.issued(Optional::empty);
         Deque<Runnable> afterTheReload = new ArrayDeque<>();

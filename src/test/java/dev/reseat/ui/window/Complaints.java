@@ -8,7 +8,7 @@ import org.slf4j.LoggerFactory;
 
 /// Collects the toolkit's warnings about stylesheets: unknown names and invalid values.
 final class Complaints {
-    private final ListAppender<ILoggingEvent> heard = new ListAppender<>();
+    private final ListAppender<ILoggingEvent> logged = new ListAppender<>();
 
     private Complaints() {}
 
@@ -18,8 +18,8 @@ final class Complaints {
                 .findModule("ch.qos.logback.core")
                 .ifPresent(Complaints.class.getModule()::addReads);
         Complaints complaints = new Complaints();
-        complaints.heard.start();
-        logger().addAppender(complaints.heard);
+        complaints.logged.start();
+        logger().addAppender(complaints.logged);
         return complaints;
     }
 
@@ -29,7 +29,7 @@ final class Complaints {
 
     /// Stops listening and returns the warnings.
     List<String> end() {
-        logger().detachAppender(heard);
-        return heard.list.stream().map(ILoggingEvent::getFormattedMessage).toList();
+        logger().detachAppender(logged);
+        return logged.list.stream().map(ILoggingEvent::getFormattedMessage).toList();
     }
 }

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Whether the Connect screen has room for its words in the smallest window, at the normal and the largest text size.
+/// The Connect screen's texts fit in the smallest window, at the normal and the largest text size.
 @Tag("pictures")
 @Headless
 class ConnectRoomTest {
@@ -68,7 +68,7 @@ class ConnectRoomTest {
         return node.localToScene(node.getLayoutBounds()).getMaxX();
     }
 
-    /// Where the pane ends that scrolls the words.
+    /// Returns the end of the pane that scrolls the words.
     private static double room(Node node) {
         for (Node n = node; n != null; n = n.getParent()) {
             if (n.getStyleClass().contains("viewport")) {

@@ -123,7 +123,7 @@ class ConnectWaysPicturesTest {
 
     /// Saves one connection of each way, and returns the one through SSH.
     private static SavedConnection saveAll(SampleWindow window) {
-        var host = window.shell.services();
+        var services = window.shell.services();
         SavedConnection forward =
                 SavedConnection.of(
                         Map.of(
@@ -133,10 +133,13 @@ class ConnectWaysPicturesTest {
                                 "https://localhost:8200",
                                 "environment",
                                 "local"));
-        new ClusterMemory(host.remembered(), forward.cluster(), new NodeAddress(forward.address()))
+        new ClusterMemory(
+                        services.remembered(),
+                        forward.cluster(),
+                        new NodeAddress(forward.address()))
                 .elsewhere(true);
-        host.connections().add(forward);
-        host.connections()
+        services.connections().add(forward);
+        services.connections()
                 .add(
                         SavedConnection.of(
                                 Map.of(
@@ -156,7 +159,7 @@ class ConnectWaysPicturesTest {
                                         "true",
                                         "knownClusterId",
                                         "5d0c9f1e-73b2-48a6-b1de-0a6f4c2e9b17")));
-        return host.connections()
+        return services.connections()
                 .add(
                         SavedConnection.of(
                                 Map.of(

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
-/// What a verdict offers, and where that leads.
+/// A verdict's next steps, and their plans.
 @Tag("pictures")
 class CurePicturesTest {
     private static final DetailsTarget.OfMount CORP =
@@ -62,7 +62,7 @@ class CurePicturesTest {
                 picture(
                         "cure-unsaved",
                         CurePicturesTest::unsaved,
-                        w -> w.shell.opening().open(CORP),
+                        w -> w.shell.detailsHistory().open(CORP),
                         "Why can’t it save?",
                         "1 mount can’t save",
                         "Step down very-long-bao-0.region.example.internal:8200…"),
@@ -77,7 +77,7 @@ class CurePicturesTest {
                         "cure-unsaved-plan",
                         CurePicturesTest::unsaved,
                         w -> {
-                            w.shell.opening().open(CORP);
+                            w.shell.detailsHistory().open(CORP);
                             w.press("#details-heal");
                         },
                         "Check first"),

@@ -54,13 +54,13 @@ class DetailsJourneyTest {
                                 Screen.BOARD,
                                 width)
                         .shell();
-        robot.interact(
-                () -> model.opening().open(new DetailsTarget.OfMount(MountPath.auth("corp"))));
+        robot.interact(() ->
+                model.detailsHistory().open(new DetailsTarget.OfMount(MountPath.auth("corp"))));
         until(() -> robot.shows("#details-why-title"));
         return model;
     }
 
-    /// What a screen reader says of a card.
+    /// Returns a card's text for screen readers.
     private String said(String id) {
         return robot.lookup(id).query().getAccessibleText();
     }
@@ -90,7 +90,8 @@ class DetailsJourneyTest {
     void ofAPluginOnlyThoseThatNeedItCanBeReloaded() {
         WindowModel model = open(1200);
         robot.interact(() ->
-                model.opening().open(new DetailsTarget.OfPlugin(PluginType.AUTH, "corp-sso")));
+                model.detailsHistory()
+                        .open(new DetailsTarget.OfPlugin(PluginType.AUTH, "corp-sso")));
         until(() -> robot.shows("#details-reload-due"));
         assertEquals(
                 "Reload 2 mounts…", robot.lookup("#details-reload-due").queryButton().getText());
@@ -105,7 +106,7 @@ class DetailsJourneyTest {
         WindowModel model = open(1200);
         robot.clickOn("#details-reload");
         until(() -> model.selection().mounts().equals(Set.of(MountPath.auth("corp"))));
-        until(() -> model.opening().openedProperty().get().isEmpty());
+        until(() -> model.detailsHistory().openedProperty().get().isEmpty());
         until(() -> robot.shows("#reload-panel"));
     }
 
@@ -120,7 +121,7 @@ class DetailsJourneyTest {
         until(() -> robot.focused("#details-copy-all"));
         robot.clickOn("#details-back");
         until(() -> robot.text("#details-title").equals("auth/corp/"));
-        assertEquals("board", model.placeProperty().get().id());
+        assertEquals("board", model.screenProperty().get().id());
     }
 
     @Test
@@ -145,7 +146,7 @@ class DetailsJourneyTest {
         Node details = robot.lookup("#details").query();
         assertTrue(details.localToScene(details.getBoundsInLocal()).getMinX() > 400);
         robot.type(KeyCode.ESCAPE);
-        until(() -> model.opening().openedProperty().get().isEmpty());
+        until(() -> model.detailsHistory().openedProperty().get().isEmpty());
         until(() -> !robot.shows("#details"));
         assertFalse(robot.shows("#reload-panel"), "nothing covers the table");
     }

@@ -12,7 +12,7 @@ import javafx.scene.control.Labeled;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
 
-/// What the form says about single fields.
+/// The form's errors below single fields.
 @Headless
 class FieldErrorsTest {
     private final FakeSignIn signIn = FakeSignIn.to(new FakeCluster(SampleCluster.full()));

@@ -16,7 +16,7 @@ import javafx.scene.Scene;
 import javafx.scene.control.Label;
 import org.junit.jupiter.api.Test;
 
-/// What the Connect screen puts first.
+/// The order of the Connect screen's parts.
 @Headless
 class FirstStartTest {
     private static SampleWindow window() {

@@ -8,7 +8,7 @@ import javafx.scene.Node;
 
 /// Finds controls that look the same with the keyboard as without. Each kind of control is looked at once.
 final class FocusRings {
-    /// What a sign must stand out by, so that people who see little see it (WCAG 2.2, 1.4.11 and 2.4.13).
+    /// The least contrast of a focus ring for people with low vision (WCAG 2.2, 1.4.11 and 2.4.13).
     private static final double CONTRAST = 3;
 
     private static final PseudoClass FOCUSED = PseudoClass.getPseudoClass("focused");

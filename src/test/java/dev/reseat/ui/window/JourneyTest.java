@@ -131,7 +131,7 @@ class JourneyTest {
         });
         robot.type(KeyCode.SPACE).type(KeyCode.ENTER);
         assertEquals(Set.of(), model.selection().mounts());
-        assertTrue(model.opening().openedProperty().get().isEmpty());
+        assertTrue(model.detailsHistory().openedProperty().get().isEmpty());
     }
 
     @Test
@@ -158,14 +158,14 @@ class JourneyTest {
         until(() -> robot.shows("#details-close"));
         assertEquals(
                 new DetailsTarget.OfMount(MountPath.auth("okta-legacy")),
-                model.opening().openedProperty().get().orElseThrow());
+                model.detailsHistory().openedProperty().get().orElseThrow());
         robot.type(KeyCode.ESCAPE);
         until(() -> rows("#mounts-table") == 28);
         assertTrue(
-                model.opening().openedProperty().get().isPresent(),
+                model.detailsHistory().openedProperty().get().isPresent(),
                 "the first Escape is the filter's");
         robot.type(KeyCode.ESCAPE);
-        until(() -> model.opening().openedProperty().get().isEmpty());
+        until(() -> model.detailsHistory().openedProperty().get().isEmpty());
     }
 
     @Test
@@ -184,7 +184,7 @@ class JourneyTest {
         robot.type(KeyCode.ENTER);
         until(() -> robot.focused("#details-reload"));
         robot.type(KeyCode.ESCAPE);
-        until(() -> model.opening().openedProperty().get().isEmpty());
+        until(() -> model.detailsHistory().openedProperty().get().isEmpty());
         until(() -> robot.focused("#mounts-table"));
         assertEquals(
                 "corp",
@@ -194,7 +194,7 @@ class JourneyTest {
     }
 
     private static String opened(WindowModel model) {
-        return model.opening().openedProperty().get().map(DetailsTarget::name).orElse("");
+        return model.detailsHistory().openedProperty().get().map(DetailsTarget::name).orElse("");
     }
 
     @Test

@@ -134,17 +134,19 @@ class PastJourneyTest {
     }
 
     @Test
-    void aReloadThatTouchedAMountLeadsFromItsDetailsToTheEvidence() {
+    void aReloadThatTouchedAMountLeadsFromItsDetailsToItsResults() {
         WindowParts made = open(1000);
         robot.interact(() ->
-                made.shell().opening().open(new DetailsTarget.OfMount(MountPath.auth("corp"))));
+                made.shell()
+                        .detailsHistory()
+                        .open(new DetailsTarget.OfMount(MountPath.auth("corp"))));
         String link = "#details-run-" + ID;
         until(() -> robot.shows(link));
         robot.interact(() -> robot.lookup(link).query().requestFocus());
         robot.push(KeyCode.SPACE);
         until(() -> robot.focused("#reload-evidence-table"));
         // in a narrow window, the details would cover the run
-        assertTrue(made.shell().opening().openedProperty().get().isEmpty());
+        assertTrue(made.shell().detailsHistory().openedProperty().get().isEmpty());
     }
 
     @Test
@@ -169,13 +171,13 @@ class PastJourneyTest {
         DetailsTarget corp = new DetailsTarget.OfMount(MountPath.auth("corp"));
         reload(made);
         until(() -> made.reload().stateProperty().get() instanceof ReloadState.Running);
-        robot.interact(() -> made.shell().opening().open(corp));
+        robot.interact(() -> made.shell().detailsHistory().open(corp));
         until(() -> robot.shows("#details-run-" + ID));
         past.run(0, "auth/corp/ alone", "verified", "It now runs v0.9.2.");
         robot.interact(runs::closed);
         // the end of a run closes the details to show its verdict
-        until(() -> made.shell().opening().openedProperty().get().isEmpty());
-        robot.interact(() -> made.shell().opening().open(corp));
+        until(() -> made.shell().detailsHistory().openedProperty().get().isEmpty());
+        robot.interact(() -> made.shell().detailsHistory().open(corp));
         until(() -> robot.lookup("verified · auth/corp/ alone").tryQuery().isPresent());
     }
 
@@ -201,7 +203,9 @@ class PastJourneyTest {
     void aRunOfAnotherReseatComesIntoTheDetailsAndTakesNotTheKeyboard() {
         WindowParts made = open(1200);
         robot.interact(() ->
-                made.shell().opening().open(new DetailsTarget.OfMount(MountPath.auth("corp"))));
+                made.shell()
+                        .detailsHistory()
+                        .open(new DetailsTarget.OfMount(MountPath.auth("corp"))));
         until(() -> robot.shows("#details-run-" + ID));
         robot.interact(() -> robot.lookup("#details-run-" + ID).query().requestFocus());
         past.run(0, "of another", "verified", "It runs.");

@@ -100,7 +100,7 @@ class PicturesTest {
         return SampleWindow.staging(SampleCluster.withLongNodeNames(SampleCluster.stretched(50)));
     }
 
-    /// What single nodes say is visible everywhere.
+    /// The reports of single nodes are visible everywhere.
     @TestFactory
     Stream<DynamicTest> trouble() {
         return Stream.of(
@@ -125,7 +125,7 @@ class PicturesTest {
                         PicturesTest::troubled,
                         w ->
                                 w.shell
-                                        .opening()
+                                        .detailsHistory()
                                         .open(new DetailsTarget.OfMount(MountPath.auth("corp-ci"))),
                         "Reload on bao-3…"),
                 picture(

@@ -138,7 +138,7 @@ class ReloadJourneyTest {
             model().send("");
         });
         until(() -> robot.shows("#board-stage"));
-        assertEquals(Screen.BOARD, shell.placeProperty().get());
+        assertEquals(Screen.BOARD, shell.screenProperty().get());
         assertTrue(stage().startsWith("reloading: "), this::stage);
         assertFalse(robot.shows("#board-stage-done"), "a run has to end before it can be closed");
         runs.sent(0).done(0).down(0, 4);

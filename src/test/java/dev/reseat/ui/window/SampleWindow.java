@@ -166,7 +166,7 @@ final class SampleWindow {
                     case DetailsTarget.OfPlugin _ -> Screen.PLUGINS;
                     case DetailsTarget.OfNode _ -> Screen.NODES;
                 });
-        shell.opening().open(target);
+        shell.detailsHistory().open(target);
         return this;
     }
 

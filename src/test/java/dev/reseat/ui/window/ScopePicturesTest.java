@@ -10,7 +10,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
-/// What, scope and version of a plan on each product.
+/// Target, scope and version of a plan on each product.
 @Tag("pictures")
 class ScopePicturesTest {
     private static Stream<DynamicTest> on(String name, ServerTraits traits, String... words) {

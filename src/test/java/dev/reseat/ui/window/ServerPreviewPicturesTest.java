@@ -25,7 +25,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
-/// What the Connect screen says of a server before signing in.
+/// The Connect screen's description of a server before signing in.
 @Tag("pictures")
 class ServerPreviewPicturesTest {
     private static final FailedRequest TRIED =

@@ -18,7 +18,7 @@ import java.util.function.Consumer;
 import javafx.scene.control.Labeled;
 import org.junit.jupiter.api.Test;
 
-/// What the Connect screen says of a server that answers when a test wants it.
+/// The Connect screen's description of a server that answers when a test wants it.
 @Headless
 class ServerPreviewTest {
     private final CompletableFuture<SignIn.Greeting> answer = new CompletableFuture<>();

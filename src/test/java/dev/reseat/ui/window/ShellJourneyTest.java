@@ -85,8 +85,9 @@ class ShellJourneyTest {
         robot.write("corp/");
         until(() -> first(model).equals("auth/corp/"));
         robot.type(KeyCode.UP).type(KeyCode.DOWN, 20).type(KeyCode.UP, 20).type(KeyCode.ENTER);
-        until(() -> model.opening().openedProperty().get().isPresent());
-        assertEquals("auth/corp/", model.opening().openedProperty().get().orElseThrow().name());
+        until(() -> model.detailsHistory().openedProperty().get().isPresent());
+        assertEquals(
+                "auth/corp/", model.detailsHistory().openedProperty().get().orElseThrow().name());
     }
 
     @Test
@@ -118,7 +119,7 @@ class ShellJourneyTest {
         robot.type(KeyCode.F7);
         until(() -> robot.shows("#changes-list"));
         robot.type(KeyCode.ENTER);
-        until(() -> model.placeProperty().get() == Screen.NODES);
+        until(() -> model.screenProperty().get() == Screen.NODES);
         assertFalse(robot.shows("#changes-list"));
     }
 

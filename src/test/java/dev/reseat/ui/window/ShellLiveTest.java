@@ -60,7 +60,7 @@ class ShellLiveTest {
     }
 
     @Test
-    void onlyAPersonsWishAndAVerdictLetWhatIsKeptBeReadAnew() {
+    void onlyTheUserAndAVerdictClearTheCache() {
         WindowModel model = connected(Pictures.HERE);
         for (int i = 0; i < 60; i++) {
             pass(model, 1);
@@ -159,7 +159,7 @@ class ShellLiveTest {
     }
 
     @Test
-    void aWishForEverythingIsNotLostBehindAReadingOfNodes() {
+    void aFullRefreshIsNotLostBehindAReadOfNodes() {
         QueuedTasks waiting = new QueuedTasks();
         WindowModel model = connected(new Threads(Runnable::run, waiting));
         waiting.runAll();

@@ -85,10 +85,10 @@ class ShellNamespacesTest {
     void theChoiceIsDroppedAndThatIsSaid() {
         connected();
         model.selection().set(List.of(MountPath.auth("corp"), MountPath.secret("kv")));
-        model.opening().open(new DetailsTarget.OfMount(MountPath.secret("kv")));
+        model.detailsHistory().open(new DetailsTarget.OfMount(MountPath.secret("kv")));
         model.navigation().namespaces().go(SpreadCluster.EU);
         assertEquals(Set.of(), model.selection().mounts());
-        assertEquals(Optional.empty(), model.opening().openedProperty().get());
+        assertEquals(Optional.empty(), model.detailsHistory().openedProperty().get());
         assertEquals(
                 "Selection cleared: 2 mounts in team-payments.",
                 model.services().notifications().textProperty().get());
@@ -134,7 +134,7 @@ class ShellNamespacesTest {
         connected();
         model.go(Screen.PLUGINS);
         model.toggleAllNamespaces();
-        assertEquals(Screen.MOUNTS, model.placeProperty().get());
+        assertEquals(Screen.MOUNTS, model.screenProperty().get());
         model.snapshots()
                 .mounts()
                 .go(new OtherNamespace(SpreadCluster.EU, Optional.of(MountPath.auth("corp"))));
@@ -142,7 +142,7 @@ class ShellNamespacesTest {
         assertEquals(Set.of(MountPath.auth("corp")), model.selection().mounts());
         assertEquals(
                 new DetailsTarget.OfMount(MountPath.auth("corp")),
-                model.opening().openedProperty().get().orElseThrow());
+                model.detailsHistory().openedProperty().get().orElseThrow());
         assertTrue(model.navigation().all().shownProperty().get());
         assertTrue(summary().startsWith("team-payments and its child namespaces"), summary());
     }

@@ -167,7 +167,7 @@ class SignInAgainTest {
         model.signInAgain().run();
         signIn();
         assertEquals(ended, reload.stateProperty().get());
-        assertEquals(Screen.NODES, model.placeProperty().get());
+        assertEquals(Screen.NODES, model.screenProperty().get());
     }
 
     @Test

@@ -174,19 +174,21 @@ class TabOrderTest {
         });
         check(window);
         window.act(() ->
-                window.model.opening().open(new DetailsTarget.OfMount(MountPath.auth("corp"))));
+                window.model
+                        .detailsHistory()
+                        .open(new DetailsTarget.OfMount(MountPath.auth("corp"))));
         checkOneWay(window);
         window.go(Screen.PLUGINS);
         window.act(() ->
                 window.model
-                        .opening()
+                        .detailsHistory()
                         .open(new DetailsTarget.OfPlugin(PluginType.AUTH, "corp-sso")));
         checkOneWay(window);
         checkOneWay(window.go(Screen.NODES).type(KeyCode.ENTER));
     }
 
     @Test
-    void throughARunAndItsEvidence() throws Exception {
+    void throughARunAndItsResults() throws Exception {
         KeyboardWindow window = window();
         window.act(() -> window.model.selection().set(SampleWindow.THREE));
         window.act(() -> {
@@ -227,10 +229,12 @@ class TabOrderTest {
         }
         window.go(Screen.MOUNTS);
         window.act(() ->
-                window.model.opening().open(new DetailsTarget.OfMount(MountPath.auth("corp"))));
+                window.model
+                        .detailsHistory()
+                        .open(new DetailsTarget.OfMount(MountPath.auth("corp"))));
         assertSeen(new TabWalk(window.scene).forwards());
         assertTrue(
-                Toolkit.on(() -> window.model.opening().openedProperty().get().isEmpty()),
+                Toolkit.on(() -> window.model.detailsHistory().openedProperty().get().isEmpty()),
                 "details that nobody sees are closed");
     }
 

@@ -129,7 +129,7 @@ final class TabWalk {
         return new BoundingBox(left, top, Math.max(0, width), Math.max(0, height));
     }
 
-    /// What a mouse would hit.
+    /// Returns the node that a mouse would hit.
     private static @Nullable Node at(Node node, Point2D inScene) {
         Point2D here = node.sceneToLocal(inScene);
         if (!node.isVisible()

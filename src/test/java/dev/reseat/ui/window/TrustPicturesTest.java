@@ -16,7 +16,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
-/// How the Connect screen shows certificates.
+/// Certificates on the Connect screen.
 @Tag("pictures")
 class TrustPicturesTest {
     private static final ServerCertificate SHOWN =

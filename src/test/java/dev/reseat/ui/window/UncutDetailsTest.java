@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// What tells two things apart is never cut in the smallest window: paths, addresses, versions and checksums.
+/// Identifying texts are never cut in the smallest window: paths, addresses, versions and checksums.
 @Tag("pictures")
 @Headless
 class UncutDetailsTest {

@@ -35,7 +35,7 @@ class UnknownPicturesTest {
                 picture(
                         "unknown-details",
                         UnknownPicturesTest::limited,
-                        w -> w.shell.opening().open(ACME),
+                        w -> w.shell.detailsHistory().open(ACME),
                         "can’t tell whether it responds on bao-1: the server’s rate limit",
                         "v1.5.0 · unknown"),
                 small("unknown-board", UnknownPicturesTest::limited, w -> w.shell.go(Screen.BOARD)),
@@ -54,7 +54,7 @@ class UnknownPicturesTest {
                                 atOneNode(row ->
                                         row.withDown(
                                                 "no handler for route \"acme/\". route entry is tainted.")),
-                        w -> w.shell.opening().open(ACME),
+                        w -> w.shell.detailsHistory().open(ACME),
                         "No reload cures it."));
     }
 

@@ -251,12 +251,12 @@ class WindowModelTest {
         assertTrue(advice.contains("the token from ~/.vault-token"), advice);
         model.connect().signIn();
         assertEquals("bao.eu.example.com", connection(model));
-        assertEquals(Screen.MOUNTS, model.placeProperty().get());
+        assertEquals(Screen.MOUNTS, model.screenProperty().get());
         assertEquals(Set.of(MountPath.auth("corp")), model.selection().mounts());
 
         model.disconnect();
         model.connect().signIn();
-        assertEquals(Screen.BOARD, model.placeProperty().get());
+        assertEquals(Screen.BOARD, model.screenProperty().get());
         assertEquals(Set.of(), model.selection().mounts());
     }
 

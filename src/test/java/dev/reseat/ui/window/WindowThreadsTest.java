@@ -21,7 +21,7 @@ import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/// What the window shows if the turns of its two threads are taken one by one.
+/// The window's content while the test runs the tasks of its two threads one by one.
 class WindowThreadsTest {
     private static final MountPath CORP = MountPath.auth("corp");
 

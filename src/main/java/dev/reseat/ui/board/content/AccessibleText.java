@@ -26,9 +26,9 @@ public final class AccessibleText {
         };
     }
 
-    /// Describes an element, and whether all of its mounts are chosen.
+    /// Describes an element, and whether all of its mounts are selected.
     public static String of(Element element, boolean selected) {
-        String choice = Messages.text(selected ? "table.chosen" : "table.notChosen");
+        String selection = Messages.text(selected ? "table.chosen" : "table.notChosen");
         String fold = Messages.text(element.open() ? "board.say.open" : "board.say.folded");
         return switch (element) {
             case Element.Heading h -> h.text();
@@ -42,7 +42,7 @@ public final class AccessibleText {
                             p.card().database()
                                     ? p.card().detail()
                                     : counted(p.card().mounts().size(), p.card().trouble()),
-                            choice);
+                            selection);
             case Element.OfGroup(UnreadableGroup g, _) ->
                     Messages.text("board.say.gap", element.label(), g.size(), fold);
             case Element.OfGroup g ->
@@ -51,7 +51,7 @@ public final class AccessibleText {
                             element.label(),
                             counted(g.group().size(), g.group().trouble()),
                             fold,
-                            choice);
+                            selection);
             case Element.OfMore _, Element.OfRest _ ->
                     Messages.text("board.say.more", element.label(), fold);
             case Element.OfMount m ->
@@ -63,7 +63,7 @@ public final class AccessibleText {
                                     .shownBadge()
                                     .map(BadgeText::word)
                                     .orElse(Messages.text("mounts.state.inOrder")),
-                            choice);
+                            selection);
             case Element.OfConnection(Element.OfMount engine, BoardConnection c) ->
                     Messages.text(
                             "board.say.connection", c.name(), engine.label(), pluginAndBadge(c));

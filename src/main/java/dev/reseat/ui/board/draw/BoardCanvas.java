@@ -10,7 +10,7 @@ import javafx.scene.text.TextAlignment;
 
 /// Draws the basic shapes and texts of the board.
 public record BoardCanvas(
-        GraphicsContext g, Function<BoardColor, Color> ink, TextMetrics letters, double unit) {
+        GraphicsContext g, Function<BoardColor, Color> colors, TextMetrics metrics, double unit) {
     public void clear(double width, double height) {
         g.setGlobalAlpha(1);
         g.setFontSmoothingType(FontSmoothingType.GRAY);
@@ -27,9 +27,9 @@ public record BoardCanvas(
             BoardColor line,
             double thick) {
         double corner = 12 * unit;
-        g.setFill(ink.apply(fill));
+        g.setFill(colors.apply(fill));
         g.fillRoundRect(x, y, w, h, corner, corner);
-        g.setStroke(ink.apply(line));
+        g.setStroke(colors.apply(line));
         g.setLineWidth(thick);
         double in = thick / 2;
         g.strokeRoundRect(x + in, y + in, w - thick, h - thick, corner - in, corner - in);
@@ -39,8 +39,8 @@ public record BoardCanvas(
     public void text(String text, FontFace face, BoardColor color, double x, double middle) {
         double alpha = g.getGlobalAlpha();
         g.setGlobalAlpha(1);
-        g.setFont(letters.font(face));
-        g.setFill(ink.apply(alpha < 1 && color == BoardColor.TEXT ? BoardColor.MUTED : color));
+        g.setFont(metrics.font(face));
+        g.setFill(colors.apply(alpha < 1 && color == BoardColor.TEXT ? BoardColor.MUTED : color));
         g.setTextAlign(TextAlignment.LEFT);
         g.setTextBaseline(VPos.CENTER);
         g.fillText(text, Math.rint(x), Math.rint(middle));
@@ -53,14 +53,14 @@ public record BoardCanvas(
     public boolean label(
             String text, String wrong, Tone tone, double right, double middle, double available) {
         double space = wrong.isEmpty() ? 0 : 6 * unit;
-        double first = letters.width(FontFace.BADGE, text);
-        double all = first + space + letters.width(FontFace.BADGE, wrong) + 12 * unit;
+        double first = metrics.width(FontFace.BADGE, text);
+        double all = first + space + metrics.width(FontFace.BADGE, wrong) + 12 * unit;
         if (all > available) {
             return false;
         }
         double h = Math.rint(19 * unit);
         double x = Math.rint(right - all);
-        g.setFill(ink.apply(BoardColor.GROUND));
+        g.setFill(colors.apply(BoardColor.GROUND));
         g.fillRoundRect(x, Math.rint(middle - h / 2), all, h, h, h);
         text(text, FontFace.BADGE, BoardColor.MUTED, x + 6 * unit, middle);
         text(wrong, FontFace.BADGE, strong(tone), x + 6 * unit + first + space, middle);
@@ -76,7 +76,7 @@ public record BoardCanvas(
     /// Draws the keyboard focus as a ring.
     public void ring(double x, double y, double w, double h) {
         // Blue means selected, so the focus has the color of the text.
-        g.setStroke(ink.apply(BoardColor.TEXT));
+        g.setStroke(colors.apply(BoardColor.TEXT));
         g.setLineWidth(1.5);
         g.strokeRoundRect(x, y, w, h, 16 * unit, 16 * unit);
     }
@@ -85,10 +85,10 @@ public record BoardCanvas(
     public void cap(double x, double middle, boolean up) {
         double s = Math.rint(16 * unit);
         double y = Math.rint(middle - s / 2);
-        g.setStroke(ink.apply(BoardColor.LINE));
+        g.setStroke(colors.apply(BoardColor.LINE));
         g.setLineWidth(1);
         g.strokeRoundRect(x + 0.5, y + 0.5, s - 1, s - 1, 6 * unit, 6 * unit);
-        g.setStroke(ink.apply(BoardColor.MUTED));
+        g.setStroke(colors.apply(BoardColor.MUTED));
         g.setLineWidth(1.3 * unit);
         double c = x + s / 2;
         double tip = up ? middle - 4 * unit : middle + 4 * unit;
@@ -99,13 +99,13 @@ public record BoardCanvas(
     }
 
     public void badge(String text, Tone tone, double x, double middle) {
-        double w = Math.ceil(letters.width(FontFace.BADGE, text) + 16 * unit);
+        double w = Math.ceil(metrics.width(FontFace.BADGE, text) + 16 * unit);
         double h = Math.rint(19 * unit);
         double y = Math.rint(middle - h / 2);
-        g.setFill(ink.apply(soft(tone)));
+        g.setFill(colors.apply(soft(tone)));
         g.fillRoundRect(x, y, w, h, h, h);
         if (tone == Tone.DANGER_OUTLINE || tone == Tone.SUCCESS_OUTLINE) {
-            g.setStroke(ink.apply(strong(tone)));
+            g.setStroke(colors.apply(strong(tone)));
             g.setLineWidth(1);
             g.strokeRoundRect(x + 0.5, y + 0.5, w - 1, h - 1, h, h);
         }
@@ -115,10 +115,10 @@ public record BoardCanvas(
     public void frame(double x, double y, double w, double h) {
         double alpha = g.getGlobalAlpha();
         g.setGlobalAlpha(0.16);
-        g.setFill(ink.apply(BoardColor.ACCENT));
+        g.setFill(colors.apply(BoardColor.ACCENT));
         g.fillRoundRect(x, y, w, h, 6 * unit, 6 * unit);
         g.setGlobalAlpha(alpha);
-        g.setStroke(ink.apply(BoardColor.ACCENT));
+        g.setStroke(colors.apply(BoardColor.ACCENT));
         g.setLineWidth(1);
         g.strokeRoundRect(
                 Math.rint(x) + 0.5,
@@ -155,21 +155,21 @@ public record BoardCanvas(
     /// Draws the end of a cable; filled for a selected element.
     public void socket(double x, double y, BoardColor line, boolean filled) {
         double r = 5 * unit;
-        g.setFill(ink.apply(filled ? line : BoardColor.GROUND));
+        g.setFill(colors.apply(filled ? line : BoardColor.GROUND));
         g.fillOval(x - r, y - r, 2 * r, 2 * r);
-        g.setStroke(ink.apply(line));
+        g.setStroke(colors.apply(line));
         g.setLineWidth(1.6 * unit);
         g.strokeOval(x - r, y - r, 2 * r, 2 * r);
     }
 
     public void bar(double x, double y, double w, double h) {
-        g.setFill(ink.apply(BoardColor.CHANGED));
+        g.setFill(colors.apply(BoardColor.CHANGED));
         g.fillRoundRect(x, y, w, h, w, w);
     }
 
     public void lamp(double x, double y, BoardColor color) {
         double r = 4.5 * unit;
-        g.setFill(ink.apply(color));
+        g.setFill(colors.apply(color));
         g.fillOval(x - r, y - r, 2 * r, 2 * r);
     }
 }

@@ -45,7 +45,7 @@ public enum Glyph {
         return shape;
     }
 
-    public void draw(BoardCanvas brush, BoardColor ink, double x, double middle) {
+    public void draw(BoardCanvas brush, BoardColor color, double x, double middle) {
         GraphicsContext g = brush.g();
         double u = brush.unit();
         g.save();
@@ -54,10 +54,10 @@ public enum Glyph {
         g.beginPath();
         g.appendSVGPath(path);
         if (filled) {
-            g.setFill(brush.ink().apply(ink));
+            g.setFill(brush.colors().apply(color));
             g.fill();
         } else {
-            g.setStroke(brush.ink().apply(ink));
+            g.setStroke(brush.colors().apply(color));
             g.setLineWidth(1.4);
             g.stroke();
         }

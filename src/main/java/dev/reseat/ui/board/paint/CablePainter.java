@@ -71,7 +71,7 @@ record CablePainter(
         double unit = brush.unit();
         double thick = style.thick();
         CableLine line = style.line();
-        g.setStroke(brush.ink().apply(style.ink()));
+        g.setStroke(brush.colors().apply(style.color()));
         g.setLineWidth(thick * unit);
         g.setLineCap(line == CableLine.DOTTED ? StrokeLineCap.ROUND : StrokeLineCap.BUTT);
         switch (line) {

@@ -45,15 +45,15 @@ public record Cables(BoardState board, Columns columns, Highlighting light) {
     ///
     /// @param standing the state of its target in a reload; null if it isn't part of one
     public record Style(
-            BoardColor ink,
+            BoardColor color,
             double thick,
             boolean lights,
             boolean dashed,
             @Nullable CellStatus standing) {
         static Style plain(double thick, boolean lights, @Nullable BoardColor problem) {
             BoardColor usual = lights ? BoardColor.ACCENT : BoardColor.CABLE;
-            BoardColor ink = problem == null ? usual : problem;
-            return new Style(ink, thick, lights, problem != null, null);
+            BoardColor color = problem == null ? usual : problem;
+            return new Style(color, thick, lights, problem != null, null);
         }
 
         static Style of(CellStatus standing, double more) {

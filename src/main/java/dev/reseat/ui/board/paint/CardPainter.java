@@ -58,7 +58,7 @@ record CardPainter(CardFrame frame) {
                     middle);
             double end = right;
             for (Detail detail : line.details().reversed()) {
-                end -= detail.width(brush.letters(), brush.unit());
+                end -= detail.width(brush.metrics(), brush.unit());
                 switch (detail) {
                     case CardLine.Pill p -> brush.badge(p.text(), p.tone(), end, middle);
                     case CardLine.Words w -> brush.text(w.text(), w.face(), w.color(), end, middle);

@@ -77,7 +77,9 @@ public record Minimap(
             boolean unread = rows.to() > all.size();
             BoardColor usual = unread ? BoardColor.UNKNOWN : BoardColor.LINE;
             brush.g()
-                    .setFill(brush.ink().apply(worst(rows).map(BoardCanvas::strong).orElse(usual)));
+                    .setFill(
+                            brush.colors()
+                                    .apply(worst(rows).map(BoardCanvas::strong).orElse(usual)));
             double part = unread ? Math.floor(wide * 0.34) : wide;
             double y = Math.rint(top + i * step);
             brush.g().fillRect(x, y, part, tall);

@@ -238,7 +238,7 @@ public final class ConnectModel {
 
     /// Starts a practice cluster and signs in to it.
     public void startPractice(String serverId, String badDayId) {
-        practise(
+        startPracticeWith(
                 Messages.text("connect.practice"),
                 () -> practice.start(serverId, badDayId),
                 () -> {});
@@ -248,7 +248,7 @@ public final class ConnectModel {
     ///
     /// @param started runs right before the connection is shown, but not after a failure
     public void startCopy(PracticeStart copy, Runnable started) {
-        practise(
+        startPracticeWith(
                 Messages.text("connect.practice.copy", copy.name()),
                 () -> practice.start(copy),
                 started);
@@ -257,11 +257,12 @@ public final class ConnectModel {
     /// Starts the copy that a file holds and signs in to it.
     public void startCopy(Path file) {
         String name = String.valueOf(file.getFileName()).replaceFirst("\\.json$", "");
-        practise(
+        startPracticeWith(
                 Messages.text("connect.practice.copy", name), () -> practice.start(file), () -> {});
     }
 
-    private void practise(String name, Supplier<Practice.Started> starter, Runnable started) {
+    private void startPracticeWith(
+            String name, Supplier<Practice.Started> starter, Runnable started) {
         if (attempt.busyProperty().get()) {
             return;
         }

@@ -181,8 +181,8 @@ public final class Form {
 
     private void guess(NodeAddress typed) {
         Environment guess = way.direct() ? OfferedConnection.guess(typed) : Environment.PRODUCTION;
-        boolean chosen = environment.get() != guessed;
-        if (!chosen || guess.compareTo(environment.get()) < 0) {
+        boolean setByUser = environment.get() != guessed;
+        if (!setByUser || guess.compareTo(environment.get()) < 0) {
             guessed = guess;
             environment.set(guess);
         }

@@ -56,8 +56,7 @@ public final class CardView extends HBox {
         title.setId(id + "-title");
         column.getStyleClass().add("card-column");
         column.setMinWidth(0);
-        // Only the card computes a minimum size. Each inner container would lay out all texts
-        // again.
+        // Only the card computes a minimum size. Inner containers would each lay out all texts.
         setMinHeight(USE_PREF_SIZE);
         column.setMinHeight(0);
         buttons.setMinWidth(0);

@@ -1,2 +1,2 @@
-/// Shows past runs: the list, and one run with its evidence.
+/// Shows past runs: the list, and one run with its results.
 package dev.reseat.ui.reload.history;

@@ -24,7 +24,7 @@ public interface PanelHost {
     Node testRead(ObservableValue<MountPath> mount);
 
     /// Offers the copy of the cluster, to carry out a plan there.
-    void practise(ReloadPlan plan);
+    void practiceOnCopy(ReloadPlan plan);
 
     /// Copies the programs of all versions to simulated nodes that lack them. Empty on a real cluster.
     Optional<Action> copying(List<String> nodes);

@@ -68,16 +68,16 @@ public final class PlanOptions {
         check(snapshot);
         Scope asked = SCOPES.get(scope.get());
         Scope used = asked.offeredBy(snapshot.traits()) ? asked : Scope.THIS_NODE;
-        List<NodeAddress> chosen = nodes.get();
-        if (used == Scope.NODE_BY_NODE && chosen.isEmpty()) {
-            chosen = Scope.inService(snapshot).stream().map(Node::asked).toList();
+        List<NodeAddress> selected = nodes.get();
+        if (used == Scope.NODE_BY_NODE && selected.isEmpty()) {
+            selected = Scope.inService(snapshot).stream().map(Node::asked).toList();
         }
         return new PlanInput(
                 mounts,
                 target.get() == BY_PLUGIN,
                 used.field(),
                 pace.get(),
-                used == Scope.GLOBAL ? List.of() : chosen,
+                used == Scope.GLOBAL ? List.of() : selected,
                 version.get(),
                 change,
                 earlier);
@@ -115,7 +115,7 @@ public final class PlanOptions {
 
     /// Keeps what ends with the connection, to go on after signing in again.
     ///
-    /// @return sets it again; if one of the chosen nodes is gone then, the usual scope applies
+    /// @return sets it again; if one of the selected nodes is gone then, the usual scope applies
     public Runnable keep() {
         PlanOptions kept = new PlanOptions(() -> {});
         kept.copy(this);

@@ -82,7 +82,7 @@ public final class PlanCards {
                 .with(TextLine.plain(trouble));
     }
 
-    /// Returns what this plan makes likelier or worse, the gravest first.
+    /// Returns what this plan makes likelier or worse, the most serious first.
     ///
     /// @param said checks that another card shows
     static Optional<Card> risks(ReloadPlan plan, List<Check> said) {

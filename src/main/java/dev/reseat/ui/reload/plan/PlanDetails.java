@@ -24,15 +24,15 @@ final class PlanDetails extends VBox {
     private final ObjectProperty<MountPath> tested = new SimpleObjectProperty<>();
     private final Node test;
     private final RequestView request = new RequestView("reload-request");
-    private final Button practise =
+    private final Button practice =
             PanelWidgets.button("reload-practise", Messages.text("copy.open"), () -> {});
 
     PlanDetails(PanelHost host) {
         this.host = host;
         this.test = host.testRead(tested);
         getStyleClass().add("reload-parts");
-        practise.setMaxWidth(Double.MAX_VALUE);
-        getChildren().setAll(cards, test, steps, request, practise);
+        practice.setMaxWidth(Double.MAX_VALUE);
+        getChildren().setAll(cards, test, steps, request, practice);
     }
 
     void show(ReloadPlan plan, List<Card> first) {
@@ -50,7 +50,7 @@ final class PlanDetails extends VBox {
         tested.set(testable ? all.getFirst().path() : null);
         steps.show(PlanCards.steps(plan));
         request.show(plan);
-        practise.setOnAction(_ -> host.practise(plan));
-        Visibility.show(practise, !all.isEmpty());
+        practice.setOnAction(_ -> host.practiceOnCopy(plan));
+        Visibility.show(practice, !all.isEmpty());
     }
 }

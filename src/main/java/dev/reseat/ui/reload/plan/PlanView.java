@@ -213,7 +213,7 @@ public final class PlanView extends VBox {
         scroll.setVvalue(0);
     }
 
-    /// Focuses the button for what the evidence recommends.
+    /// Focuses the button of the recommended action.
     public void focusButton() {
         if (rehearse.isVisible()
                 && !rehearse.isDisabled()

@@ -64,10 +64,10 @@ public final class RequestView extends VBox {
         menu(windows);
     }
 
-    private void turn(Button button, String id, String says, int by) {
+    private void turn(Button button, String id, String label, int by) {
         button.setId(id);
         button.getStyleClass().add("icon-button");
-        button.setAccessibleText(says);
+        button.setAccessibleText(label);
         button.setOnAction(_ -> {
             number += by;
             show();

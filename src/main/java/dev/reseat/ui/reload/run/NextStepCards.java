@@ -38,14 +38,14 @@ final class NextStepCards {
     private static final int LETTERS = 48;
 
     private final RunSituation now;
-    private final RunActions does;
+    private final RunActions actions;
     private final ReloadRun run;
     private final ReloadPlan plan;
     private final NextSteps next;
 
-    NextStepCards(RunSituation now, RunActions does) {
+    NextStepCards(RunSituation now, RunActions actions) {
         this.now = now;
-        this.does = does;
+        this.actions = actions;
         this.run = now.run();
         this.plan = run.plan();
         this.next = now.next();
@@ -59,7 +59,7 @@ final class NextStepCards {
         if (next.best() instanceof Recommendation.Check) {
             String text =
                     Messages.text(now.checking() ? "reload.checkAgain.busy" : "reload.checkAgain");
-            Action check = Action.recommended("reload-check-again", text, does.checkAgain());
+            Action check = Action.recommended("reload-check-again", text, actions.checkAgain());
             card = card.with(TextLine.muted(now.known() ? "" : Messages.text("past.note")));
             card = card.with(lines(next.beforeCheck(), check));
         }
@@ -109,23 +109,26 @@ final class NextStepCards {
     }
 
     /// Numbers the manual steps and the button, because their order matters.
-    private TextLine[] lines(List<ManualStep> acts, Action then) {
-        TextLine button = acts.isEmpty() ? TextLine.plain("", then) : TextLine.step("", then);
-        return Stream.concat(acts.stream().map(this::line), Stream.of(button))
+    private TextLine[] lines(List<ManualStep> manualSteps, Action then) {
+        TextLine button =
+                manualSteps.isEmpty() ? TextLine.plain("", then) : TextLine.step("", then);
+        return Stream.concat(manualSteps.stream().map(this::line), Stream.of(button))
                 .toArray(TextLine[]::new);
     }
 
     /// Shows what the user does outside Reseat, with what there is to copy.
-    TextLine line(ManualStep act) {
+    TextLine line(ManualStep manual) {
         Optional<Action> action =
-                act.lacking().isEmpty() ? Optional.empty() : does.copying().apply(act.lacking());
-        if (!act.command().isEmpty()) {
+                manual.lacking().isEmpty()
+                        ? Optional.empty()
+                        : actions.copying().apply(manual.lacking());
+        if (!manual.command().isEmpty()) {
             String label = Messages.text("run.pods.check");
-            action = Optional.of(Action.copyButton("run-copy-check", label, act.command()));
+            action = Optional.of(Action.copyButton("run-copy-check", label, manual.command()));
         } else if (action.isEmpty()) {
-            action = act.program().map(NextStepCards::copyChecksum);
+            action = manual.program().map(NextStepCards::copyChecksum);
         }
-        return TextLine.step(act.text(), action.stream().toArray(Action[]::new));
+        return TextLine.step(manual.text(), action.stream().toArray(Action[]::new));
     }
 
     private static Action copyChecksum(PluginBuild build) {
@@ -135,7 +138,7 @@ final class NextStepCards {
 
     /// Creates the button of a step, in blue if it is the recommended one.
     Action button(Offer offer) {
-        Runnable plans = () -> does.follow().accept(offer.step());
+        Runnable plans = () -> actions.follow().accept(offer.step());
         String words =
                 switch (offer.step()) {
                     case NextStep step -> words(step);
@@ -186,7 +189,7 @@ final class NextStepCards {
                                 Action.plain(
                                         "run-namespace-" + n.path().replace('/', '-'),
                                         n.label(),
-                                        () -> does.go().accept(n)))
+                                        () -> actions.go().accept(n)))
                         .toArray(Action[]::new);
         String words = Messages.text("run.namespaces", all.size(), others.size());
         return Card.section(id, "")

@@ -64,7 +64,7 @@ final class RunCards {
     /// True if the first note has room right below the title. The others stand below the nodes.
     private final boolean noteFits;
 
-    RunCards(RunSituation now, ZoneId zone, RunActions does) {
+    RunCards(RunSituation now, ZoneId zone, RunActions actions) {
         this.now = now;
         this.zone = zone;
         this.run = now.run();
@@ -72,7 +72,7 @@ final class RunCards {
         this.home = plan.origin().namespace();
         this.damage = now.view().damage();
         this.trouble = new RunFailures(run, damage);
-        this.next = new NextStepCards(now, does);
+        this.next = new NextStepCards(now, actions);
         this.connections =
                 now.view().over()
                         ? ConnectionResults.of(run)

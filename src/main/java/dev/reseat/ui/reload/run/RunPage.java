@@ -138,8 +138,8 @@ public final class RunPage extends VBox {
         return PanelWidgets.column("reload-footer", stopWords, buttons);
     }
 
-    private void asked(String says, Runnable action) {
-        stopWords.setText(says);
+    private void asked(String label, Runnable action) {
+        stopWords.setText(label);
         action.run();
         show();
     }

@@ -85,7 +85,8 @@ public final class NewVersionView extends Overlay {
         choose =
                 PanelWidgets.button(
                         "version-choose", Messages.text("version.choose"), this::choose);
-        register = PanelWidgets.primary("version-register", "", () -> form().ifPresent(this::act));
+        register =
+                PanelWidgets.primary("version-register", "", () -> form().ifPresent(this::submit));
         check =
                 PanelWidgets.button(
                         "version-check", Messages.text("version.declare.check"), model::checkNow);
@@ -303,7 +304,7 @@ public final class NewVersionView extends Overlay {
     }
 
     /// Runs the action of the primary button.
-    private void act(VersionForm form) {
+    private void submit(VersionForm form) {
         Optional<Declaration> declaration = model.declaration(form);
         if (declaration.isEmpty()) {
             model.register(form, name.input().getText());

@@ -94,8 +94,8 @@ public final class TablePage<R extends Row> extends VBox implements Page {
                                         data.count(facets.get(i).doubt())))
                         .toList());
         for (int i = 0; i < facets.size(); i++) {
-            boolean chosen = data.facetProperty().get() == i;
-            segmented.offer(i, facets.get(i).offered(counts.get(i), chosen));
+            boolean active = data.facetProperty().get() == i;
+            segmented.offer(i, facets.get(i).offered(counts.get(i), active));
         }
     }
 

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/// How texts break into lines, with letters that are one pixel wide.
+/// Line breaks, with letters that are one pixel wide.
 class CardLinesTest {
     private static final CardLine.Icon ICON = CardLine.Icon.of(Glyph.BROKEN, Tone.DANGER);
 

@@ -54,7 +54,7 @@ class ConnectModelTest {
     private final FakeSignIn working = screen.server();
     private final List<Connection> made = screen.made();
 
-    /// What happens in the background, until it is run.
+    /// Background tasks that haven't run yet.
     private final Queue<Runnable> waiting = new ArrayDeque<>();
 
     private ConnectModel later(EnvironmentDefaults offer) {

@@ -53,7 +53,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// What the page of a run says, and which button is blue.
+/// The texts and the recommended button on the page of a run.
 public class RunCardsTest {
     private static final Namespace PAYMENTS = SampleCluster.reachable().namespace();
 
