@@ -31,7 +31,10 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 class BoardStateTest {
-    private final BoardState large = Boards.of(SampleCluster.reachable(LargeCluster.of(14_000)));
+    /// Leaves out `bao-4`, because F8 would also stop at its late heartbeat.
+    private final BoardState large =
+            Boards.of(LargeCluster.of(14_000).withNodes(SampleCluster.fourNodes().nodes()));
+
     private final BoardKeyboard walk = new BoardKeyboard(large);
 
     @Test
