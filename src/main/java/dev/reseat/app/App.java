@@ -10,7 +10,7 @@ import dev.reseat.client.http.EnvironmentProxies;
 import dev.reseat.history.SqliteJournal;
 import dev.reseat.profile.Defaults;
 import dev.reseat.profile.Directories;
-import dev.reseat.profile.EnvironmentOffer;
+import dev.reseat.profile.EnvironmentReader;
 import dev.reseat.profile.JsonConnections;
 import dev.reseat.profile.Keychain;
 import dev.reseat.profile.SavedConnection;
@@ -34,8 +34,8 @@ import dev.reseat.ui.window.Link;
 import dev.reseat.ui.window.WindowModel;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.address.ServerAddress;
-import dev.reseat.vault.signin.EnvironmentDefaults;
-import dev.reseat.vault.signin.EnvironmentDefaults.Sourced;
+import dev.reseat.vault.signin.OfferedSettings;
+import dev.reseat.vault.signin.OfferedSettings.Sourced;
 import dev.reseat.vault.signin.SignIn;
 import java.time.Clock;
 import java.time.ZoneId;
@@ -63,10 +63,10 @@ final class App implements AutoCloseable {
     private final Settings settings;
     private final Threads threads;
     private final Clock clock = Clock.system(ZoneId.systemDefault());
-    private final EnvironmentOffer environment;
+    private final EnvironmentReader environment;
 
     /// The current values of the user's environment. They change when the user gets a new token with a CLI.
-    private volatile EnvironmentDefaults offer;
+    private volatile OfferedSettings offer;
 
     private final JournaledRuns runs;
     private final HttpSignIn signIn;
@@ -113,7 +113,7 @@ final class App implements AutoCloseable {
         settings = Settings.of(settingsFile.all());
         threads = new Threads(Background.untilClosed(window), io);
         environment =
-                new EnvironmentOffer(
+                new EnvironmentReader(
                         System.getenv(), folders.home(), defaults, folders.certificates());
         offer = environment.read();
         signIn =

@@ -13,7 +13,7 @@ import dev.reseat.ui.window.ReloadFeature;
 import dev.reseat.ui.window.WindowModel;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.VaultFailure;
-import dev.reseat.vault.signin.EnvironmentDefaults;
+import dev.reseat.vault.signin.OfferedSettings;
 import dev.reseat.vault.signin.SignIn;
 import java.util.Objects;
 import java.util.Optional;
@@ -28,7 +28,7 @@ final class AppWindow implements AutoCloseable {
     private final ReloadFeature reloadFeature;
     private @Nullable Window shown;
 
-    AppWindow(UiServices services, SignIn signIn, EnvironmentDefaults offer, Runs runs) {
+    AppWindow(UiServices services, SignIn signIn, OfferedSettings offer, Runs runs) {
         this.services = services;
 
         model = new WindowModel(services, signIn, offer, practice);
@@ -100,7 +100,7 @@ final class AppWindow implements AutoCloseable {
         }
     }
 
-    void offer(EnvironmentDefaults now) {
+    void offer(OfferedSettings now) {
         model.connect().offer(now);
         if (now.offeredToken().isPresent() && model.live().stateProperty().get().tokenRefused()) {
             // An agent may have written the next token by now.

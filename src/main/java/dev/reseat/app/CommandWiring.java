@@ -16,7 +16,7 @@ import dev.reseat.client.http.EnvironmentProxies;
 import dev.reseat.history.SqliteJournal;
 import dev.reseat.profile.Defaults;
 import dev.reseat.profile.Directories;
-import dev.reseat.profile.EnvironmentOffer;
+import dev.reseat.profile.EnvironmentReader;
 import dev.reseat.profile.Keychain;
 import dev.reseat.profile.SystemKeychain;
 import dev.reseat.reload.journal.Journal;
@@ -25,7 +25,7 @@ import dev.reseat.reload.rehearsal.TemporaryMounts;
 import dev.reseat.session.JournaledRuns;
 import dev.reseat.tunnel.Prompts;
 import dev.reseat.tunnel.Tunnels;
-import dev.reseat.vault.signin.EnvironmentDefaults.Sourced;
+import dev.reseat.vault.signin.OfferedSettings.Sourced;
 import dev.reseat.vault.signin.SignIn;
 import java.io.Console;
 import java.nio.file.Files;
@@ -119,7 +119,7 @@ public class CommandWiring implements CommandEnvironment {
     }
 
     @Override
-    public SignIn signIn(EnvironmentOffer offer, Prompts prompts) {
+    public SignIn signIn(EnvironmentReader offer, Prompts prompts) {
         EnvironmentProxies.ignored(environment).forEach(this::err);
         return new HttpSignIn(
                         Clock.systemUTC(), () -> offer.read().offeredToken().map(Sourced::value))

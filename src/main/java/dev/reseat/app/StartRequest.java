@@ -1,8 +1,8 @@
 package dev.reseat.app;
 
-import dev.reseat.profile.EnvironmentOffer;
+import dev.reseat.profile.EnvironmentReader;
 import dev.reseat.vault.address.NodeAddress;
-import dev.reseat.vault.signin.EnvironmentDefaults.Sourced;
+import dev.reseat.vault.signin.OfferedSettings.Sourced;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -26,8 +26,8 @@ record StartRequest(
     private static final String HEAD = "reseat 1";
 
     static StartRequest of(Options options, Map<String, String> environment) {
-        Sourced<String> address = EnvironmentOffer.address(environment);
-        Sourced<String> namespace = EnvironmentOffer.namespace(environment);
+        Sourced<String> address = EnvironmentReader.address(environment);
+        Sourced<String> namespace = EnvironmentReader.namespace(environment);
         return new StartRequest(
                 options.link,
                 options.practice,

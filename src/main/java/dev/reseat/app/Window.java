@@ -1,6 +1,6 @@
 package dev.reseat.app;
 
-import dev.reseat.ui.connect.FirstPicture;
+import dev.reseat.ui.connect.StartupPlaceholder;
 import dev.reseat.ui.kit.Appearance;
 import dev.reseat.ui.kit.desktop.OpenLink;
 import dev.reseat.ui.state.Threads;
@@ -33,14 +33,14 @@ final class Window {
     private final Stage stage = new Stage();
     private final WindowModel model;
     private final Appearance look;
-    private final FirstPicture first;
+    private final StartupPlaceholder first;
     private final Scene scene;
     private @Nullable MainWindow content;
 
     Window(WindowModel model, int width, int height) {
         this.model = model;
         look = new Appearance(model.themeProperty(), model.textPercentProperty());
-        first = new FirstPicture(look.isDark());
+        first = new StartupPlaceholder(look.isDark());
         scene = first.scene(width, height);
         model.connectionProperty()
                 .subscribe(c ->

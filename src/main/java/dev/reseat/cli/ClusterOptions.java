@@ -1,12 +1,12 @@
 package dev.reseat.cli;
 
-import dev.reseat.profile.EnvironmentOffer;
+import dev.reseat.profile.EnvironmentReader;
 import dev.reseat.session.Connection;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.address.ServerAddress;
 import dev.reseat.vault.address.Tunnel;
-import dev.reseat.vault.signin.EnvironmentDefaults.Sourced;
+import dev.reseat.vault.signin.OfferedSettings.Sourced;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -117,13 +117,13 @@ final class ClusterOptions {
     /// Keeps the spelling of a variable that names the server, because token helpers store tokens by it.
     private static void aim(Map<String, String> environment, NodeAddress wanted)
             throws CommandFailure {
-        Sourced<String> set = EnvironmentOffer.address(environment);
+        Sourced<String> set = EnvironmentReader.address(environment);
         if (set == null) {
             environment.put("BAO_ADDR", wanted.value());
         } else if (!names(set, wanted)) {
             // An agent takes precedence over the server's variable, but may lead anywhere.
             environment.put("BAO_AGENT_ADDR", "");
-            if (!names(EnvironmentOffer.address(environment), wanted)) {
+            if (!names(EnvironmentReader.address(environment), wanted)) {
                 throw CommandFailure.usage(
                         "--address is %s, but %s is %s, and your token goes only there. Set that variable and the token for the server that you mean."
                                 .formatted(wanted, set.from(), NodeAddress.typed(set.value())));

@@ -2,7 +2,7 @@ package dev.reseat.cli;
 
 import dev.reseat.profile.Defaults;
 import dev.reseat.profile.Directories;
-import dev.reseat.profile.EnvironmentOffer;
+import dev.reseat.profile.EnvironmentReader;
 import dev.reseat.profile.Keychain;
 import dev.reseat.reload.rehearsal.TemporaryMounts;
 import dev.reseat.session.JournaledRuns;
@@ -53,7 +53,7 @@ public interface CommandEnvironment {
 
     Defaults defaults();
 
-    SignIn signIn(EnvironmentOffer environment, Prompts prompts);
+    SignIn signIn(EnvironmentReader environment, Prompts prompts);
 
     Tunnels tunnels();
 

@@ -5,7 +5,7 @@ import dev.reseat.profile.ConnectionMistake;
 import dev.reseat.profile.ConnectionsFile;
 import dev.reseat.profile.Directories;
 import dev.reseat.profile.EnteredSecrets;
-import dev.reseat.profile.EnvironmentOffer;
+import dev.reseat.profile.EnvironmentReader;
 import dev.reseat.profile.EnvironmentSecrets;
 import dev.reseat.profile.GuardedSignIn;
 import dev.reseat.profile.KeychainSecrets;
@@ -30,9 +30,9 @@ import dev.reseat.vault.address.Tunnel;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.signin.AuthMethod;
 import dev.reseat.vault.signin.Environment;
-import dev.reseat.vault.signin.EnvironmentDefaults;
-import dev.reseat.vault.signin.EnvironmentDefaults.Sourced;
 import dev.reseat.vault.signin.Login;
+import dev.reseat.vault.signin.OfferedSettings;
+import dev.reseat.vault.signin.OfferedSettings.Sourced;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -52,7 +52,7 @@ final class Connector {
     private final Directories folders;
     private final ClusterOptions options;
     private final TextStore memory;
-    private final EnvironmentOffer offered;
+    private final EnvironmentReader offered;
     private final TerminalQuestions questions;
 
     Connector(Invocation call, Directories folders, ClusterOptions options, TextStore memory)
@@ -63,7 +63,7 @@ final class Connector {
         this.options = options;
         this.memory = memory;
         this.offered =
-                new EnvironmentOffer(
+                new EnvironmentReader(
                         options.over(environment.variables()),
                         folders.home(),
                         environment.defaults(),
@@ -93,7 +93,7 @@ final class Connector {
 
     /// @param changing true if the command may change the cluster, so that it needs the marks of the saved connections
     Connection connect(boolean changing) throws CommandFailure {
-        EnvironmentDefaults offer = offered.read();
+        OfferedSettings offer = offered.read();
         environment.defaults().trouble().forEach(output::note);
         offered.trouble().lines().forEach(output::note);
         ConnectionsFile file = ConnectionsFile.read(folders.connectionsFile(), output::note);
@@ -194,7 +194,7 @@ final class Connector {
         return typed("value of the header " + name, why + "Set VAULT_HEADERS and VAULT_ADDR.");
     }
 
-    private SavedConnection chosen(List<SavedConnection> saved, EnvironmentDefaults offer)
+    private SavedConnection chosen(List<SavedConnection> saved, OfferedSettings offer)
             throws CommandFailure {
         String name = options.connection;
         if (name != null) {
@@ -232,7 +232,7 @@ final class Connector {
         return new OfferedConnection(offer).connection();
     }
 
-    private SavedConnection inKubernetes(EnvironmentDefaults offer)
+    private SavedConnection inKubernetes(OfferedSettings offer)
             throws TunnelFailure, CommandFailure {
         Tunnels tunnels = environment.tunnels();
         List<String> contexts = tunnels.contexts();
@@ -290,7 +290,7 @@ final class Connector {
         return pods.getFirst();
     }
 
-    private ConnectionAccess access(SavedConnection used, EnvironmentDefaults offer)
+    private ConnectionAccess access(SavedConnection used, OfferedSettings offer)
             throws CommandFailure {
         EnvironmentSecrets secrets = new EnvironmentSecrets(offer);
         ConnectionAccess access =
@@ -316,8 +316,7 @@ final class Connector {
     }
 
     /// Returns empty to leave the secret to the environment or the keychain.
-    private String givenSecret(SavedConnection used, EnvironmentDefaults offer)
-            throws CommandFailure {
+    private String givenSecret(SavedConnection used, OfferedSettings offer) throws CommandFailure {
         Sourced<Token> token = offer.token();
         if (options.connection == null && !options.kubernetes()) {
             TokenHelper helper = offer.helper();

@@ -35,7 +35,7 @@ record NextCommands(
         Optional<Pace> pace,
         CheckedRun after,
         NextSteps steps,
-        Optional<Detour> detour,
+        Optional<OtherNodeAddress> detour,
         BiConsumer<ShellCommand, Namespace> aimAt) {
 
     private record Next(
@@ -44,7 +44,7 @@ record NextCommands(
             ShellCommand command,
             boolean recommended,
             List<ManualStep> before) {
-        Next through(Detour detour) {
+        Next through(OtherNodeAddress detour) {
             detour.apply(command);
             return new Next(
                     kind,
@@ -69,7 +69,7 @@ record NextCommands(
                 after.series().pace().filter(p -> p != ChoiceBuilder.USUAL_PACE),
                 after,
                 after.next(session),
-                Detour.of(call, where, session.connection(), after.now().snapshot()),
+                OtherNodeAddress.of(call, where, session.connection(), after.now().snapshot()),
                 (command, namespace) ->
                         where.repeatIn(command, session.connection().in(namespace)));
     }

@@ -1,7 +1,7 @@
 package dev.reseat.cli;
 
 import dev.reseat.cli.Output.Tone;
-import dev.reseat.release.Declaration;
+import dev.reseat.release.DeclaredVersion;
 import dev.reseat.release.NewVersion;
 import dev.reseat.release.Program;
 import dev.reseat.release.ProgramCheck;
@@ -156,7 +156,7 @@ final class RegisterCommand extends Subcommand {
         VersionSteps steps =
                 new VersionSteps(rules, form, change.connection().kubernetes().isPresent());
         check(found, steps, out);
-        Optional<Declaration> declaration = rules.declaration(form);
+        Optional<DeclaredVersion> declaration = rules.declaration(form);
         if (declaration.isPresent()) {
             rules.followers(form).ifPresent(out::note);
             return declare(declaration.get(), found, steps, out);
@@ -293,11 +293,11 @@ final class RegisterCommand extends Subcommand {
     }
 
     /// Prints the steps with the block for the servers' configuration, because a request would keep them from becoming active.
-    private int declare(Declaration declaration, Program found, VersionSteps steps, Output out)
+    private int declare(DeclaredVersion declaration, Program found, VersionSteps steps, Output out)
             throws CommandFailure {
         out.document().put("state", declaration.state().name()).putNull("block");
         out.say(declaration.usable() ? Tone.GOOD : Tone.WARNING, declaration.sentences());
-        if (declaration.state() == Declaration.State.MISSING) {
+        if (declaration.state() == DeclaredVersion.State.MISSING) {
             out.say("Nothing was sent, because the servers’ configuration declares this plugin.");
             print(steps, out);
             PluginBlock block = declaration.block().withoutValues();

@@ -9,7 +9,7 @@ import dev.reseat.reload.Verdict;
 import dev.reseat.reload.state.Damage;
 import dev.reseat.reload.state.PendingVersions;
 import dev.reseat.reload.state.ReloadRun;
-import dev.reseat.reload.state.Rules;
+import dev.reseat.reload.state.RulesVersion;
 import dev.reseat.reload.verdict.NotReloadedSentences;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,7 +66,7 @@ final class OldSentences {
         List<ReloadEvent> all = new ArrayList<>(events);
         for (int i = 0; i < all.size(); i++) {
             if (all.get(i) instanceof ReloadEvent.Closed c
-                    && !new Rules(c.rules()).storesCodes()
+                    && !new RulesVersion(c.rules()).storesCodes()
                     && !c.verdict().beside().isEmpty()) {
                 all.set(
                         i,
@@ -126,7 +126,8 @@ final class OldSentences {
     static boolean endedWithoutCodes(List<ReloadEvent> events) {
         return events.stream()
                 .anyMatch(e ->
-                        e instanceof ReloadEvent.Closed c && !new Rules(c.rules()).storesCodes());
+                        e instanceof ReloadEvent.Closed c
+                                && !new RulesVersion(c.rules()).storesCodes());
     }
 
     /// Removes what was found in an event's words, so that the export of an old run stays as it was.

@@ -9,9 +9,9 @@ import dev.reseat.vault.address.ServerAddress;
 import dev.reseat.vault.address.TlsSettings;
 import dev.reseat.vault.address.Token;
 import dev.reseat.vault.signin.AuthMethod;
-import dev.reseat.vault.signin.EnvironmentDefaults;
-import dev.reseat.vault.signin.EnvironmentDefaults.Sourced;
 import dev.reseat.vault.signin.Login;
+import dev.reseat.vault.signin.OfferedSettings;
+import dev.reseat.vault.signin.OfferedSettings.Sourced;
 import dev.reseat.vault.signin.ProxyAddress;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -97,7 +97,7 @@ public record ConnectionAccess(
     private EnvironmentSecrets offered() {
         return connection.route().direct()
                 ? environment
-                : new EnvironmentSecrets(EnvironmentDefaults.NOTHING);
+                : new EnvironmentSecrets(OfferedSettings.NOTHING);
     }
 
     /// Finds the first field without which no server accepts the sign-in. The keychain may have a secret, which only reading shows.

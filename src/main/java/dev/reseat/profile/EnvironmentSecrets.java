@@ -3,29 +3,29 @@ package dev.reseat.profile;
 import dev.reseat.vault.address.ExtraHeaders;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.address.Token;
-import dev.reseat.vault.signin.EnvironmentDefaults;
-import dev.reseat.vault.signin.EnvironmentDefaults.Sourced;
+import dev.reseat.vault.signin.OfferedSettings;
+import dev.reseat.vault.signin.OfferedSettings.Sourced;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// The token, second factor and headers of the user's environment. They go only to the environment's address.
 public final class EnvironmentSecrets {
-    private final EnvironmentDefaults offer;
+    private final OfferedSettings offer;
 
     /// Another address of the environment's server, which the user has accepted.
     private final @Nullable NodeAddress moved;
 
-    public EnvironmentSecrets(EnvironmentDefaults offer) {
+    public EnvironmentSecrets(OfferedSettings offer) {
         this(offer, null);
     }
 
-    private EnvironmentSecrets(EnvironmentDefaults offer, @Nullable NodeAddress moved) {
+    private EnvironmentSecrets(OfferedSettings offer, @Nullable NodeAddress moved) {
         this.offer = offer;
         this.moved = moved;
     }
 
     /// Returns the secrets of a newer reading of the environment. An accepted address stays accepted.
-    public EnvironmentSecrets with(EnvironmentDefaults now) {
+    public EnvironmentSecrets with(OfferedSettings now) {
         return new EnvironmentSecrets(now, moved);
     }
 

@@ -3,14 +3,14 @@ package dev.reseat.profile;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.signin.AuthMethod;
 import dev.reseat.vault.signin.Environment;
-import dev.reseat.vault.signin.EnvironmentDefaults;
-import dev.reseat.vault.signin.EnvironmentDefaults.Sourced;
+import dev.reseat.vault.signin.OfferedSettings;
+import dev.reseat.vault.signin.OfferedSettings.Sourced;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// The connection that the user's environment names.
-public record OfferedConnection(EnvironmentDefaults offer) {
+public record OfferedConnection(OfferedSettings offer) {
     /// Guesses the environment of a new address. Anything but this computer is production until the user says otherwise.
     public static Environment guess(NodeAddress address) {
         return address.local() ? Environment.LOCAL : Environment.PRODUCTION;

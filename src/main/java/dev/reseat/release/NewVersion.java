@@ -164,10 +164,10 @@ public record NewVersion(PluginType type, String name, Assessment cluster) {
     }
 
     /// Returns the declaration that a form describes. Empty if that isn't complete, or if the plugin isn't declared.
-    public Optional<Declaration> declaration(VersionForm form) {
+    public Optional<DeclaredVersion> declaration(VersionForm form) {
         return catalog()
                 .filter(_ -> problem(form).isEmpty())
-                .flatMap(c -> Declaration.of(form.block(), c));
+                .flatMap(c -> DeclaredVersion.of(form.block(), c));
     }
 
     /// Proposes the name of a program's file on the servers. A file that isn't packed keeps its name, because the user may

@@ -117,8 +117,8 @@ public record VersionSteps(NewVersion rules, VersionForm form, boolean inPods) {
                 .formatted(file());
     }
 
-    private List<Step> declared(Declaration declaration, boolean values) {
-        if (declaration.state() != Declaration.State.MISSING) {
+    private List<Step> declared(DeclaredVersion declaration, boolean values) {
+        if (declaration.state() != DeclaredVersion.State.MISSING) {
             return List.of();
         }
         PluginBlock block = values ? declaration.block() : declaration.block().withoutValues();

@@ -19,7 +19,7 @@ import dev.reseat.ui.text.Notice;
 import dev.reseat.ui.window.Screen;
 import dev.reseat.ui.window.WindowModel;
 import dev.reseat.vault.plugins.MountPath;
-import dev.reseat.vault.signin.EnvironmentDefaults;
+import dev.reseat.vault.signin.OfferedSettings;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import java.io.IOException;
@@ -66,7 +66,7 @@ public final class Tour {
 
     /// The parts of the running program that a tour uses.
     public record Program(
-            WindowModel model, ReloadModel reload, JournaledRuns runs, EnvironmentDefaults offer) {}
+            WindowModel model, ReloadModel reload, JournaledRuns runs, OfferedSettings offer) {}
 
     /// @param models a [TourStage], unless nothing can be drawn
     public Tour(TourRequest request, Program program, ModelThread models, Consumer<String> out) {
@@ -226,7 +226,7 @@ public final class Tour {
     }
 
     private void signInToServer() throws Stuck {
-        EnvironmentDefaults offer = program.offer();
+        OfferedSettings offer = program.offer();
         if (offer.address() == null || offer.token() == null) {
             throw new Stuck(
                     "the environment names no address and token: set BAO_ADDR and BAO_TOKEN.");

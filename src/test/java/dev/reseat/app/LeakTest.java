@@ -13,7 +13,7 @@ import dev.reseat.practice.PracticeCluster;
 import dev.reseat.practice.SimulatedServer;
 import dev.reseat.profile.Defaults;
 import dev.reseat.profile.Directories;
-import dev.reseat.profile.EnvironmentOffer;
+import dev.reseat.profile.EnvironmentReader;
 import dev.reseat.tunnel.Tunnels;
 import dev.reseat.ui.window.Toolkit;
 import dev.reseat.vault.address.Token;
@@ -127,7 +127,7 @@ class LeakTest {
         Files.writeString(folder.resolve(".vault"), "token_helper = \"%s\"".formatted(helper));
         Defaults none = new Defaults(Map.of(), List.of());
         return Objects.requireNonNull(
-                new EnvironmentOffer(Map.of(), folder, none, folder).read().helper());
+                new EnvironmentReader(Map.of(), folder, none, folder).read().helper());
     }
 
     /// Makes the JDK log each process that it starts, with the arguments that others on the computer can see.

@@ -9,7 +9,7 @@ import dev.reseat.practice.BadDay;
 import dev.reseat.practice.SimulatedServer;
 import dev.reseat.profile.Defaults;
 import dev.reseat.profile.Directories;
-import dev.reseat.profile.EnvironmentOffer;
+import dev.reseat.profile.EnvironmentReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -106,7 +106,8 @@ class ReferenceTest {
     @Test
     void everyVariableIsNamed() {
         AskedVariables asked = new AskedVariables();
-        new EnvironmentOffer(asked, HOME, new Defaults(java.util.Map.of(), List.of()), HOME).read();
+        new EnvironmentReader(asked, HOME, new Defaults(java.util.Map.of(), List.of()), HOME)
+                .read();
         Display.of("Linux", asked);
         for (String system : List.of("Linux", "Windows 11", "Mac OS X")) {
             Directories.of(null, system, asked, HOME);

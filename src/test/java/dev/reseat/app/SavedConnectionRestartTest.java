@@ -15,8 +15,8 @@ import dev.reseat.ui.state.SavedConnections;
 import dev.reseat.ui.state.Threads;
 import dev.reseat.vault.address.Token;
 import dev.reseat.vault.signin.Environment;
-import dev.reseat.vault.signin.EnvironmentDefaults;
-import dev.reseat.vault.signin.EnvironmentDefaults.Sourced;
+import dev.reseat.vault.signin.OfferedSettings;
+import dev.reseat.vault.signin.OfferedSettings.Sourced;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -45,7 +45,7 @@ class SavedConnectionRestartTest {
         Sourced<Token> token = new Sourced<>(new Token("s.offered"), "VAULT_TOKEN");
         return new ConnectModel(
                 FakeSignIn.to(new FakeCluster(SampleCluster.full())),
-                new EnvironmentDefaults(variable, token, null),
+                new OfferedSettings(variable, token, null),
                 new FakePractice(),
                 FakeServices.of(
                         threads,

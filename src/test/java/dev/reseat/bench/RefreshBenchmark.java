@@ -8,7 +8,7 @@ import dev.reseat.ui.window.Pictures;
 import dev.reseat.ui.window.Toolkit;
 import dev.reseat.ui.window.WindowModel;
 import dev.reseat.vault.answer.Part;
-import dev.reseat.vault.signin.EnvironmentDefaults;
+import dev.reseat.vault.signin.OfferedSettings;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import java.io.IOException;
@@ -50,7 +50,7 @@ public final class RefreshBenchmark {
                     new WindowModel(
                             FakeServices.of(Toolkit.THREADS, Clock.systemUTC()),
                             signIn,
-                            EnvironmentDefaults.NOTHING,
+                            OfferedSettings.NOTHING,
                             new FakePractice());
             new RefreshBenchmark(model).measure(server);
         }

@@ -8,7 +8,7 @@ import dev.reseat.fakes.Shipped;
 import dev.reseat.practice.BadDay;
 import dev.reseat.practice.PracticeCluster;
 import dev.reseat.practice.SimulatedServer;
-import dev.reseat.release.Declaration;
+import dev.reseat.release.DeclaredVersion;
 import dev.reseat.release.ProgramCheck;
 import dev.reseat.reload.Check;
 import dev.reseat.reload.Stop;
@@ -128,7 +128,7 @@ class CommandsOfReleasesTest {
                         CommandFailure.Code.values(),
                         Refusal.Code.values(),
                         Health.Concern.values(),
-                        Declaration.State.values(),
+                        DeclaredVersion.State.values(),
                         ProgramCheck.Code.values(),
                         Check.Code.values(),
                         Stop.Code.values(),

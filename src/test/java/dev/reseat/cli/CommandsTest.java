@@ -11,7 +11,7 @@ import dev.reseat.practice.BadDay;
 import dev.reseat.practice.PracticeCluster;
 import dev.reseat.practice.SimulatedServer;
 import dev.reseat.real.Operator;
-import dev.reseat.release.Declaration;
+import dev.reseat.release.DeclaredVersion;
 import dev.reseat.reload.Verdict;
 import dev.reseat.session.Health;
 import dev.reseat.session.HistoryCheck;
@@ -380,7 +380,7 @@ class CommandsTest {
                         Refusal.Code.values(),
                         Health.Concern.values(),
                         HistoryCheck.Code.values(),
-                        Declaration.State.values(),
+                        DeclaredVersion.State.values(),
                         Verdict.Word.values())
                 .flatMap(Stream::of)
                 .forEach(code -> assertTrue(page.contains(code.name() + "`"), code::name));

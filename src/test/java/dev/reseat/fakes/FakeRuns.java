@@ -11,7 +11,7 @@ import dev.reseat.reload.plan.PluginChange;
 import dev.reseat.reload.rehearsal.RehearsalResult;
 import dev.reseat.reload.state.Progress;
 import dev.reseat.reload.state.ReloadRun;
-import dev.reseat.reload.state.Rules;
+import dev.reseat.reload.state.RulesVersion;
 import dev.reseat.reload.state.StepState;
 import dev.reseat.reload.verdict.Verdicts;
 import dev.reseat.session.Connection;
@@ -322,7 +322,7 @@ public final class FakeRuns implements Runs {
             then(i -> new ReloadEvent.Inspected(i, now, List.of(), unseen));
         }
         Verdict verdict = Verdicts.of(run());
-        then(i -> new ReloadEvent.Closed(i, now, verdict, Rules.CURRENT.version()));
+        then(i -> new ReloadEvent.Closed(i, now, verdict, RulesVersion.CURRENT.version()));
         return verdict;
     }
 }

@@ -9,7 +9,7 @@ import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.RunId;
 import dev.reseat.reload.Verdict;
 import dev.reseat.reload.journal.Journal;
-import dev.reseat.reload.state.Rules;
+import dev.reseat.reload.state.RulesVersion;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.answer.Probe;
@@ -105,7 +105,7 @@ public final class PastRun {
                                 Verdict.Word.PARTIAL,
                                 "v0.9.2 doesn’t start on bao-4.",
                                 "v0.9.2 starts on bao-0, bao-1, bao-2, bao-3."),
-                        Rules.CURRENT.version()));
+                        RulesVersion.CURRENT.version()));
         return new Journal.Stored(plan, events);
     }
 

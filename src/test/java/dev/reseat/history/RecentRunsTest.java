@@ -16,7 +16,7 @@ import dev.reseat.reload.Verdict;
 import dev.reseat.reload.journal.Journal;
 import dev.reseat.reload.journal.JournalException;
 import dev.reseat.reload.journal.TouchedItem;
-import dev.reseat.reload.state.Rules;
+import dev.reseat.reload.state.RulesVersion;
 import dev.reseat.reload.verdict.Verdicts;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.plugins.MountPath;
@@ -120,7 +120,8 @@ class RecentRunsTest {
         try (SqliteJournal journal = place.open();
                 Journal.RunLog run = journal.begin(Samples.plan())) {
             run.append(
-                    new ReloadEvent.Closed(1, Samples.AT, verdict, Rules.CURRENT.version()), true);
+                    new ReloadEvent.Closed(1, Samples.AT, verdict, RulesVersion.CURRENT.version()),
+                    true);
             assertEquals(Verdict.Detail.UNFINISHED, journal.recent(1).getFirst().detail());
         }
     }

@@ -19,7 +19,7 @@ import dev.reseat.reload.Verdict;
 import dev.reseat.reload.journal.Journal;
 import dev.reseat.reload.journal.ReportFormat;
 import dev.reseat.reload.state.CellState;
-import dev.reseat.reload.state.Rules;
+import dev.reseat.reload.state.RulesVersion;
 import dev.reseat.reload.verdict.Verdicts;
 import dev.reseat.text.CsvField;
 import dev.reseat.vault.answer.Answer;
@@ -244,7 +244,7 @@ class RunReportsTest {
                         events.size() + 1,
                         Example.START.plusSeconds(99),
                         Verdicts.of(told.run()),
-                        Rules.CURRENT.version()));
+                        RulesVersion.CURRENT.version()));
         return new Journal.Stored(told.run().plan(), events);
     }
 

@@ -20,7 +20,7 @@ import dev.reseat.reload.ReloadTarget.CatalogEntry;
 import dev.reseat.reload.Remark;
 import dev.reseat.reload.Stop;
 import dev.reseat.reload.Verdict;
-import dev.reseat.reload.state.Rules;
+import dev.reseat.reload.state.RulesVersion;
 import dev.reseat.vault.TestRead;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.address.Token;
@@ -142,7 +142,7 @@ class StoredJsonTest {
                 new ReloadEvent.Tested(3, at, cell, new TestResult.Unclear("later", true), 1),
                 new ReloadEvent.Stopped(
                         4, at, ReloadEvent.Cause.GATE, "No.", Stop.Code.TOKEN_REFUSED),
-                new ReloadEvent.Closed(5, at, verdict, Rules.CURRENT.version()));
+                new ReloadEvent.Closed(5, at, verdict, RulesVersion.CURRENT.version()));
     }
 
     @Test

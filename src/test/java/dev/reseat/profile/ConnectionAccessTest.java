@@ -43,7 +43,7 @@ class ConnectionAccessTest {
                         "VAULT_MFA", "totp:123456",
                         "VAULT_HEADERS", "X-Gate: open");
         Defaults none = new Defaults(Map.of(), List.of());
-        return new EnvironmentSecrets(new EnvironmentOffer(variables, home, none, home).read());
+        return new EnvironmentSecrets(new EnvironmentReader(variables, home, none, home).read());
     }
 
     private ConnectionAccess access(Map<String, String> texts) {

@@ -13,7 +13,7 @@ import dev.reseat.profile.GuardedSignIn.OtherCluster;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.signin.Environment;
-import dev.reseat.vault.signin.EnvironmentDefaults;
+import dev.reseat.vault.signin.OfferedSettings;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -67,7 +67,7 @@ class GuardedSignInTest {
                 new ConnectionAccess(
                         used,
                         new EnteredSecrets("s.secret", "", headers),
-                        new EnvironmentSecrets(EnvironmentDefaults.NOTHING));
+                        new EnvironmentSecrets(OfferedSettings.NOTHING));
         boolean isSaved = saved.stream().anyMatch(s -> s.name().equals(used.name()));
         GuardedSignIn.Result result =
                 new GuardedSignIn(

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.fail;
 
-import dev.reseat.vault.signin.EnvironmentDefaults;
+import dev.reseat.vault.signin.OfferedSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -155,7 +155,7 @@ class SavedRouteTest {
                 new ConnectionAccess(
                         read,
                         new EnteredSecrets("", "", Map.of()),
-                        new EnvironmentSecrets(EnvironmentDefaults.NOTHING));
+                        new EnvironmentSecrets(OfferedSettings.NOTHING));
 
         assertEquals(ConnectionMistake.Kind.TUNNEL, access.mistake().orElseThrow().kind());
         assertThrows(IllegalStateException.class, access::server);

@@ -18,7 +18,7 @@ import dev.reseat.reload.Verdict;
 import dev.reseat.reload.journal.Journal;
 import dev.reseat.reload.journal.JournalException;
 import dev.reseat.reload.plan.PluginChange;
-import dev.reseat.reload.state.Rules;
+import dev.reseat.reload.state.RulesVersion;
 import dev.reseat.vault.plugins.PluginType;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -45,7 +45,10 @@ class RegisteredVariablesTest {
         try (Journal.RunLog log = journal.begin(plan)) {
             log.append(
                     new ReloadEvent.Closed(
-                            1, Example.START, new Verdict(word, "", ""), Rules.CURRENT.version()),
+                            1,
+                            Example.START,
+                            new Verdict(word, "", ""),
+                            RulesVersion.CURRENT.version()),
                     true);
         }
         return Journal.Where.of(plan);

@@ -46,7 +46,7 @@ public final class ReadClient {
     private final TrustedAddresses addresses;
     private volatile @Nullable Token token;
     private volatile TokenRedactor redactor;
-    private volatile HeldReads held = new HeldReads();
+    private volatile ControlGroupReads held = new ControlGroupReads();
 
     /// Parses a long answer while it arrives.
     public interface Reading<T> {
@@ -72,7 +72,7 @@ public final class ReadClient {
     public void use(Token next) {
         redactor = redactor.and(next.reveal());
         token = next;
-        held = new HeldReads();
+        held = new ControlGroupReads();
     }
 
     public Optional<Token> token() {
@@ -127,7 +127,7 @@ public final class ReadClient {
     /// Fails if a control group holds the read. Waits for the beginning of the body, and leaves it unread.
     public void requireUnheld(ReadRequest question, Response response)
             throws IOException, RequestFailedException {
-        held.check(question, response.peekBody(HeldReads.LONGEST).byteString());
+        held.check(question, response.peekBody(ControlGroupReads.LONGEST).byteString());
     }
 
     private ReadResponse unheld(ReadResponse reply) throws RequestFailedException {

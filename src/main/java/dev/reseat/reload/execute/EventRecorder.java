@@ -6,7 +6,7 @@ import dev.reseat.reload.journal.Journal;
 import dev.reseat.reload.journal.JournalException;
 import dev.reseat.reload.state.Progress;
 import dev.reseat.reload.state.ReloadRun;
-import dev.reseat.reload.state.Rules;
+import dev.reseat.reload.state.RulesVersion;
 import dev.reseat.reload.verdict.AttentionNeeded;
 import dev.reseat.reload.verdict.Verdicts;
 import java.time.Instant;
@@ -108,7 +108,8 @@ public final class EventRecorder {
     void close(Instant at, boolean seen) {
         Verdict verdict = Verdicts.of(run());
         ReloadEvent closed =
-                new ReloadEvent.Closed(run().last() + 1, at, verdict, Rules.CURRENT.version());
+                new ReloadEvent.Closed(
+                        run().last() + 1, at, verdict, RulesVersion.CURRENT.version());
         if (seen || !AttentionNeeded.after(run().after(closed))) {
             add(closed);
         }

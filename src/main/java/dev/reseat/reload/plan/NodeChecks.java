@@ -32,7 +32,7 @@ record NodeChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) {
         chosen();
         restarts();
         others();
-        new UnseenChecks(snapshot, plan, found).add();
+        new UnseenNodeChecks(snapshot, plan, found).add();
         new StandbyFiles(snapshot, found).forAbsent(plan);
         address();
         versions();

@@ -16,7 +16,7 @@ import dev.reseat.reload.journal.JournalException;
 import dev.reseat.reload.plan.PluginChange;
 import dev.reseat.reload.rehearsal.RehearsalResult.Outcome;
 import dev.reseat.reload.state.ReloadRun;
-import dev.reseat.reload.state.Rules;
+import dev.reseat.reload.state.RulesVersion;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.answer.PlannedRequest;
@@ -90,7 +90,8 @@ final class RehearsalLog implements AutoCloseable {
     }
 
     void end(Verdict verdict) {
-        recorder.record((n, at) -> new ReloadEvent.Closed(n, at, verdict, Rules.CURRENT.version()));
+        recorder.record(
+                (n, at) -> new ReloadEvent.Closed(n, at, verdict, RulesVersion.CURRENT.version()));
     }
 
     @Override

@@ -24,7 +24,7 @@ public final class Judge {
     private final ReloadPlan plan;
     private final StepFacts facts;
     private final boolean activeChanged;
-    private final Rules rules;
+    private final RulesVersion rules;
 
     public Judge(ReloadRun run) {
         this.plan = run.plan();

@@ -24,7 +24,7 @@ record NamedFailures(Map<String, String> causes, boolean complete) {
     }
 
     /// After a reload by name, Vault's source after 2.0.1 names auth mounts without `auth/`.
-    static NamedFailures of(ReloadPlan plan, Step step, Answer.Failed failed, Rules rules) {
+    static NamedFailures of(ReloadPlan plan, Step step, Answer.Failed failed, RulesVersion rules) {
         Set<String> paths =
                 step.mounts().stream()
                         .map(m -> plan.mounts().get(m).path().value())

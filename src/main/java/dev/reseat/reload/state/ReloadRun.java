@@ -30,7 +30,7 @@ public final class ReloadRun {
     private static final Duration LONGEST_PROBE = Duration.ofSeconds(45);
 
     private final ReloadPlan plan;
-    private final Rules rules;
+    private final RulesVersion rules;
     private final int[][] stepOf;
     private final List<StepState> steps;
     private final Cells cells;
@@ -40,7 +40,7 @@ public final class ReloadRun {
 
     private ReloadRun(
             ReloadPlan plan,
-            Rules rules,
+            RulesVersion rules,
             int[][] stepOf,
             List<StepState> steps,
             Cells cells,
@@ -57,10 +57,10 @@ public final class ReloadRun {
     }
 
     public static ReloadRun of(ReloadPlan plan) {
-        return of(plan, Rules.CURRENT);
+        return of(plan, RulesVersion.CURRENT);
     }
 
-    private static ReloadRun of(ReloadPlan plan, Rules rules) {
+    private static ReloadRun of(ReloadPlan plan, RulesVersion rules) {
         int[][] stepOf = new int[plan.nodes().size()][plan.mounts().size()];
         for (Step s : plan.steps()) {
             s.nodes().forEach(n -> s.mounts().forEach(m -> stepOf[n][m] = s.number()));
@@ -78,12 +78,12 @@ public final class ReloadRun {
 
     /// Folds recorded events. An ended run is judged by the rules of its verdict, so that it reads as it did.
     public static ReloadRun of(ReloadPlan plan, List<ReloadEvent> events) {
-        Rules rules =
+        RulesVersion rules =
                 events.reversed().stream()
                         .filter(ReloadEvent.Closed.class::isInstance)
-                        .map(e -> new Rules(((ReloadEvent.Closed) e).rules()))
+                        .map(e -> new RulesVersion(((ReloadEvent.Closed) e).rules()))
                         .findFirst()
-                        .orElse(Rules.CURRENT);
+                        .orElse(RulesVersion.CURRENT);
         ReloadRun run = of(plan, rules);
         for (ReloadEvent e : events) {
             run = run.after(e);
@@ -113,7 +113,7 @@ public final class ReloadRun {
         return plan;
     }
 
-    Rules rules() {
+    RulesVersion rules() {
         return rules;
     }
 

@@ -32,7 +32,7 @@ public record StepFacts(
 
     public record AtNode(int step, int node) {}
 
-    StepFacts after(ReloadEvent event, ReloadPlan plan, Rules rules) {
+    StepFacts after(ReloadEvent event, ReloadPlan plan, RulesVersion rules) {
         return switch (event) {
             case ReloadEvent.Sent e ->
                     new StepFacts(Optional.of(e.at()), took, slowest, failures, lagging);

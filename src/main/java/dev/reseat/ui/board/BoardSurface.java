@@ -1,11 +1,11 @@
 package dev.reseat.ui.board;
 
+import dev.reseat.ui.board.canvas.BoardCanvas;
+import dev.reseat.ui.board.canvas.BoardColor;
+import dev.reseat.ui.board.canvas.BoardColors;
+import dev.reseat.ui.board.canvas.TextMetrics;
 import dev.reseat.ui.board.content.AccessibleText;
 import dev.reseat.ui.board.content.Element;
-import dev.reseat.ui.board.draw.BoardCanvas;
-import dev.reseat.ui.board.draw.BoardColor;
-import dev.reseat.ui.board.draw.BoardColors;
-import dev.reseat.ui.board.draw.TextMetrics;
 import dev.reseat.ui.board.model.BoardColumn;
 import dev.reseat.ui.board.model.BoardModel;
 import dev.reseat.ui.board.model.BoardPlan;

@@ -1,6 +1,6 @@
 package dev.reseat.ui.board;
 
-import dev.reseat.ui.board.draw.Glyph;
+import dev.reseat.ui.board.canvas.Glyph;
 import dev.reseat.ui.kit.PanelWidgets;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.Tone;

@@ -9,8 +9,8 @@ import dev.reseat.ui.kit.Visibility;
 import dev.reseat.ui.kit.desktop.OpenLink;
 import dev.reseat.ui.kit.popup.TabStops;
 import dev.reseat.ui.text.Messages;
-import dev.reseat.vault.signin.EnvironmentDefaults;
-import dev.reseat.vault.signin.EnvironmentDefaults.Sourced;
+import dev.reseat.vault.signin.OfferedSettings;
+import dev.reseat.vault.signin.OfferedSettings.Sourced;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -142,7 +142,7 @@ public final class ConnectView extends HBox {
         highlight.run();
     }
 
-    private List<String> offered(EnvironmentDefaults offer) {
+    private List<String> offered(OfferedSettings offer) {
         List<String> lines = new ArrayList<>();
         Stream.of(
                         offer.address(),

@@ -24,7 +24,7 @@ import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.MountFilter;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.signin.Environment;
-import dev.reseat.vault.signin.EnvironmentDefaults;
+import dev.reseat.vault.signin.OfferedSettings;
 import dev.reseat.vault.signin.SignIn;
 import dev.reseat.vault.snapshot.Assessment;
 import java.time.Clock;
@@ -64,7 +64,7 @@ public final class WindowModel {
 
     /// @param offer connection defaults from the user's environment
     public WindowModel(
-            UiServices services, SignIn signIn, EnvironmentDefaults offer, Practice practice) {
+            UiServices services, SignIn signIn, OfferedSettings offer, Practice practice) {
         this.services = services;
         Clock clock = services.clock();
         this.practice = practice;

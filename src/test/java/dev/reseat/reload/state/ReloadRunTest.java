@@ -56,7 +56,7 @@ class ReloadRunTest {
                                         told.run().last() + 1,
                                         Example.START,
                                         said,
-                                        Rules.CURRENT.version()));
+                                        RulesVersion.CURRENT.version()));
         ReloadEvent.CellRef late = new ReloadEvent.CellRef(0, 1);
         long last = closed.last();
         ReloadRun later =

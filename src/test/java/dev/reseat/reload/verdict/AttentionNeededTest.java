@@ -19,7 +19,7 @@ import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadEvent.Cause;
 import dev.reseat.reload.execute.NodeWatcher;
 import dev.reseat.reload.state.ReloadRun;
-import dev.reseat.reload.state.Rules;
+import dev.reseat.reload.state.RulesVersion;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -61,7 +61,10 @@ class AttentionNeededTest {
         ReloadRun run = calls.run();
         ReloadEvent closed =
                 new ReloadEvent.Closed(
-                        run.last() + 1, Example.START, Verdicts.of(run), Rules.CURRENT.version());
+                        run.last() + 1,
+                        Example.START,
+                        Verdicts.of(run),
+                        RulesVersion.CURRENT.version());
         return Arguments.of(needed, what, run.after(closed));
     }
 

@@ -10,7 +10,7 @@ import dev.reseat.session.Connection;
 import dev.reseat.ui.connect.model.ConnectModel;
 import dev.reseat.ui.connect.model.Problem;
 import dev.reseat.ui.state.UiServices;
-import dev.reseat.vault.signin.EnvironmentDefaults;
+import dev.reseat.vault.signin.OfferedSettings;
 import dev.reseat.vault.signin.SignIn;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,10 +35,10 @@ public record ConnectScreen(
     }
 
     public ConnectModel model(SignIn signIn) {
-        return model(signIn, EnvironmentDefaults.NOTHING);
+        return model(signIn, OfferedSettings.NOTHING);
     }
 
-    public ConnectModel model(SignIn signIn, EnvironmentDefaults offer) {
+    public ConnectModel model(SignIn signIn, OfferedSettings offer) {
         return new ConnectModel(signIn, offer, practice, services, made::add);
     }
 

@@ -10,7 +10,7 @@ import dev.reseat.fakes.SampleCluster;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.address.Token;
 import dev.reseat.vault.address.TokenHelper;
-import dev.reseat.vault.signin.EnvironmentDefaults;
+import dev.reseat.vault.signin.OfferedSettings;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -50,7 +50,7 @@ class CliTokenTest {
     private void configured() {
         model.connect()
                 .offer(
-                        new EnvironmentDefaults(
+                        new OfferedSettings(
                                 null, null, null, null, null, null, null, helper, null, null));
     }
 
@@ -64,7 +64,7 @@ class CliTokenTest {
         assertEquals(Optional.empty(), cliToken.offer(), "the token was pasted");
         cluster.issued(Optional::empty);
         assertTrue(cliToken.offer().orElseThrow().contains("vault-keychain"));
-        model.connect().offer(EnvironmentDefaults.NOTHING);
+        model.connect().offer(OfferedSettings.NOTHING);
         assertEquals(Optional.empty(), cliToken.offer(), "there is no helper");
     }
 

@@ -19,7 +19,7 @@ import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.signin.AuthMethod;
 import dev.reseat.vault.signin.AuthMount;
 import dev.reseat.vault.signin.Environment;
-import dev.reseat.vault.signin.EnvironmentDefaults;
+import dev.reseat.vault.signin.OfferedSettings;
 import dev.reseat.vault.signin.SignInQuestion;
 import dev.reseat.vault.snapshot.Assessment;
 import java.util.List;
@@ -47,7 +47,7 @@ class ConnectPicturesTest {
                     "this address leads to https://bao.example.com:8443",
                     new NodeAddress("https://bao.example.com:8443"));
 
-    private static SampleWindow connect(EnvironmentDefaults offer) {
+    private static SampleWindow connect(OfferedSettings offer) {
         return SampleWindow.before(FakeSignIn.failing(SampleCluster.GONE), offer);
     }
 
@@ -61,7 +61,7 @@ class ConnectPicturesTest {
                         "token from ~/.vault-token"),
                 picture(
                         "connect-empty",
-                        () -> connect(EnvironmentDefaults.NOTHING),
+                        () -> connect(OfferedSettings.NOTHING),
                         _ -> {},
                         "VAULT_ADDR and BAO_ADDR aren’t set."),
                 picture(
@@ -71,7 +71,7 @@ class ConnectPicturesTest {
                         "Tried: GET https://bao.eu.example.com:8200/v1/sys/health"),
                 small(
                         "connect-empty",
-                        () -> connect(EnvironmentDefaults.NOTHING),
+                        () -> connect(OfferedSettings.NOTHING),
                         _ -> {},
                         "New here?"),
                 small(
@@ -81,7 +81,7 @@ class ConnectPicturesTest {
                         "Ask the platform team first."),
                 small(
                         "connect-unfolded",
-                        () -> connect(EnvironmentDefaults.NOTHING),
+                        () -> connect(OfferedSettings.NOTHING),
                         w ->
                                 w.press("#connect-practice-choose")
                                         .press("#connect-fold-namespace")
@@ -92,7 +92,7 @@ class ConnectPicturesTest {
                         "connect-elsewhere",
                         () ->
                                 SampleWindow.before(
-                                        FakeSignIn.failing(ELSEWHERE), EnvironmentDefaults.NOTHING),
+                                        FakeSignIn.failing(ELSEWHERE), OfferedSettings.NOTHING),
                         w -> {
                             w.shell.connect().form().address().set("http://bao.example.com");
                             w.shell.connect().previewServer();
@@ -105,7 +105,7 @@ class ConnectPicturesTest {
                         "Signing in…"),
                 small(
                         "connect-missing",
-                        () -> connect(EnvironmentDefaults.NOTHING),
+                        () -> connect(OfferedSettings.NOTHING),
                         w -> {
                             w.shell.connect().form().method().set(AuthMethod.USERPASS);
                             w.shell.connect().form().address().set("bao.eu.example.com");
@@ -201,7 +201,7 @@ class ConnectPicturesTest {
         FakeSignIn signIn =
                 FakeSignIn.to(new FakeCluster(SampleCluster.full()))
                         .naming(new AuthMount(AuthMethod.OIDC, "corp", "Company account"));
-        SampleWindow window = SampleWindow.before(signIn, EnvironmentDefaults.NOTHING);
+        SampleWindow window = SampleWindow.before(signIn, OfferedSettings.NOTHING);
         window.shell.connect().form().address().set(SampleCluster.ADDRESS.value());
         return window;
     }
@@ -236,7 +236,7 @@ class ConnectPicturesTest {
 
     /// A window with this many connections. The first has everything that most people leave out.
     private static SampleWindow many(int count) {
-        SampleWindow window = connect(EnvironmentDefaults.NOTHING);
+        SampleWindow window = connect(OfferedSettings.NOTHING);
         SavedConnections all = window.shell.services().connections();
         all.add(
                 SavedConnection.of(

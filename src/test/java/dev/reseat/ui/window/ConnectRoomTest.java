@@ -16,7 +16,7 @@ import dev.reseat.vault.answer.FailedRequest;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.signin.AuthMethod;
 import dev.reseat.vault.signin.AuthMount;
-import dev.reseat.vault.signin.EnvironmentDefaults;
+import dev.reseat.vault.signin.OfferedSettings;
 import dev.reseat.vault.signin.SignIn;
 import dev.reseat.vault.signin.SignInQuestion;
 import java.util.List;
@@ -43,7 +43,7 @@ class ConnectRoomTest {
                 .naming(new AuthMount(AuthMethod.OIDC, "corp-employees", "Everybody"));
     }
 
-    private static SampleWindow window(SignIn server, EnvironmentDefaults offer, int percent) {
+    private static SampleWindow window(SignIn server, OfferedSettings offer, int percent) {
         SampleWindow window = SampleWindow.before(server, offer);
         window.shell.textPercentProperty().set(percent);
         window.shown(900, 640);
@@ -78,12 +78,12 @@ class ConnectRoomTest {
         return end(node.getScene().getRoot());
     }
 
-    private static void check(EnvironmentDefaults offer, Consumer<SampleWindow> situation) {
+    private static void check(OfferedSettings offer, Consumer<SampleWindow> situation) {
         check(server(), offer, situation);
     }
 
     private static void check(
-            SignIn server, EnvironmentDefaults offer, Consumer<SampleWindow> situation) {
+            SignIn server, OfferedSettings offer, Consumer<SampleWindow> situation) {
         for (int percent : List.of(100, 200)) {
             List<String> cut =
                     Toolkit.on(() -> {
@@ -107,7 +107,7 @@ class ConnectRoomTest {
 
     @Test
     void theFirstStartFits() {
-        check(EnvironmentDefaults.NOTHING, ConnectRoomTest::unfold);
+        check(OfferedSettings.NOTHING, ConnectRoomTest::unfold);
     }
 
     @ParameterizedTest
@@ -124,7 +124,7 @@ class ConnectRoomTest {
     @Test
     void aMethodThatTheServerNamesFits() {
         check(
-                EnvironmentDefaults.NOTHING,
+                OfferedSettings.NOTHING,
                 w -> {
                     w.shell.connect().form().address().set("https://bao.example.com");
                     w.shell.connect().previewServer();
@@ -175,7 +175,7 @@ class ConnectRoomTest {
     @Test
     void longNamesAndAddressesFit() {
         check(
-                EnvironmentDefaults.NOTHING,
+                OfferedSettings.NOTHING,
                 w -> {
                     for (String name : List.of("1 " + LONG, "2 " + LONG)) {
                         SavedConnection saved =
@@ -197,7 +197,7 @@ class ConnectRoomTest {
     void nothingMovesWhenTheServerAnswers() {
         for (int percent : List.of(100, 200)) {
             Toolkit.run(() -> {
-                SampleWindow window = window(server(), EnvironmentDefaults.NOTHING, percent);
+                SampleWindow window = window(server(), OfferedSettings.NOTHING, percent);
                 ConnectModel connect = window.shell.connect();
                 connect.form().method().set(AuthMethod.USERPASS);
                 connect.form().address().set("https://bao.eu.example.com:8200");

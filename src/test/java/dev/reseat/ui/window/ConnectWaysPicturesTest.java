@@ -15,7 +15,7 @@ import dev.reseat.ui.state.TunnelPrompts;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.FailedRequest;
 import dev.reseat.vault.answer.VaultFailure;
-import dev.reseat.vault.signin.EnvironmentDefaults;
+import dev.reseat.vault.signin.OfferedSettings;
 import dev.reseat.vault.signin.SignIn;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -184,7 +184,7 @@ class ConnectWaysPicturesTest {
             Consumer<SampleWindow> situation,
             String... words) {
         Supplier<SampleWindow> start =
-                () -> SampleWindow.before(signIn, EnvironmentDefaults.NOTHING, kubectl);
+                () -> SampleWindow.before(signIn, OfferedSettings.NOTHING, kubectl);
         return Stream.of(
                 picture("connect-" + name, start, situation, words),
                 small("connect-" + name, start, situation, words));

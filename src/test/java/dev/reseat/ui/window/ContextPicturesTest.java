@@ -13,7 +13,7 @@ import dev.reseat.profile.SavedConnection;
 import dev.reseat.reload.journal.Journal;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.address.Tunnel;
-import dev.reseat.vault.signin.EnvironmentDefaults;
+import dev.reseat.vault.signin.OfferedSettings;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -60,7 +60,7 @@ class ContextPicturesTest {
         SampleWindow window =
                 SampleWindow.before(
                         FakeSignIn.to(new FakeCluster(SampleCluster.full())),
-                        EnvironmentDefaults.NOTHING,
+                        OfferedSettings.NOTHING,
                         new FakeKubectl().withContexts(PROD, TEST));
         window.shell.services().connections().add(saved("payments-test", TEST));
         return window;

@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import dev.reseat.fakes.FakeCluster;
 import dev.reseat.fakes.FakeSignIn;
 import dev.reseat.fakes.SampleCluster;
-import dev.reseat.ui.connect.FirstPicture;
+import dev.reseat.ui.connect.StartupPlaceholder;
 import dev.reseat.ui.kit.Appearance;
 import dev.reseat.ui.kit.Theme;
-import dev.reseat.vault.signin.EnvironmentDefaults;
+import dev.reseat.vault.signin.OfferedSettings;
 import java.util.List;
 import javafx.scene.Node;
 import javafx.scene.Scene;
@@ -35,7 +35,7 @@ class FirstFrameTest {
         WindowModel model =
                 Pictures.model(
                         FakeSignIn.to(new FakeCluster(SampleCluster.full())),
-                        EnvironmentDefaults.NOTHING);
+                        OfferedSettings.NOTHING);
         model.themeProperty().set(theme);
         return model;
     }
@@ -53,7 +53,7 @@ class FirstFrameTest {
             WindowModel model = model(theme);
             model.textPercentProperty().set(percent);
             Appearance look = new Appearance(model.themeProperty(), model.textPercentProperty());
-            FirstPicture first = new FirstPicture(look.isDark());
+            StartupPlaceholder first = new StartupPlaceholder(look.isDark());
             Scene scene = first.scene(width, height);
             WritableImage before = scene.snapshot(null);
             look.applyTo(scene);
@@ -96,7 +96,7 @@ class FirstFrameTest {
         Appearance look =
                 Toolkit.on(
                         () -> new Appearance(model.themeProperty(), model.textPercentProperty()));
-        FirstPicture first = Toolkit.on(() -> new FirstPicture(look.isDark()));
+        StartupPlaceholder first = Toolkit.on(() -> new StartupPlaceholder(look.isDark()));
         robot.interact(() -> {
             stage.setScene(first.scene(1000, 700));
             stage.show();

@@ -8,7 +8,7 @@ import dev.reseat.fakes.FakeCluster;
 import dev.reseat.fakes.FakeSignIn;
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.profile.SavedConnection;
-import dev.reseat.vault.signin.EnvironmentDefaults;
+import dev.reseat.vault.signin.OfferedSettings;
 import java.util.List;
 import java.util.Map;
 import javafx.scene.Node;
@@ -23,7 +23,7 @@ class FirstStartTest {
         SampleWindow window =
                 SampleWindow.before(
                         FakeSignIn.to(new FakeCluster(SampleCluster.full())),
-                        EnvironmentDefaults.NOTHING);
+                        OfferedSettings.NOTHING);
         var _ = new Scene(window.parts.window(), 1280, 800);
         window.parts.window().shown();
         return window;

@@ -8,8 +8,8 @@ import dev.reseat.ui.kit.Theme;
 import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.vault.address.Token;
 import dev.reseat.vault.plugins.MountPath;
-import dev.reseat.vault.signin.EnvironmentDefaults;
-import dev.reseat.vault.signin.EnvironmentDefaults.Sourced;
+import dev.reseat.vault.signin.OfferedSettings;
+import dev.reseat.vault.signin.OfferedSettings.Sourced;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.time.InstantSource;
@@ -94,8 +94,8 @@ class HugeNamesTest {
     }
 
     private static SampleWindow signedIn(String address) {
-        EnvironmentDefaults offer =
-                new EnvironmentDefaults(
+        OfferedSettings offer =
+                new OfferedSettings(
                         new Sourced<>(address, "BAO_ADDR"),
                         new Sourced<>(new Token("s.sample"), "BAO_TOKEN"),
                         null);

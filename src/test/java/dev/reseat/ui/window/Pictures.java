@@ -15,8 +15,8 @@ import dev.reseat.ui.state.Threads;
 import dev.reseat.ui.state.UiServices;
 import dev.reseat.vault.address.Token;
 import dev.reseat.vault.signin.Environment;
-import dev.reseat.vault.signin.EnvironmentDefaults;
-import dev.reseat.vault.signin.EnvironmentDefaults.Sourced;
+import dev.reseat.vault.signin.OfferedSettings;
+import dev.reseat.vault.signin.OfferedSettings.Sourced;
 import dev.reseat.vault.signin.SignIn;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import java.io.IOException;
@@ -32,8 +32,8 @@ import javafx.scene.Scene;
 public final class Pictures {
     static final Threads HERE = new Threads(Runnable::run, Runnable::run);
     public static final Clock CLOCK = Clock.fixed(SampleCluster.READ, ZoneOffset.UTC);
-    public static final EnvironmentDefaults OFFER =
-            new EnvironmentDefaults(
+    public static final OfferedSettings OFFER =
+            new OfferedSettings(
                     new Sourced<>(SampleCluster.ADDRESS.value(), "BAO_ADDR"),
                     new Sourced<>(new Token("s.sample"), "~/.vault-token"),
                     new Sourced<>("team-payments", "BAO_NAMESPACE"));
@@ -41,7 +41,7 @@ public final class Pictures {
     private Pictures() {}
 
     /// Creates a model on fakes that run everything at once on the calling thread.
-    static WindowModel model(SignIn signIn, EnvironmentDefaults offer) {
+    static WindowModel model(SignIn signIn, OfferedSettings offer) {
         return new WindowModel(FakeServices.of(HERE, CLOCK), signIn, offer, new FakePractice());
     }
 

@@ -25,7 +25,7 @@ import dev.reseat.ui.state.UiServices;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.signin.Environment;
-import dev.reseat.vault.signin.EnvironmentDefaults;
+import dev.reseat.vault.signin.OfferedSettings;
 import dev.reseat.vault.signin.SignIn;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import java.time.Duration;
@@ -57,7 +57,7 @@ final class SampleWindow {
     private SampleWindow(
             FakeCluster cluster,
             SignIn signIn,
-            EnvironmentDefaults offer,
+            OfferedSettings offer,
             FakePast past,
             Tunnels tunnels) {
         this.cluster = cluster;
@@ -75,11 +75,11 @@ final class SampleWindow {
     }
 
     /// A window that has not connected yet.
-    static SampleWindow before(SignIn signIn, EnvironmentDefaults offer) {
+    static SampleWindow before(SignIn signIn, OfferedSettings offer) {
         return before(signIn, offer, new FakeKubectl());
     }
 
-    static SampleWindow before(SignIn signIn, EnvironmentDefaults offer, Tunnels tunnels) {
+    static SampleWindow before(SignIn signIn, OfferedSettings offer, Tunnels tunnels) {
         return new SampleWindow(new FakeCluster(), signIn, offer, new FakePast(), tunnels);
     }
 
@@ -119,7 +119,7 @@ final class SampleWindow {
                 new SampleWindow(
                         cluster,
                         FakeSignIn.to(cluster),
-                        EnvironmentDefaults.NOTHING,
+                        OfferedSettings.NOTHING,
                         past,
                         new FakeKubectl());
         List.of(saved).forEach(window.shell.services().connections()::add);

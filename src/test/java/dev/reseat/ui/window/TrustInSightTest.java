@@ -8,7 +8,7 @@ import dev.reseat.vault.address.ServerCertificate;
 import dev.reseat.vault.address.TlsCause;
 import dev.reseat.vault.answer.FailedRequest;
 import dev.reseat.vault.answer.VaultFailure;
-import dev.reseat.vault.signin.EnvironmentDefaults;
+import dev.reseat.vault.signin.OfferedSettings;
 import java.time.Instant;
 import javafx.geometry.Bounds;
 import javafx.scene.Node;
@@ -40,7 +40,7 @@ class TrustInSightTest {
                 Toolkit.on(() -> {
                     SampleWindow window =
                             SampleWindow.before(
-                                    FakeSignIn.failing(UNKNOWN_CA), EnvironmentDefaults.NOTHING);
+                                    FakeSignIn.failing(UNKNOWN_CA), OfferedSettings.NOTHING);
                     Scene scene = window.shown(width, height);
                     window.shell.connect().form().address().set(SampleCluster.ADDRESS.value());
                     window.shell.connect().previewServer();

@@ -1,6 +1,6 @@
 package dev.reseat.ui.board.content;
 
-import dev.reseat.ui.board.draw.Glyph;
+import dev.reseat.ui.board.canvas.Glyph;
 import dev.reseat.ui.text.BadgeText;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.MountBadge;

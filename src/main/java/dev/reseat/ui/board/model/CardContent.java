@@ -1,13 +1,13 @@
 package dev.reseat.ui.board.model;
 
+import dev.reseat.ui.board.canvas.BoardCanvas;
+import dev.reseat.ui.board.canvas.BoardColor;
+import dev.reseat.ui.board.canvas.FontFace;
+import dev.reseat.ui.board.canvas.Glyph;
 import dev.reseat.ui.board.content.Element;
 import dev.reseat.ui.board.content.MountNote;
 import dev.reseat.ui.board.content.NodeCard;
 import dev.reseat.ui.board.content.PluginCard;
-import dev.reseat.ui.board.draw.BoardCanvas;
-import dev.reseat.ui.board.draw.BoardColor;
-import dev.reseat.ui.board.draw.FontFace;
-import dev.reseat.ui.board.draw.Glyph;
 import dev.reseat.ui.board.model.CardLine.Detail;
 import dev.reseat.ui.board.model.CardLine.Icon;
 import dev.reseat.ui.board.model.CardLine.Pill;

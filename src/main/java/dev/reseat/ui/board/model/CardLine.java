@@ -1,10 +1,10 @@
 package dev.reseat.ui.board.model;
 
-import dev.reseat.ui.board.draw.BoardCanvas;
-import dev.reseat.ui.board.draw.BoardColor;
-import dev.reseat.ui.board.draw.FontFace;
-import dev.reseat.ui.board.draw.Glyph;
-import dev.reseat.ui.board.draw.TextSizes;
+import dev.reseat.ui.board.canvas.BoardCanvas;
+import dev.reseat.ui.board.canvas.BoardColor;
+import dev.reseat.ui.board.canvas.FontFace;
+import dev.reseat.ui.board.canvas.Glyph;
+import dev.reseat.ui.board.canvas.TextSizes;
 import dev.reseat.ui.text.BadgeText;
 import dev.reseat.ui.text.Tone;
 import java.util.List;

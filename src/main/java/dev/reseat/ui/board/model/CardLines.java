@@ -1,8 +1,8 @@
 package dev.reseat.ui.board.model;
 
-import dev.reseat.ui.board.draw.BoardColor;
-import dev.reseat.ui.board.draw.FontFace;
-import dev.reseat.ui.board.draw.TextSizes;
+import dev.reseat.ui.board.canvas.BoardColor;
+import dev.reseat.ui.board.canvas.FontFace;
+import dev.reseat.ui.board.canvas.TextSizes;
 import dev.reseat.ui.board.model.CardLine.Detail;
 import dev.reseat.ui.text.LineBreaks;
 import java.util.ArrayDeque;

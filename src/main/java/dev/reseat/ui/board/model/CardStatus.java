@@ -1,8 +1,8 @@
 package dev.reseat.ui.board.model;
 
+import dev.reseat.ui.board.canvas.BoardCanvas;
+import dev.reseat.ui.board.canvas.BoardColor;
 import dev.reseat.ui.board.content.Element;
-import dev.reseat.ui.board.draw.BoardCanvas;
-import dev.reseat.ui.board.draw.BoardColor;
 import dev.reseat.ui.text.BadgeText;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

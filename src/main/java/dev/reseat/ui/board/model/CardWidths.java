@@ -1,7 +1,7 @@
 package dev.reseat.ui.board.model;
 
+import dev.reseat.ui.board.canvas.TextSizes;
 import dev.reseat.ui.board.content.Element;
-import dev.reseat.ui.board.draw.TextSizes;
 
 /// The widths that are available for the texts of the cards.
 public record CardWidths(Columns columns, TextSizes sizes) {

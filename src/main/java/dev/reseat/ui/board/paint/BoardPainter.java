@@ -1,6 +1,6 @@
 package dev.reseat.ui.board.paint;
 
-import dev.reseat.ui.board.draw.BoardCanvas;
+import dev.reseat.ui.board.canvas.BoardCanvas;
 import dev.reseat.ui.board.model.BoardColumn;
 import dev.reseat.ui.board.model.BoardPlan;
 import dev.reseat.ui.board.model.BoardState;

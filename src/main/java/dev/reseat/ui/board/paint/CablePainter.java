@@ -1,9 +1,9 @@
 package dev.reseat.ui.board.paint;
 
+import dev.reseat.ui.board.canvas.BoardCanvas;
+import dev.reseat.ui.board.canvas.CableLine;
 import dev.reseat.ui.board.content.MountIndex;
 import dev.reseat.ui.board.content.Range;
-import dev.reseat.ui.board.draw.BoardCanvas;
-import dev.reseat.ui.board.draw.CableLine;
 import dev.reseat.ui.board.model.BoardState;
 import dev.reseat.ui.board.model.Columns;
 import dev.reseat.ui.text.BadgeText;

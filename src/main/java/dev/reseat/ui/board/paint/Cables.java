@@ -1,12 +1,12 @@
 package dev.reseat.ui.board.paint;
 
+import dev.reseat.ui.board.canvas.BoardCanvas;
+import dev.reseat.ui.board.canvas.BoardColor;
+import dev.reseat.ui.board.canvas.CableLine;
 import dev.reseat.ui.board.content.BoardGroup.Share;
 import dev.reseat.ui.board.content.Element;
 import dev.reseat.ui.board.content.PluginName;
 import dev.reseat.ui.board.content.Range;
-import dev.reseat.ui.board.draw.BoardCanvas;
-import dev.reseat.ui.board.draw.BoardColor;
-import dev.reseat.ui.board.draw.CableLine;
 import dev.reseat.ui.board.model.BoardColumn;
 import dev.reseat.ui.board.model.BoardPlan;
 import dev.reseat.ui.board.model.BoardState;

@@ -1,8 +1,8 @@
 package dev.reseat.ui.board.paint;
 
+import dev.reseat.ui.board.canvas.BoardCanvas;
+import dev.reseat.ui.board.canvas.BoardColor;
 import dev.reseat.ui.board.content.Element;
-import dev.reseat.ui.board.draw.BoardCanvas;
-import dev.reseat.ui.board.draw.BoardColor;
 import dev.reseat.ui.board.model.BoardState;
 import dev.reseat.ui.board.model.CardStatus;
 import dev.reseat.ui.board.model.Columns;

@@ -1,10 +1,10 @@
 package dev.reseat.ui.board.paint;
 
+import dev.reseat.ui.board.canvas.BoardCanvas;
+import dev.reseat.ui.board.canvas.BoardColor;
+import dev.reseat.ui.board.canvas.CableLine;
+import dev.reseat.ui.board.canvas.Glyph;
 import dev.reseat.ui.board.content.Element;
-import dev.reseat.ui.board.draw.BoardCanvas;
-import dev.reseat.ui.board.draw.BoardColor;
-import dev.reseat.ui.board.draw.CableLine;
-import dev.reseat.ui.board.draw.Glyph;
 import dev.reseat.ui.board.model.BoardColumn;
 import dev.reseat.ui.board.model.CardLine;
 import dev.reseat.ui.board.model.CardLine.Detail;

@@ -1,10 +1,10 @@
 package dev.reseat.ui.board.paint;
 
+import dev.reseat.ui.board.canvas.BoardCanvas;
+import dev.reseat.ui.board.canvas.BoardColor;
 import dev.reseat.ui.board.content.BoardPicture;
 import dev.reseat.ui.board.content.MountIndex;
 import dev.reseat.ui.board.content.Range;
-import dev.reseat.ui.board.draw.BoardCanvas;
-import dev.reseat.ui.board.draw.BoardColor;
 import dev.reseat.ui.board.model.BoardState;
 import dev.reseat.ui.board.model.Columns;
 import dev.reseat.ui.board.model.ScrollPosition;

@@ -18,8 +18,8 @@ import dev.reseat.vault.address.TokenHelper;
 import dev.reseat.vault.address.Tunnel;
 import dev.reseat.vault.signin.AuthMethod;
 import dev.reseat.vault.signin.Environment;
-import dev.reseat.vault.signin.EnvironmentDefaults;
 import dev.reseat.vault.signin.Login;
+import dev.reseat.vault.signin.OfferedSettings;
 import dev.reseat.vault.signin.SignIn;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -67,7 +67,7 @@ public final class ConnectModel {
     /// @param connected receives each new connection on the FX thread
     public ConnectModel(
             SignIn signIn,
-            EnvironmentDefaults offer,
+            OfferedSettings offer,
             Practice practice,
             UiServices services,
             Consumer<Connection> connected) {
@@ -381,7 +381,7 @@ public final class ConnectModel {
     }
 
     /// Replaces the defaults from the user's environment. Changes nothing in the form, but signing in uses the new token.
-    public void offer(EnvironmentDefaults now) {
+    public void offer(OfferedSettings now) {
         form.offerProperty().set(now);
     }
 

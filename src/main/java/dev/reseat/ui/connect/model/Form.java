@@ -18,9 +18,9 @@ import dev.reseat.vault.address.Token;
 import dev.reseat.vault.address.Tunnel;
 import dev.reseat.vault.signin.AuthMethod;
 import dev.reseat.vault.signin.Environment;
-import dev.reseat.vault.signin.EnvironmentDefaults;
-import dev.reseat.vault.signin.EnvironmentDefaults.Sourced;
 import dev.reseat.vault.signin.Login;
+import dev.reseat.vault.signin.OfferedSettings;
+import dev.reseat.vault.signin.OfferedSettings.Sourced;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -45,7 +45,7 @@ public final class Form {
     /// Texts by their names in a saved connection.
     private final Map<String, StringProperty> texts = new LinkedHashMap<>();
 
-    private final ObjectProperty<EnvironmentDefaults> offer;
+    private final ObjectProperty<OfferedSettings> offer;
     private final SavedConnections saved;
 
     /// Declared before the address, because a Kubernetes route determines the address.
@@ -102,7 +102,7 @@ public final class Form {
     /// The values typed for one auth method.
     private record Account(String mount, String user) {}
 
-    Form(EnvironmentDefaults offer, SavedConnections saved) {
+    Form(OfferedSettings offer, SavedConnections saved) {
         this.saved = saved;
         this.offer = new SimpleObjectProperty<>(offer);
         this.offered = new EnvironmentSecrets(offer);
@@ -453,12 +453,12 @@ public final class Form {
         return secret;
     }
 
-    public EnvironmentDefaults offer() {
+    public OfferedSettings offer() {
         return offer.get();
     }
 
     /// Changes when the user gets another token with a CLI.
-    public ObjectProperty<EnvironmentDefaults> offerProperty() {
+    public ObjectProperty<OfferedSettings> offerProperty() {
         return offer;
     }
 

@@ -23,7 +23,7 @@ public final class ConfirmRehearsalView extends Overlay {
     private final ReloadModel model;
     private final Label title = PanelWidgets.words("", "overlay-title");
     private final EnvironmentBadge environment = new EnvironmentBadge();
-    private final PlanPlace place = new PlanPlace();
+    private final ConfirmFacts place = new ConfirmFacts();
     private final Label about = PanelWidgets.words("");
     private final NameField name = new NameField("rehearsal-confirm-name");
     private final Button send;

@@ -38,7 +38,7 @@ public final class ConfirmView extends Overlay {
     private final Label title = PanelWidgets.words("", "overlay-title");
     private final EnvironmentBadge environment = new EnvironmentBadge();
     private final CardStack objections = new CardStack("reload-part", () -> {});
-    private final PlanPlace place = new PlanPlace();
+    private final ConfirmFacts place = new ConfirmFacts();
     private final MountList rows = new MountList("reload-confirm-mounts");
     private final Label more = PlanOptionsView.note("reload-confirm-more");
     private final CardStack risks = new CardStack("reload-part", () -> {});

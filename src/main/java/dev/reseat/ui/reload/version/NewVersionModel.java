@@ -1,6 +1,6 @@
 package dev.reseat.ui.reload.version;
 
-import dev.reseat.release.Declaration;
+import dev.reseat.release.DeclaredVersion;
 import dev.reseat.release.NewVersion;
 import dev.reseat.release.VersionForm;
 import dev.reseat.release.VersionSteps;
@@ -166,19 +166,19 @@ public final class NewVersionModel {
                 .orElse(List.of());
     }
 
-    Optional<Declaration> declaration(VersionForm form) {
+    Optional<DeclaredVersion> declaration(VersionForm form) {
         return rules().filter(_ -> !inherited.get().awaited()).flatMap(r -> r.declaration(form));
     }
 
     /// Notes the version that the form shows, or that the catalog has changed. Goes on once a missing version is declared.
     void await(VersionForm form) {
-        Optional<Declaration> now = declaration(form);
+        Optional<DeclaredVersion> now = declaration(form);
         Optional<String> version = now.map(d -> d.block().build().version());
-        if (now.filter(d -> d.state() == Declaration.State.MISSING).isPresent()) {
+        if (now.filter(d -> d.state() == DeclaredVersion.State.MISSING).isPresent()) {
             awaited = version;
         } else if (!version.equals(awaited)) {
             awaited = Optional.empty();
-        } else if (now.filter(d -> d.state() == Declaration.State.DECLARED).isPresent()) {
+        } else if (now.filter(d -> d.state() == DeclaredVersion.State.DECLARED).isPresent()) {
             goOn(form);
         }
     }

@@ -1,6 +1,6 @@
 package dev.reseat.ui.reload.version;
 
-import dev.reseat.release.Declaration;
+import dev.reseat.release.DeclaredVersion;
 import dev.reseat.release.Program;
 import dev.reseat.release.VersionForm;
 import dev.reseat.reload.Check;
@@ -305,7 +305,7 @@ public final class NewVersionView extends Overlay {
 
     /// Runs the action of the primary button.
     private void submit(VersionForm form) {
-        Optional<Declaration> declaration = model.declaration(form);
+        Optional<DeclaredVersion> declaration = model.declaration(form);
         if (declaration.isEmpty()) {
             model.register(form, name.input().getText());
         } else if (declaration.get().usable()) {
@@ -391,9 +391,9 @@ public final class NewVersionView extends Overlay {
     }
 
     private List<Card> showDeclaration(VersionForm form) {
-        Optional<Declaration> now = model.declaration(form);
-        boolean usable = now.filter(Declaration::usable).isPresent();
-        boolean missing = now.filter(d -> d.state() == Declaration.State.MISSING).isPresent();
+        Optional<DeclaredVersion> now = model.declaration(form);
+        boolean usable = now.filter(DeclaredVersion::usable).isPresent();
+        boolean missing = now.filter(d -> d.state() == DeclaredVersion.State.MISSING).isPresent();
         String copy =
                 missing && now.orElseThrow().block().equals(copied)
                         ? "version.declare.copied"
@@ -412,8 +412,8 @@ public final class NewVersionView extends Overlay {
                 .toList();
     }
 
-    private static Card inCatalog(Declaration found) {
-        Tone usable = found.state() == Declaration.State.DECLARED ? Tone.SUCCESS : Tone.NEUTRAL;
+    private static Card inCatalog(DeclaredVersion found) {
+        Tone usable = found.state() == DeclaredVersion.State.DECLARED ? Tone.SUCCESS : Tone.NEUTRAL;
         return Card.framed("version-declared", found.usable() ? usable : Tone.DANGER, "")
                 .with(TextLine.plain(found.sentences()));
     }

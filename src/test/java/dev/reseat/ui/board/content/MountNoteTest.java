@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.SampleCluster;
-import dev.reseat.ui.board.draw.Glyph;
+import dev.reseat.ui.board.canvas.Glyph;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.plugins.Catalog;

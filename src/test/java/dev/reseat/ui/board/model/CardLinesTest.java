@@ -2,9 +2,9 @@ package dev.reseat.ui.board.model;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.reseat.ui.board.draw.BoardColor;
-import dev.reseat.ui.board.draw.FontFace;
-import dev.reseat.ui.board.draw.Glyph;
+import dev.reseat.ui.board.canvas.BoardColor;
+import dev.reseat.ui.board.canvas.FontFace;
+import dev.reseat.ui.board.canvas.Glyph;
 import dev.reseat.ui.text.Tone;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -22,9 +22,9 @@ import dev.reseat.vault.answer.FailedRequest;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.signin.AuthMethod;
 import dev.reseat.vault.signin.Environment;
-import dev.reseat.vault.signin.EnvironmentDefaults;
-import dev.reseat.vault.signin.EnvironmentDefaults.Sourced;
 import dev.reseat.vault.signin.Login;
+import dev.reseat.vault.signin.OfferedSettings;
+import dev.reseat.vault.signin.OfferedSettings.Sourced;
 import dev.reseat.vault.signin.SignInQuestion;
 import dev.reseat.vault.snapshot.Assessment;
 import java.time.Clock;
@@ -37,8 +37,8 @@ import java.util.Queue;
 import org.junit.jupiter.api.Test;
 
 class ConnectModelTest {
-    private static final EnvironmentDefaults OFFER =
-            new EnvironmentDefaults(
+    private static final OfferedSettings OFFER =
+            new OfferedSettings(
                     new Sourced<>("https://bao.eu.example.com:8200", "BAO_ADDR"),
                     new Sourced<>(new Token("s.offered"), "~/.vault-token"),
                     new Sourced<>("team-payments", "BAO_NAMESPACE"),
@@ -57,7 +57,7 @@ class ConnectModelTest {
     /// Background tasks that haven't run yet.
     private final Queue<Runnable> waiting = new ArrayDeque<>();
 
-    private ConnectModel later(EnvironmentDefaults offer) {
+    private ConnectModel later(OfferedSettings offer) {
         Threads threads = new Threads(Runnable::run, waiting::add);
         UiServices services = FakeServices.of(threads, Clock.systemUTC());
         return new ConnectScreen(services, screen.practice(), working, made).model(working, offer);
@@ -102,7 +102,7 @@ class ConnectModelTest {
 
     @Test
     void whoLooksAtAnotherConnectionMeanwhileIsStillSignedInToTheFirst() {
-        ConnectModel model = later(EnvironmentDefaults.NOTHING);
+        ConnectModel model = later(OfferedSettings.NOTHING);
         SavedConnection other =
                 model.services()
                         .connections()
@@ -121,7 +121,7 @@ class ConnectModelTest {
     void aTokenThatTheCliGotMeanwhileIsUsedWithoutARestart() {
         ConnectModel model = screen.model(working, OFFER);
         model.offer(
-                new EnvironmentDefaults(
+                new OfferedSettings(
                         OFFER.address(),
                         new Sourced<>(new Token("s.renewed"), "~/.vault-token"),
                         null));
@@ -141,8 +141,8 @@ class ConnectModelTest {
 
     @Test
     void anOfferedTokenFollowsItsServerToHttpsIfTheUserAgrees() {
-        EnvironmentDefaults plain =
-                new EnvironmentDefaults(
+        OfferedSettings plain =
+                new OfferedSettings(
                         new Sourced<>("http://bao.example.com:8200", "BAO_ADDR"),
                         new Sourced<>(new Token("s.offered"), "BAO_TOKEN"),
                         null);
@@ -157,8 +157,8 @@ class ConnectModelTest {
 
     @Test
     void anAgentFromTheEnvironmentNeedsNoToken() {
-        EnvironmentDefaults agent =
-                new EnvironmentDefaults(
+        OfferedSettings agent =
+                new OfferedSettings(
                         new Sourced<>("http://127.0.0.1:8100", "VAULT_AGENT_ADDR"), null, null);
         Form form = screen.model(working, agent).form();
         assertEquals(AuthMethod.AGENT, form.method().get());

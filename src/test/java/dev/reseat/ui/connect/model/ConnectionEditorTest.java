@@ -14,7 +14,7 @@ import dev.reseat.ui.state.SavedConnections;
 import dev.reseat.ui.state.UiServices;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.signin.AuthMethod;
-import dev.reseat.vault.signin.EnvironmentDefaults;
+import dev.reseat.vault.signin.OfferedSettings;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -22,11 +22,11 @@ import org.junit.jupiter.api.Test;
 class ConnectionEditorTest {
     private final UiServices services = FakeServices.atOnce();
     private final SavedConnections saved = services.connections();
-    private final Form form = new Form(EnvironmentDefaults.NOTHING, saved);
+    private final Form form = new Form(OfferedSettings.NOTHING, saved);
     private final ConnectionEditor editor = new ConnectionEditor(form, services, _ -> {});
 
     /// Another window.
-    private final Form otherForm = new Form(EnvironmentDefaults.NOTHING, saved);
+    private final Form otherForm = new Form(OfferedSettings.NOTHING, saved);
 
     private final ConnectionEditor other = new ConnectionEditor(otherForm, services, _ -> {});
 

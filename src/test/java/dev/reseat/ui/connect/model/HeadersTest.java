@@ -11,9 +11,9 @@ import dev.reseat.ui.window.Toolkit;
 import dev.reseat.vault.address.ExtraHeaders;
 import dev.reseat.vault.address.ServerAddress;
 import dev.reseat.vault.signin.ConnectionStep;
-import dev.reseat.vault.signin.EnvironmentDefaults;
-import dev.reseat.vault.signin.EnvironmentDefaults.Sourced;
 import dev.reseat.vault.signin.Login;
+import dev.reseat.vault.signin.OfferedSettings;
+import dev.reseat.vault.signin.OfferedSettings.Sourced;
 import dev.reseat.vault.signin.SignIn;
 import dev.reseat.vault.signin.SignInQuestion;
 import java.util.ArrayList;
@@ -105,8 +105,8 @@ class HeadersTest {
     @Test
     void theKeychainGetsAValueOfTheEnvironmentHoweverItsNameIsTyped() {
         String address = "https://vault.example.com";
-        EnvironmentDefaults offer =
-                new EnvironmentDefaults(
+        OfferedSettings offer =
+                new OfferedSettings(
                         new Sourced<>(address, "VAULT_ADDR"),
                         null,
                         null,

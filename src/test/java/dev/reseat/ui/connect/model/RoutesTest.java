@@ -14,8 +14,8 @@ import dev.reseat.ui.connect.ConnectScreen;
 import dev.reseat.vault.address.Token;
 import dev.reseat.vault.address.Tunnel;
 import dev.reseat.vault.signin.Environment;
-import dev.reseat.vault.signin.EnvironmentDefaults;
-import dev.reseat.vault.signin.EnvironmentDefaults.Sourced;
+import dev.reseat.vault.signin.OfferedSettings;
+import dev.reseat.vault.signin.OfferedSettings.Sourced;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -206,8 +206,8 @@ class RoutesTest {
 
     @Test
     void aLoopbackAddressBehindABastionIsProductionAndGetsNoTokenOfTheEnvironment() {
-        EnvironmentDefaults offer =
-                new EnvironmentDefaults(
+        OfferedSettings offer =
+                new OfferedSettings(
                         new Sourced<>(LOOPBACK, "BAO_ADDR"),
                         new Sourced<>(new Token("s.dev"), "BAO_TOKEN"),
                         null);

@@ -10,7 +10,7 @@ import dev.reseat.fakes.FakePractice;
 import dev.reseat.fakes.FakeRuns;
 import dev.reseat.fakes.FakeServices;
 import dev.reseat.fakes.SampleCluster;
-import dev.reseat.release.Declaration;
+import dev.reseat.release.DeclaredVersion;
 import dev.reseat.release.VersionForm;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
@@ -161,7 +161,7 @@ class NewVersionModelTest {
         return new Plugin(PluginType.AUTH, "corp-sso", new PluginBuild(version, sum), false, "");
     }
 
-    private Declaration.State awaited(VersionForm form) {
+    private DeclaredVersion.State awaited(VersionForm form) {
         model.await(form);
         return model.declaration(form).orElseThrow().state();
     }
@@ -173,10 +173,10 @@ class NewVersionModelTest {
         declared(Map.of());
         model.register(form, "");
         assertEquals(List.of(), runs.started());
-        assertEquals(Declaration.State.MISSING, awaited(form));
+        assertEquals(DeclaredVersion.State.MISSING, awaited(form));
 
         declared(Map.of(), next);
-        assertEquals(Declaration.State.LISTED, awaited(form));
+        assertEquals(DeclaredVersion.State.LISTED, awaited(form));
         assertEquals(List.of(), registered);
 
         declared(Map.of(next, EntrySource.DECLARED_FILE), next);
@@ -193,11 +193,11 @@ class NewVersionModelTest {
 
         Plugin same = row("v1.0.0", SUM);
         declared(Map.of(same, EntrySource.API), same);
-        assertEquals(Declaration.State.REGISTERED, awaited(form));
+        assertEquals(DeclaredVersion.State.REGISTERED, awaited(form));
         assertEquals(List.of(), model.steps(form));
         Plugin other = row("v1.0.0", "ef".repeat(32));
         declared(Map.of(other, EntrySource.DECLARED_FILE), other);
-        assertEquals(Declaration.State.OTHER_FILE, awaited(form));
+        assertEquals(DeclaredVersion.State.OTHER_FILE, awaited(form));
         assertEquals(List.of(), registered);
     }
 
@@ -206,7 +206,7 @@ class NewVersionModelTest {
         Plugin next = row("v1.0.1", SUM);
         declared(Map.of(next, EntrySource.DECLARED_FILE), next);
         model.await(form("v1.0.0", SUM, "sso"));
-        assertEquals(Declaration.State.DECLARED, awaited(form("v1.0.1", SUM, "sso")));
+        assertEquals(DeclaredVersion.State.DECLARED, awaited(form("v1.0.1", SUM, "sso")));
         assertEquals(List.of(), registered);
     }
 

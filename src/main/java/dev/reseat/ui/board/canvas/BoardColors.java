@@ -1,4 +1,4 @@
-package dev.reseat.ui.board.draw;
+package dev.reseat.ui.board.canvas;
 
 import java.util.EnumMap;
 import java.util.List;

@@ -32,7 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// The printed commands of a connection to bao-0 that had to go on through bao-1.
-class DetourTest {
+class OtherNodeAddressTest {
     private static final Node FIRST = Example.node("bao-0", NodeRole.STANDBY);
     private static final Node DEAD = FIRST.failed(Example.refused());
     private static final NodeAddress OTHER = Example.address("bao-1");
@@ -40,7 +40,7 @@ class DetourTest {
     @TempDir private Path folder;
     private final ClusterOptions where = new ClusterOptions();
 
-    private Optional<Detour> detour(Node first) {
+    private Optional<OtherNodeAddress> detour(Node first) {
         ClusterSnapshot now =
                 Example.snapshot(Example.BAO_2_7, List.of(), List.of())
                         .withNodes(
@@ -49,12 +49,12 @@ class DetourTest {
         FakeCluster cluster = new FakeCluster(now);
         cluster.enter(OTHER);
         Connection on = Example.connection(cluster, "bao-0", Environment.PRODUCTION, first.asked());
-        AtomicReference<Optional<Detour>> found = new AtomicReference<>(Optional.empty());
+        AtomicReference<Optional<OtherNodeAddress>> found = new AtomicReference<>(Optional.empty());
         new CommandUser(folder)
                 .at(first.asked(), "token")
                 .run(host -> {
                     try (Invocation call = new Invocation(host, new Output(host, true), null)) {
-                        found.set(Detour.of(call, where, on, now));
+                        found.set(OtherNodeAddress.of(call, where, on, now));
                     }
                     return 0;
                 });
@@ -67,7 +67,7 @@ class DetourTest {
                 new ShellCommand(false, null, "back", "3f2a")
                         .option("--address", DEAD.asked())
                         .option("--confirm", DEAD.asked().shownHost());
-        Detour detour = detour(DEAD).orElseThrow();
+        OtherNodeAddress detour = detour(DEAD).orElseThrow();
 
         detour.apply(command);
 

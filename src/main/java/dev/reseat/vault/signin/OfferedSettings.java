@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param helper the CLIs' program that keeps tokens; null if none is set
 /// @param factor the second factor from `BAO_MFA` or `VAULT_MFA`, as in [Login]; null if unset
-public record EnvironmentDefaults(
+public record OfferedSettings(
         @Nullable Sourced<String> address,
         @Nullable Sourced<Token> token,
         @Nullable Sourced<String> namespace,
@@ -22,9 +22,9 @@ public record EnvironmentDefaults(
         @Nullable TokenHelper helper,
         @Nullable Sourced<String> factor,
         @Nullable Sourced<ExtraHeaders> headers) {
-    public static final EnvironmentDefaults NOTHING = new EnvironmentDefaults(null, null, null);
+    public static final OfferedSettings NOTHING = new OfferedSettings(null, null, null);
 
-    public EnvironmentDefaults(
+    public OfferedSettings(
             @Nullable Sourced<String> address,
             @Nullable Sourced<Token> token,
             @Nullable Sourced<String> namespace) {

@@ -6,8 +6,8 @@ import dev.reseat.vault.address.ExtraHeaders;
 import dev.reseat.vault.address.ServerAddress;
 import dev.reseat.vault.address.Token;
 import dev.reseat.vault.address.TokenHelper;
-import dev.reseat.vault.signin.EnvironmentDefaults;
-import dev.reseat.vault.signin.EnvironmentDefaults.Sourced;
+import dev.reseat.vault.signin.OfferedSettings;
+import dev.reseat.vault.signin.OfferedSettings.Sourced;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Reads the variables that the servers' CLIs use. As in these, `BAO_X` overrides `VAULT_X` even if it is empty, and both
 /// share the token file. The administrator's [Defaults] fill the gaps.
-public final class EnvironmentOffer {
+public final class EnvironmentReader {
     private static final int LARGEST_TOKEN = 16 * 1024;
 
     private final Map<String, String> environment;
@@ -35,7 +35,7 @@ public final class EnvironmentOffer {
     private volatile String trouble = "";
 
     /// @param certificateFolder a folder for certificates that only a variable has
-    public EnvironmentOffer(
+    public EnvironmentReader(
             Map<String, String> environment, Path home, Defaults defaults, Path certificateFolder) {
         this.certificateFolder = certificateFolder;
         this.environment = environment;
@@ -43,7 +43,7 @@ public final class EnvironmentOffer {
         this.defaults = defaults;
     }
 
-    public EnvironmentDefaults read() {
+    public OfferedSettings read() {
         Sourced<String> address = address(environment);
         Sourced<String> namespace = namespace(environment);
         Sourced<String> file = variable("CACERT");
@@ -67,7 +67,7 @@ public final class EnvironmentOffer {
                 complain(String.valueOf(e.getMessage()));
             }
         }
-        return new EnvironmentDefaults(
+        return new OfferedSettings(
                 address != null ? address : usual("address"),
                 token,
                 // A default namespace only applies to the server that it was defined with.

@@ -9,7 +9,7 @@ import dev.reseat.client.TestCertificate;
 import dev.reseat.client.TestCertificate.Days;
 import dev.reseat.client.tls.Trust;
 import dev.reseat.vault.address.Token;
-import dev.reseat.vault.signin.EnvironmentDefaults;
+import dev.reseat.vault.signin.OfferedSettings;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -28,29 +28,29 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class EnvironmentOfferTest {
+class EnvironmentReaderTest {
     private static final String KEY =
             "-----BEGIN PRIVATE KEY-----\nMC4CAQAwBQYDK2Vw\n-----END PRIVATE KEY-----\n";
 
     @TempDir Path home;
 
-    private EnvironmentDefaults offer(Map<String, String> environment) {
+    private OfferedSettings offer(Map<String, String> environment) {
         return offer(environment, Map.of());
     }
 
-    private EnvironmentDefaults offer(
-            Map<String, String> environment, Map<String, String> defaults) {
+    private OfferedSettings offer(Map<String, String> environment, Map<String, String> defaults) {
         return source(environment, defaults).read();
     }
 
-    private EnvironmentOffer source(Map<String, String> environment, Map<String, String> defaults) {
-        return new EnvironmentOffer(
+    private EnvironmentReader source(
+            Map<String, String> environment, Map<String, String> defaults) {
+        return new EnvironmentReader(
                 environment, home, new Defaults(defaults, List.of()), home.resolve("kept"));
     }
 
     @Test
     void nothingIsOfferedWhereNothingIsSet() {
-        assertEquals(EnvironmentDefaults.NOTHING, offer(Map.of()));
+        assertEquals(OfferedSettings.NOTHING, offer(Map.of()));
     }
 
     @ParameterizedTest
@@ -75,8 +75,8 @@ class EnvironmentOfferTest {
                 Stream.of(variables.split(" "))
                         .map(v -> v.split("=", 2))
                         .collect(Collectors.toMap(v -> v[0], v -> v[1]));
-        EnvironmentDefaults offer = offer(set);
-        EnvironmentDefaults.Sourced<String> found =
+        OfferedSettings offer = offer(set);
+        OfferedSettings.Sourced<String> found =
                 switch (setting) {
                     case "address" -> offer.address();
                     case "namespace" -> offer.namespace();
@@ -93,7 +93,7 @@ class EnvironmentOfferTest {
         String pem = Files.readString(ours.pem(home.resolve("ca.pem")));
         Map<String, String> set =
                 Map.of("VAULT_CACERT_BYTES", KEY + pem, "VAULT_CAPATH", "/etc/ours");
-        EnvironmentDefaults.Sourced<String> ca = Objects.requireNonNull(offer(set).caCertificate());
+        OfferedSettings.Sourced<String> ca = Objects.requireNonNull(offer(set).caCertificate());
         assertEquals("VAULT_CACERT_BYTES", ca.from());
         Path kept = Path.of(ca.value());
         assertEquals(List.of(ours.certificate()), Trust.chosen(kept).certificates());
@@ -103,7 +103,7 @@ class EnvironmentOfferTest {
 
     @Test
     void aVariableWithoutACertificateIsToldAndNotKept() {
-        EnvironmentOffer offer = source(Map.of("VAULT_CACERT_BYTES", KEY), Map.of());
+        EnvironmentReader offer = source(Map.of("VAULT_CACERT_BYTES", KEY), Map.of());
         assertNull(offer.read().caCertificate());
         assertEquals(
                 "VAULT_CACERT_BYTES: this is a private key, not a certificate.", offer.trouble());
@@ -119,9 +119,9 @@ class EnvironmentOfferTest {
         set.put("VAULT_NAMESPACE", "team-a");
         set.put("VAULT_CACERT", "C:\\certs\\ca.pem");
         set.put("VAULT_HEADERS", "{\"X-Iap\":\"s3cret\"}");
-        EnvironmentDefaults plain = offer(set);
+        OfferedSettings plain = offer(set);
         set.replaceAll((_, value) -> quote + value + quote);
-        EnvironmentDefaults quoted = offer(set);
+        OfferedSettings quoted = offer(set);
         assertEquals(plain.namespace(), quoted.namespace());
         assertEquals(plain.caCertificate(), quoted.caCertificate());
         assertEquals(plain.headers(), quoted.headers());
@@ -138,7 +138,7 @@ class EnvironmentOfferTest {
                 "X-Iap=s3cret\r\nX-Team=a\r\n"
             })
     void headersForAProxyAreReadButNeverPrinted(String text) {
-        EnvironmentDefaults offer = offer(Map.of("VAULT_HEADERS", text));
+        OfferedSettings offer = offer(Map.of("VAULT_HEADERS", text));
         assertEquals(
                 Map.of("X-Iap", "s3cret", "X-Team", "a"),
                 Objects.requireNonNull(offer.headers()).value().values());
@@ -156,7 +156,7 @@ class EnvironmentOfferTest {
                 "s3cret"
             })
     void headersThatCantBeSentAreToldWithoutTheirValues(String text) {
-        EnvironmentOffer offer = source(Map.of("VAULT_HEADERS", text), Map.of());
+        EnvironmentReader offer = source(Map.of("VAULT_HEADERS", text), Map.of());
         assertNull(offer.read().headers());
         assertTrue(offer.trouble().startsWith("VAULT_HEADERS isn’t used: "), offer.trouble());
         assertFalse(offer.trouble().contains("s3cret"), offer.trouble());
@@ -172,18 +172,16 @@ class EnvironmentOfferTest {
                         "it",
                         "cacert",
                         "/etc/corp.pem");
-        EnvironmentDefaults all = offer(Map.of(), defaults);
+        OfferedSettings all = offer(Map.of(), defaults);
         assertEquals(
-                new EnvironmentDefaults.Sourced<>("https://vault.corp", "defaults: address"),
+                new OfferedSettings.Sourced<>("https://vault.corp", "defaults: address"),
                 all.address());
-        assertEquals(
-                new EnvironmentDefaults.Sourced<>("it", "defaults: namespace"), all.namespace());
-        EnvironmentDefaults own = offer(Map.of("VAULT_ADDR", "https://mine"), defaults);
-        assertEquals(
-                new EnvironmentDefaults.Sourced<>("https://mine", "VAULT_ADDR"), own.address());
+        assertEquals(new OfferedSettings.Sourced<>("it", "defaults: namespace"), all.namespace());
+        OfferedSettings own = offer(Map.of("VAULT_ADDR", "https://mine"), defaults);
+        assertEquals(new OfferedSettings.Sourced<>("https://mine", "VAULT_ADDR"), own.address());
         assertNull(own.namespace());
         assertEquals(
-                new EnvironmentDefaults.Sourced<>("/etc/corp.pem", "defaults: cacert"),
+                new OfferedSettings.Sourced<>("/etc/corp.pem", "defaults: cacert"),
                 own.caCertificate());
     }
 
@@ -195,7 +193,7 @@ class EnvironmentOfferTest {
     @Test
     void theTokenFileServesWhereNoVariableDoes() throws IOException {
         Files.writeString(home.resolve(".vault-token"), "from-file\n");
-        EnvironmentDefaults.Sourced<Token> token = offer(Map.of()).offeredToken().orElseThrow();
+        OfferedSettings.Sourced<Token> token = offer(Map.of()).offeredToken().orElseThrow();
         assertEquals("~/.vault-token", token.from());
         assertEquals("from-file", token.value().reveal());
     }
@@ -258,7 +256,7 @@ class EnvironmentOfferTest {
     }
 
     private String trouble() {
-        EnvironmentOffer offer = source(Map.of(), Map.of());
+        EnvironmentReader offer = source(Map.of(), Map.of());
         assertNull(offer.read().token());
         return offer.trouble();
     }

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Set;
 
 /// Names the nodes whose results Reseat won't have: those that serve where it can't see them, and those that run nothing now.
-record UnseenChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) {
+record UnseenNodeChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) {
     void add() {
         unseen();
         if (!plan.origin().unlisted().isEmpty()) {

@@ -1,4 +1,4 @@
-package dev.reseat.ui.board.draw;
+package dev.reseat.ui.board.canvas;
 
 import java.util.HashMap;
 import java.util.List;

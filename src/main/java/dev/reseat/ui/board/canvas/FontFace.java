@@ -1,4 +1,4 @@
-package dev.reseat.ui.board.draw;
+package dev.reseat.ui.board.canvas;
 
 /// Fonts of the board by their use.
 public enum FontFace {

@@ -10,7 +10,7 @@ import tools.jackson.databind.JsonNode;
 
 /// Remembers the reads that a control group has held for one token. Each would leave another request for the approvers, so none is
 /// sent again, to any node. Thread-safe.
-final class HeldReads {
+final class ControlGroupReads {
     /// A held answer has no data, so it is shorter than this many bytes.
     static final int LONGEST = 8 * 1024;
 

@@ -1,2 +1,2 @@
 /// Provides the canvas, colors, icons and text sizes that the board is drawn with.
-package dev.reseat.ui.board.draw;
+package dev.reseat.ui.board.canvas;

@@ -1,11 +1,11 @@
 package dev.reseat.cli;
 
-import dev.reseat.profile.EnvironmentOffer;
+import dev.reseat.profile.EnvironmentReader;
 import dev.reseat.profile.SavedConnection;
 import dev.reseat.session.Connection;
 import dev.reseat.session.ManualStep;
 import dev.reseat.vault.address.NodeAddress;
-import dev.reseat.vault.signin.EnvironmentDefaults.Sourced;
+import dev.reseat.vault.signin.OfferedSettings.Sourced;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import java.util.List;
 import java.util.Map;
@@ -14,13 +14,14 @@ import java.util.Optional;
 /// Leads printed commands to another node, because the one at the connection's address has stopped serving.
 ///
 /// @param act what the user changes before a command reaches that node; empty if nothing
-record Detour(NodeAddress from, NodeAddress to, Optional<ManualStep> act) {
+record OtherNodeAddress(NodeAddress from, NodeAddress to, Optional<ManualStep> act) {
     /// Returns empty if the connection's address still serves.
-    static Optional<Detour> of(
+    static Optional<OtherNodeAddress> of(
             Invocation call, ClusterOptions where, Connection on, ClusterSnapshot now) {
         return on.detour(now)
                 .filter(_ -> where.practice == null)
-                .map(to -> new Detour(on.address(), to, act(call, where, on.address(), to)));
+                .map(to ->
+                        new OtherNodeAddress(on.address(), to, act(call, where, on.address(), to)));
     }
 
     private static Optional<ManualStep> act(
@@ -31,7 +32,7 @@ record Detour(NodeAddress from, NodeAddress to, Optional<ManualStep> act) {
                             .formatted(from, where.connection, to),
                     "");
         }
-        Sourced<String> set = EnvironmentOffer.address(call.environment().variables());
+        Sourced<String> set = EnvironmentReader.address(call.environment().variables());
         if (set == null) {
             return Optional.empty();
         }

@@ -19,7 +19,7 @@ import javafx.scene.paint.Color;
 
 /// The window's first frame: plain areas with the colors and positions of the Connect screen, which follows a moment later. It
 /// needs no stylesheet, control or font, because those take the longest at startup. Keeps keys that the user types meanwhile.
-public final class FirstPicture extends BorderPane {
+public final class StartupPlaceholder extends BorderPane {
     /// Copies of the stylesheets' colors, which aren't loaded yet. A test compares them.
     record Colors(Color ground, Color side, Color line) {
         static final Colors LIGHT = of("#f6f8fa", "#ffffff", "#d1d9e0");
@@ -38,7 +38,7 @@ public final class FirstPicture extends BorderPane {
             };
 
     /// @param dark selects the dark colors
-    public FirstPicture(boolean dark) {
+    public StartupPlaceholder(boolean dark) {
         Colors colors = dark ? Colors.DARK : Colors.LIGHT;
         Region side = new Region();
         ConnectView.keepWidth(side, widthProperty());

@@ -9,7 +9,7 @@ import java.util.Optional;
 /// A new version of a plugin that the server's configuration declares. The user adds its block there, and Reseat waits. Pure.
 ///
 /// @param sibling the highest declared version
-public record Declaration(PluginBlock block, Plugin sibling, State state) {
+public record DeclaredVersion(PluginBlock block, Plugin sibling, State state) {
     public enum State {
         /// The catalog lacks the version. Only now may its block be added.
         MISSING,
@@ -22,9 +22,9 @@ public record Declaration(PluginBlock block, Plugin sibling, State state) {
     }
 
     /// Returns empty if no version of the plugin is known to be declared.
-    static Optional<Declaration> of(PluginBlock block, Catalog catalog) {
+    static Optional<DeclaredVersion> of(PluginBlock block, Catalog catalog) {
         return catalog.newestDeclared(block.type(), block.name())
-                .map(sibling -> new Declaration(block, sibling, state(block, catalog)));
+                .map(sibling -> new DeclaredVersion(block, sibling, state(block, catalog)));
     }
 
     private static State state(PluginBlock block, Catalog catalog) {

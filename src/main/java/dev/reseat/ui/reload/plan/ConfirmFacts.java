@@ -12,8 +12,8 @@ import javafx.scene.layout.GridPane;
 import javafx.scene.layout.Priority;
 
 /// Names cluster and namespace in a confirmation, and further facts in the same two columns.
-final class PlanPlace extends GridPane {
-    PlanPlace() {
+final class ConfirmFacts extends GridPane {
+    ConfirmFacts() {
         getStyleClass().add("plan-place");
         setMinHeight(USE_PREF_SIZE);
     }
@@ -24,7 +24,7 @@ final class PlanPlace extends GridPane {
         fact("reload.confirm.cluster", plan.origin().connection());
         fact(
                 "reload.confirm.kubernetes",
-                connection.flatMap(Connection::kubernetes).map(PlanPlace::place).orElse(""));
+                connection.flatMap(Connection::kubernetes).map(ConfirmFacts::place).orElse(""));
         fact("reload.confirm.namespace", plan.origin().namespace().label());
     }
 

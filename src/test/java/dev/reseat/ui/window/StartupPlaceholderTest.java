@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /// The parts of the window that exist before signing in, and those that don't yet.
 @Headless
-class FirstPictureTest {
+class StartupPlaceholderTest {
     private final QueuedTasks background = new QueuedTasks();
 
     private KeyboardWindow open() {

@@ -2,9 +2,9 @@ package dev.reseat.reload.state;
 
 /// The version of the rules that judge a run, with a name for each difference between versions. An ended run is judged by the rules
 /// stored with its verdict, so its report never changes. Every method returns true for [#CURRENT].
-public record Rules(int version) {
+public record RulesVersion(int version) {
     /// Raise this whenever the same events would give another cell or verdict.
-    public static final Rules CURRENT = new Rules(11);
+    public static final RulesVersion CURRENT = new RulesVersion(11);
 
     /// Returns true if a reading counts only together with a probe that answers. Earlier rules trusted more and more readings.
     ///

@@ -1,4 +1,4 @@
-package dev.reseat.ui.board.draw;
+package dev.reseat.ui.board.canvas;
 
 import dev.reseat.ui.text.Tone;
 import javafx.scene.Node;
