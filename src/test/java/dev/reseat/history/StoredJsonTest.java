@@ -22,11 +22,14 @@ import dev.reseat.reload.Stop;
 import dev.reseat.reload.Verdict;
 import dev.reseat.reload.state.RulesVersion;
 import dev.reseat.vault.TestRead;
+import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.address.Token;
 import dev.reseat.vault.address.Tunnel;
 import dev.reseat.vault.answer.Probe;
 import dev.reseat.vault.answer.TestResult;
+import dev.reseat.vault.plugins.MountLocation;
+import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.PluginType;
 import java.io.InputStream;
 import java.lang.reflect.ParameterizedType;
@@ -70,6 +73,17 @@ class StoredJsonTest {
     void whoReloadedAndTheNoteForTheTicketAreKept() {
         ReloadPlan plan = Samples.plan().noted("CHG-7");
         assertEquals(plan, StoredJson.plan(StoredJson.of(plan)));
+    }
+
+    @Test
+    void neighborsWhoseStartFailedAreKept() {
+        MountLocation mount = new MountLocation(Namespace.ROOT, MountPath.secret("far"));
+        List<ReloadEvent.DownMount> halfStarted =
+                List.of(new ReloadEvent.DownMount(mount, "bao-1", "schema 2 needs a migration"));
+        ReloadEvent event =
+                new ReloadEvent.Surveyed(
+                        1, Samples.AT, 1, List.of(), List.of(), List.of(), halfStarted);
+        assertEquals(event, StoredJson.event(StoredJson.of(event)));
     }
 
     /// All types that a plan or an event can contain, found through record components and sealed types.
