@@ -385,7 +385,7 @@ public final class Tour {
 
     private void progress(TourStage stage) throws Stuck {
         awaitState(
-                "something is proved or the run has ended",
+                "something is verified or the run has ended",
                 state -> state.run().map(RunView::run).filter(Tour::hasResults).isPresent());
         stage.widePicture("board-progress");
         stage.press("shell-go-evidence");

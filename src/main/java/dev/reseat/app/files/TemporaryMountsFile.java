@@ -89,7 +89,7 @@ public final class TemporaryMountsFile implements TemporaryMounts {
                         mount.first(),
                         mount.tried()));
         if (!file.write(all)) {
-            throw new IOException("the file of throw-away mounts can't be written");
+            throw new IOException("the file of temporary mounts can't be written");
         }
     }
 

@@ -134,7 +134,7 @@ public final class Rehearsal {
         try {
             mounts.add(mount);
         } catch (IOException e) {
-            LOG.log(System.Logger.Level.WARNING, "no note of a throw-away mount", e);
+            LOG.log(System.Logger.Level.WARNING, "no note of a temporary mount", e);
             trial.endAll("Reseat can’t write down what it would have to remove");
             return;
         }

@@ -20,7 +20,7 @@ public final class CellBadge {
                 run.plan().mounts().get(mount).expectation() instanceof ExpectedBuild.SameBinary;
         String word =
                 cell.state() instanceof CellState.Verified p
-                        ? Messages.text("reload.cell.proved", p.now().label())
+                        ? Messages.text("reload.cell.verified", p.now().label())
                         : status == CellStatus.UNVERIFIED && same
                                 ? Messages.text("reload.cell.same")
                                 : status.word();
@@ -58,7 +58,7 @@ public final class CellBadge {
                     run.verdict().isPresent()
                             ? Messages.text("reload.cell.ended.why")
                             : cell.trouble();
-            case CellState.Verified _ -> Messages.text("reload.cell.proved.why");
+            case CellState.Verified _ -> Messages.text("reload.cell.verified.why");
             case CellState.Unverified d -> d.why();
             case CellState.Failed f -> f.words();
             case CellState.Down d -> d.words();

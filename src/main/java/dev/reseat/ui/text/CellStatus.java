@@ -6,15 +6,15 @@ import dev.reseat.reload.state.ReloadRun;
 /// The state of a cell, mount or node in a reload, with its word and color. The board draws later constants on top.
 public enum CellStatus {
     /// Its request was never sent.
-    NOT_RELOADED("reload.cell.notTouched", Tone.NEUTRAL),
+    NOT_RELOADED("reload.cell.notReloaded", Tone.NEUTRAL),
     /// Its request has not been sent yet.
     WAITING("reload.cell.waiting", Tone.NEUTRAL),
     /// The node's own report verifies the reload.
-    VERIFIED("board.stage.proved", Tone.SUCCESS),
+    VERIFIED("board.stage.verified", Tone.SUCCESS),
     /// Done, but without proof.
-    UNVERIFIED("reload.cell.done", Tone.SUCCESS_OUTLINE),
+    UNVERIFIED("reload.cell.unverified", Tone.SUCCESS_OUTLINE),
     /// The result is unknown.
-    UNKNOWN("reload.cell.notSeen", Tone.UNKNOWN),
+    UNKNOWN("reload.cell.unknown", Tone.UNKNOWN),
     /// Its request is in progress, or its effect isn't visible yet.
     RELOADING("reload.cell.reloading", Tone.ACCENT),
     /// The reload had no effect.
