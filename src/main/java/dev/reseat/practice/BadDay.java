@@ -3,9 +3,11 @@ package dev.reseat.practice;
 import dev.reseat.practice.state.ClusterState;
 import dev.reseat.practice.state.Fault;
 import dev.reseat.practice.state.Leadership;
+import dev.reseat.practice.state.Mount;
 import dev.reseat.practice.state.Node;
 import dev.reseat.practice.state.Option;
 import dev.reseat.practice.state.PluginFile;
+import dev.reseat.practice.state.PluginId;
 import dev.reseat.practice.state.Trait;
 import java.util.Map;
 
@@ -97,8 +99,10 @@ public enum BadDay implements Option {
                     spoilNewest(
                             cluster.nodes().get(3),
                             new PluginFile.Trouble.ReadingFails("unknown storage format"));
-            case NEW_VERSION_HANGS ->
-                    cluster.nodes().forEach(n -> spoilNewest(n, new PluginFile.Trouble.Hangs()));
+            case NEW_VERSION_HANGS -> {
+                takeOffNewest(cluster);
+                cluster.nodes().forEach(n -> spoilNewest(n, new PluginFile.Trouble.Hangs()));
+            }
             case STANDBY_SEALED -> Fault.SEALED.applyTo(cluster.nodes().getLast());
             case ANSWER_LOST -> Fault.LOSES_ANSWERS.applyTo(cluster.active());
             case TOKEN_DENIED -> cluster.admit(cluster.token().limited());
@@ -118,6 +122,22 @@ public enum BadDay implements Option {
 
     private static void spoilNewest(Node node, PluginFile.Trouble trouble) {
         node.files().computeIfPresent(EverydayInventory.NEWEST_SSO, (_, file) -> file.in(trouble));
+    }
+
+    /// Returns the mounts that run the newest version to the older one, because none can work with a version that hangs.
+    private static void takeOffNewest(ClusterState cluster) {
+        PluginId older = EverydayInventory.OLDER_SSO;
+        for (Mount mount : cluster.namespaces().allMounts().toList()) {
+            String running = cluster.active().backend(mount).running().version();
+            if (mount.type().equals(older.name()) && !running.equals(older.version())) {
+                Mount back = mount.tunedTo(older.version());
+                cluster.namespaces().mounts(mount.namespace()).put(back);
+                for (Node node : cluster.nodes()) {
+                    node.forget(back.full());
+                    var _ = node.backend(back);
+                }
+            }
+        }
     }
 
     /// Puts the newest binary back afterwards, so that a reload revives the mounts.

@@ -49,7 +49,7 @@ public final class Namespaces {
                 .orElseThrow(() -> new Refused(404, "namespace not found"));
     }
 
-    Stream<Mount> allMounts() {
+    public Stream<Mount> allMounts() {
         return tables.values().stream().flatMap(table -> table.all().stream());
     }
 
