@@ -33,11 +33,8 @@ import org.jspecify.annotations.Nullable;
 /// Watches one step at one node. Reads its mounts until each is decided or late, then probes each once. While the request
 /// is in flight it reads only mounts that can change, by a path that doesn't wait for the reload.
 public final class NodeWatcher {
-    /// Time for which a log line is awaited that should come with an answer. It takes another connection, and a few milliseconds.
+    /// Time for which a log line is awaited. It takes another connection, and on a busy node it comes well after the answer or probe.
     private static final Duration LINE = Duration.ofSeconds(1);
-
-    /// Time for which a standby's log stays open after its last probe. A failed reload lets the probe pass, and is logged next.
-    private static final Duration LAST_LINE = Duration.ofMillis(250);
 
     private static final Duration MOMENT = Duration.ofMillis(5);
     private static final Duration GLANCE = Duration.ofMillis(20);
@@ -358,7 +355,8 @@ public final class NodeWatcher {
     /// Only its log tells that a reload failed at another node although the mount responds, and why one is down.
     private void awaitLastLines(BooleanSupplier logging) {
         Duration decided = clock.elapsed();
-        awaitLines(decided, LAST_LINE, logging, m -> cell(m).log().coreRestarted());
+        // A failed reload lets the probe pass, and is logged next.
+        awaitLines(decided, LINE, logging, m -> cell(m).log().coreRestarted());
         awaitLines(
                 decided,
                 LINE,
