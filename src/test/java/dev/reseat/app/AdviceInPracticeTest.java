@@ -94,11 +94,13 @@ class AdviceInPracticeTest {
             user.send();
 
             List<String> pressed = user.followAdvice(copies);
+            List<String> broken = user.broken(day);
+            // A window that stays after a failure would disturb the tests that click.
+            Toolkit.run(window::hide);
             assertTrue(
                     pressed.stream().filter(id -> !id.equals(CHECK)).count() <= STEPS,
                     pressed::toString);
-            assertEquals(List.of(), user.broken(day), pressed::toString);
-            Toolkit.run(window::hide);
+            assertEquals(List.of(), broken, pressed::toString);
         }
     }
 

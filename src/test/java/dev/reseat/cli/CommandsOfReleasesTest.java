@@ -123,23 +123,22 @@ class CommandsOfReleasesTest {
         }
     }
 
+    /// The recording names each kind of code as its type was called in that release.
     private void codes() {
-        Stream.of(
-                        CommandFailure.Code.values(),
-                        Refusal.Code.values(),
-                        Health.Concern.values(),
-                        DeclaredVersion.State.values(),
-                        ProgramCheck.Code.values(),
-                        Check.Code.values(),
-                        Stop.Code.values(),
-                        NextStep.Kind.values(),
-                        Verdict.Word.values(),
-                        Verdict.Detail.values())
-                .<Enum<?>>flatMap(Stream::of)
-                .forEach(code -> {
-                    String type = code.getDeclaringClass().getName().replaceFirst(".*\\.", "");
-                    promises.add("code " + type.replace('$', '.') + " " + code.name());
-                });
+        codes("Failure.Code", CommandFailure.Code.values());
+        codes("Refusal.Code", Refusal.Code.values());
+        codes("Health.Concern", Health.Concern.values());
+        codes("Declaration.State", DeclaredVersion.State.values());
+        codes("Finding.Code", ProgramCheck.Code.values());
+        codes("Check.Code", Check.Code.values());
+        codes("Stop.Code", Stop.Code.values());
+        codes("NextStep.Kind", NextStep.Kind.values());
+        codes("Verdict.Word", Verdict.Word.values());
+        codes("Verdict.Detail", Verdict.Detail.values());
+    }
+
+    private void codes(String kind, Enum<?>[] codes) {
+        Stream.of(codes).forEach(code -> promises.add("code " + kind + " " + code.name()));
     }
 
     /// Opens a journal whose process was killed during a run.

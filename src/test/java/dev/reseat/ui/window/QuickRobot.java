@@ -4,6 +4,7 @@ import dev.reseat.screen.Eyes;
 import dev.reseat.screen.Shown;
 import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
+import javafx.geometry.Point2D;
 import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.control.ButtonBase;
@@ -25,6 +26,8 @@ public final class QuickRobot extends FxRobot {
 
     /// The key that presses the focused button. On macOS, Enter presses only the default button.
     public static final KeyCode PRESS = OS.MAC.isCurrentOs() ? KeyCode.SPACE : KeyCode.ENTER;
+
+    private static final int MOST_FRAMES = 20;
 
     /// Waits until this holds and the window shows it.
     public static void until(BooleanSupplier holds) {
@@ -144,12 +147,20 @@ public final class QuickRobot extends FxRobot {
         return moved(place).click(buttons).click(buttons);
     }
 
-    /// Moves the mouse there, and once more if the place has moved because of the mouse.
+    /// Moves the mouse there, and follows the place until it stands still. A dialog with wrapping text takes several frames for that.
     private QuickRobot moved(PointQuery place) {
         MouseRobot mouse = robotContext().getMouseRobot();
-        mouse.moveNoWait(place.query());
-        Eyes.frame();
-        mouse.moveNoWait(place.query());
+        Point2D at = place.query();
+        for (int frame = 0; frame < MOST_FRAMES; frame++) {
+            mouse.moveNoWait(at);
+            Eyes.frame();
+            Point2D before = at;
+            at = place.query();
+            if (at.equals(before)) {
+                break;
+            }
+        }
+        mouse.moveNoWait(at);
         return this;
     }
 
