@@ -128,7 +128,7 @@ final class NextStepPlanner {
             List<ManualStep> first = new ArrayList<>(before(step, plan));
             plan.unseenNodeChecks().forEach(check -> first.add(reachNodes(check)));
             List<MountLocation> neighbors = exposed.restartedBy(plan);
-            if (!neighbors.isEmpty()) {
+            if (!neighbors.isEmpty() || exposed.restartsUnread(plan)) {
                 harmful.add(step);
                 first.add(spare(neighbors));
                 warnings.add(first.getLast());
@@ -173,14 +173,17 @@ final class NextStepPlanner {
                         .formatted(nodes, unseen.code()));
     }
 
+    /// @param neighbors empty if none of them was read
     private ManualStep spare(List<MountLocation> neighbors) {
         Namespace here = run.plan().origin().namespace();
+        String named =
+                neighbors.isEmpty()
+                        ? "mounts of the same version that Reseat hasn’t read"
+                        : Plurals.some(neighbors.stream().map(m -> m.seenFrom(here)).toList());
         return new ManualStep(
                 ManualStep.Kind.REMOVE_CAUSE,
                 "Remove the cause before you reload or go back. Both may restart %s, which could then fail too."
-                        .formatted(
-                                Plurals.some(
-                                        neighbors.stream().map(m -> m.seenFrom(here)).toList())));
+                        .formatted(named));
     }
 
     /// A repair is meant for nodes that can't start the program yet, so a manual

@@ -12,7 +12,9 @@ import dev.reseat.fakes.Plans;
 import dev.reseat.reload.Check;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadChoice;
+import dev.reseat.reload.ReloadEvent.CellRef;
 import dev.reseat.reload.ReloadEvent.DownMount;
+import dev.reseat.reload.ReloadEvent.Probed;
 import dev.reseat.reload.ReloadEvent.Surveyed;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
@@ -23,6 +25,7 @@ import dev.reseat.reload.advice.RunSeries;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.answer.Probe;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.plugins.Catalog;
 import dev.reseat.vault.plugins.MountLocation;
@@ -30,10 +33,16 @@ import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.ExternalMounts;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /// The steps that are offered after `docs/` was moved to the new version.
 class NextStepsTest {
@@ -140,6 +149,65 @@ class NextStepsTest {
         ManualStep spare = next.beforeCheck().getLast();
         assertTrue(spare.text().contains("team/near/"), spare::text);
         assertTrue(next.offers().stream().allMatch(o -> o.before().contains(spare)));
+    }
+
+    /// The last node has started the new version for `docs/`, which then failed in its process.
+    private static ReloadRun failedInItsProcess() {
+        FakeRuns runs = FakeRuns.willing();
+        runs.start(move("docs-2"), _ -> {});
+        runs.sent(0).done(0).sent(1).done(1).seen(0, 0, NEW).seen(0, 1, NEW).seen(0, 2, NEW);
+        Probe down = new Probe.Down(500, "initialization failed");
+        runs.then(n -> new Probed(n, Example.START, new CellRef(0, 2), down, 4));
+        runs.closed();
+        return runs.run();
+    }
+
+    private static NextSteps after(ReloadRun run, Part<ExternalMounts> everywhere) {
+        ClusterSnapshot now = running(NEW, "docs-2").withExternal(everywhere);
+        return NextSteps.of(
+                RunSeries.of(run), true, Assessment.of(now), choice -> Plans.of(now, choice));
+    }
+
+    private static Part<ExternalMounts> readLater(Map<String, String> nodeByGap, String... gaps) {
+        return new Part.Known<>(
+                new ExternalMounts(List.of(), List.of(gaps), nodeByGap), Instant.MAX);
+    }
+
+    static Stream<Part<ExternalMounts>> unreadNeighbors() {
+        return Stream.of(
+                readLater(Map.of(), "namespaces below root: permission denied"),
+                readLater(Map.of("bao-2: timed out", "bao-2"), "bao-2: timed out"),
+                new Part.Awaited<>(),
+                new Part.Known<>(ExternalMounts.NONE, Instant.EPOCH));
+    }
+
+    @ParameterizedTest
+    @MethodSource("unreadNeighbors")
+    void noStepIsRecommendedThatEndsAProcessWhoseMountsAreUnread(Part<ExternalMounts> unread) {
+        NextSteps next = after(failedInItsProcess(), unread);
+
+        assertEquals(new Recommendation.Check(), next.best());
+        assertEquals(List.of(Kind.HEAL, Kind.GO_BACK), kinds(next));
+        ManualStep spare = next.beforeCheck().getLast();
+        assertTrue(spare.text().contains("that Reseat hasn’t read"), spare::text);
+        assertEquals(Optional.empty(), next.givenUp());
+    }
+
+    @Test
+    void aGapAtAnotherNodeHidesNoNeighbor() {
+        NextSteps next =
+                after(
+                        failedInItsProcess(),
+                        readLater(Map.of("bao-1: timed out", "bao-1"), "bao-1: timed out"));
+
+        assertEquals(Kind.HEAL, next.recommended().orElseThrow().kind());
+    }
+
+    @Test
+    void aMountThatNeverStartedHasNoUnreadNeighborsEither() {
+        NextSteps next = after(moved("docs-2", 2), new Part.Awaited<>());
+
+        assertEquals(Kind.HEAL, next.recommended().orElseThrow().kind());
     }
 
     @Test

@@ -15,12 +15,15 @@ import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.advice.NextStep.Kind;
 import dev.reseat.reload.advice.RunSeries;
+import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.answer.Probe;
 import dev.reseat.vault.plugins.Catalog;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.ExternalMounts;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -62,7 +65,9 @@ class StepsOnBadDaysTest {
                     new ReloadEvent.Probed(i, Example.START, cell, new Probe.Down(404, words), 4));
         }
         runs.closed();
-        ClusterSnapshot now = running(NEW, oldFile, newFile);
+        ClusterSnapshot now =
+                running(NEW, oldFile, newFile)
+                        .withExternal(new Part.Known<>(ExternalMounts.NONE, Instant.MAX));
         return NextSteps.of(
                 RunSeries.of(runs.run()),
                 true,

@@ -2,32 +2,46 @@ package dev.reseat.reload.advice;
 
 import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.state.Cell;
 import dev.reseat.reload.state.CellState;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.answer.Probe;
 import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.ExternalMounts;
 import dev.reseat.vault.snapshot.ExternalMounts.Row;
+import dev.reseat.vault.traits.ServerTraits;
+import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Mounts that work, but share their process with one that has just failed in it. They started before the failure, and nothing
 /// shows that they would start again. Any reload of the failed mount ends that process, also the one that goes back. Pure.
-public record ExposedNeighbors(Set<MountLocation> mounts) {
+///
+/// @param besideUnread the failed mounts whose process may have neighbors that weren't read
+public record ExposedNeighbors(Set<MountLocation> mounts, Set<MountLocation> besideUnread) {
     /// @param node null if only the active node runs plugins
     private record PluginProcess(
             @Nullable NodeAddress node, PluginType type, String plugin, String version) {}
+
+    /// A mount that has failed at a node, and may still hold its process there.
+    private record Holder(MountLocation mount, String node, PluginProcess process) {}
 
     public static ExposedNeighbors of(RunSeries series, Assessment now) {
         boolean standbysRun = now.snapshot().traits().othersRunPlugins();
         Set<PluginProcess> failed = new HashSet<>();
         Set<PluginProcess> restarted = new HashSet<>();
         Set<MountLocation> culprits = new HashSet<>();
+        Set<Holder> holders = new HashSet<>();
         for (ReloadRun run : series.runs()) {
             for (ReloadRun.Placed at : run.placedCells().toList()) {
                 PlannedMount mount = at.mount();
@@ -39,6 +53,9 @@ public record ExposedNeighbors(Set<MountLocation> mounts) {
                 if (bad) {
                     failed.add(joined);
                     culprits.add(run.plan().locate(mount));
+                    if (mayHold(joined, at.cell(), run.plan().traits())) {
+                        holders.add(new Holder(run.plan().locate(mount), at.node().name(), joined));
+                    }
                 } else if (state instanceof CellState.Verified
                         || state instanceof CellState.Unverified) {
                     restarted.add(joined);
@@ -51,10 +68,22 @@ public record ExposedNeighbors(Set<MountLocation> mounts) {
             }
         }
         failed.removeAll(restarted);
+        return new ExposedNeighbors(
+                seenBeside(culprits, failed, now.snapshot()),
+                holders.stream()
+                        .filter(h -> failed.contains(h.process()))
+                        .filter(h -> !allRead(h.node(), now.snapshot(), series.last()))
+                        .map(Holder::mount)
+                        .collect(Collectors.toUnmodifiableSet()));
+    }
+
+    private static Set<MountLocation> seenBeside(
+            Set<MountLocation> culprits, Set<PluginProcess> failed, ClusterSnapshot now) {
+        boolean standbysRun = now.traits().othersRunPlugins();
         List<Row> rows =
-                now.snapshot().external().rows().stream()
+                now.external().rows().stream()
                         .filter(r -> failed.contains(process(r, standbysRun)))
-                        .filter(r -> !now.snapshot().traits().failed(r.running()))
+                        .filter(r -> !now.traits().failed(r.running()))
                         .toList();
         // A mount that never started holds no process.
         Set<PluginProcess> held =
@@ -62,12 +91,29 @@ public record ExposedNeighbors(Set<MountLocation> mounts) {
                         .filter(r -> culprits.contains(r.mount()))
                         .map(r -> process(r, standbysRun))
                         .collect(Collectors.toSet());
-        return new ExposedNeighbors(
-                rows.stream()
-                        .filter(r -> r.down().isEmpty() && !culprits.contains(r.mount()))
-                        .filter(r -> held.contains(process(r, standbysRun)))
-                        .map(Row::mount)
-                        .collect(Collectors.toUnmodifiableSet()));
+        return rows.stream()
+                .filter(r -> r.down().isEmpty() && !culprits.contains(r.mount()))
+                .filter(r -> held.contains(process(r, standbysRun)))
+                .map(Row::mount)
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    /// Returns false only if the node has shown that the mount isn't in the process, or that the process isn't to blame.
+    private static boolean mayHold(PluginProcess process, Cell cell, ServerTraits traits) {
+        PluginBuild seen = cell.seen();
+        if (cell.probe() instanceof Probe.Down down
+                && (down.noBackend() || Probe.Down.tainted(down.words()))) {
+            return false;
+        }
+        return seen == null || (!traits.failed(seen) && seen.version().equals(process.version()));
+    }
+
+    /// Returns true if the mounts of all namespaces have been read at a node since a run has ended.
+    private static boolean allRead(String node, ClusterSnapshot now, ReloadRun run) {
+        return now.everywhere() instanceof Part.Known<ExternalMounts>(var read, Instant at)
+                && run.endedAt().filter(at::isBefore).isEmpty()
+                && read.gaps().stream()
+                        .noneMatch(gap -> read.nodeByGap().getOrDefault(gap, node).equals(node));
     }
 
     private static PluginProcess process(
@@ -86,5 +132,11 @@ public record ExposedNeighbors(Set<MountLocation> mounts) {
     /// Returns those that a plan may restart.
     public List<MountLocation> restartedBy(ReloadPlan plan) {
         return plan.interrupted().stream().filter(mounts::contains).toList();
+    }
+
+    /// Returns true if a plan may restart some that Reseat doesn't know.
+    public boolean restartsUnread(ReloadPlan plan) {
+        return Stream.concat(plan.mounts().stream().map(plan::locate), plan.interrupted().stream())
+                .anyMatch(besideUnread::contains);
     }
 }
