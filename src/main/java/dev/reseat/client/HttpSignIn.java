@@ -20,6 +20,7 @@ import dev.reseat.client.read.HttpConnection;
 import dev.reseat.client.tls.Authorities;
 import dev.reseat.client.tls.ClientIdentity;
 import dev.reseat.client.tls.ClientKeys;
+import dev.reseat.client.tls.DeferredTls;
 import dev.reseat.client.tls.Handshakes;
 import dev.reseat.client.tls.SystemAuthorities;
 import dev.reseat.client.tls.Trust;
@@ -270,35 +271,43 @@ public final class HttpSignIn implements SignIn {
     }
 
     private HttpClients clients(ServerAddress server) throws RequestFailedException {
-        TlsSettings tls = server.tls();
+        Proxy entered = server.route().proxy();
+        ProxySelector selector = entered == null ? proxies : proxies.with(entered);
+        // OkHttp asks no selector about names with an underscore.
+        boolean remote = server.entered().stream().noneMatch(NodeAddress::local);
+        OkHttpClient plain =
+                base().newBuilder()
+                        .proxy(remote ? entered : null)
+                        .proxySelector(selector)
+                        .addInterceptor(ProxyHeaders.of(server))
+                        .build();
         Handshakes handshakes = new Handshakes();
+        OkHttpClient trusting = trusting(server, handshakes, plain);
+        return HttpClients.of(
+                        trusting,
+                        new NetworkSetup(
+                                selector,
+                                handshakes,
+                                server.route().headers().secrets(),
+                                transport(server)))
+                .within(limits);
+    }
+
+    /// Adds TLS to a client. With only `http://` addresses and no file to check, that waits until a node needs it.
+    private OkHttpClient trusting(ServerAddress server, Handshakes handshakes, OkHttpClient plain)
+            throws RequestFailedException {
+        TlsSettings tls = server.tls();
+        if (tls.ca().isEmpty()
+                && tls.own() == null
+                && server.entered().stream().allMatch(at -> at.equals(at.with("http")))) {
+            KeyManager none = own(server, List.of(), handshakes);
+            return DeferredTls.in(
+                    plain, () -> Trust.in(authorities(tls), tls, none, handshakes, plain));
+        }
         try {
             Authorities trusted = authorities(tls);
             KeyManager own = own(server, trusted.certificates(), handshakes);
-            String names =
-                    tls.pinned().isEmpty()
-                            ? trusted.certificates().size() + " of " + trusted.place()
-                            : tls.pinned();
-            Proxy entered = server.route().proxy();
-            ProxySelector selector = entered == null ? proxies : proxies.with(entered);
-            // OkHttp asks no selector about names with an underscore.
-            boolean remote = server.entered().stream().noneMatch(NodeAddress::local);
-            OkHttpClient base =
-                    base().newBuilder()
-                            .proxy(remote ? entered : null)
-                            .proxySelector(selector)
-                            .addInterceptor(ProxyHeaders.of(server))
-                            .build();
-            OkHttpClient trusting = Trust.in(trusted, tls, own, handshakes, base);
-            return HttpClients.of(
-                            trusting,
-                            new NetworkSetup(
-                                    names,
-                                    selector,
-                                    handshakes,
-                                    server.route().headers().secrets(),
-                                    transport(server)))
-                    .within(limits);
+            return Trust.in(trusted, tls, own, handshakes, plain);
         } catch (IOException e) {
             throw unusable(
                     server, "the CA certificate can’t be used", OTHER_FILE, TlsCause.CA_FILE, e);

@@ -22,7 +22,7 @@ public final class PlainClients {
     public static final EnvironmentProxies PROXIES =
             new EnvironmentProxies(Map.of(), ProxySelector::getDefault);
     public static final NetworkSetup REACH =
-            new NetworkSetup("nobody", PROXIES, new Handshakes(), List.of(), Transport.DIRECT);
+            new NetworkSetup(PROXIES, new Handshakes(), List.of(), Transport.DIRECT);
 
     private PlainClients() {}
 
@@ -40,7 +40,7 @@ public final class PlainClients {
         try {
             return HttpClients.of(
                     Trust.in(stranger, Example.SYSTEM_TLS, nobody, handshakes, client),
-                    new NetworkSetup("nobody", PROXIES, handshakes, List.of(), Transport.DIRECT));
+                    new NetworkSetup(PROXIES, handshakes, List.of(), Transport.DIRECT));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -11,12 +11,10 @@ import java.util.Collection;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Trusted authorities, proxies and tunnel of a connection.
+/// Proxies, TLS handshakes and tunnel of a connection.
 ///
-/// @param trusted source of the trusted authorities, or the fingerprint of the pinned certificate
 /// @param secrets texts to redact besides the token
 public record NetworkSetup(
-        String trusted,
         ProxySelector proxies,
         Handshakes handshakes,
         Collection<String> secrets,

@@ -138,6 +138,7 @@ public final class TlsErrors {
             X509Certificate certificate,
             NetworkSetup network) {
         ServerCertificate shown = TlsFacts.certificate(certificate);
+        String trusted = network.handshakes().trusted();
         Flaw flaw = flaw(trouble, certificate);
         if (flaw == Flaw.NOT_PINNED) {
             return new VaultFailure.TlsFailed(
@@ -146,11 +147,11 @@ public final class TlsErrors {
                             + tried.address()
                             + " shows a different certificate than the one you trust",
                     flaw.cure,
-                    "\nTrusted: %s\nShown:   %s".formatted(network.trusted(), shown.fingerprint()));
+                    "\nTrusted: %s\nShown:   %s".formatted(trusted, shown.fingerprint()));
         }
         String detail =
                 switch (flaw) {
-                    case UNKNOWN_AUTHORITY, SELF_SIGNED -> "checked against " + network.trusted();
+                    case UNKNOWN_AUTHORITY, SELF_SIGNED -> "checked against " + trusted;
                     case UNUSABLE -> words;
                     default -> "";
                 };

@@ -16,7 +16,17 @@ public final class Handshakes {
     private final Map<String, X509Certificate> shown = new ConcurrentHashMap<>();
     private final Set<String> asking = ConcurrentHashMap.newKeySet();
 
+    private volatile String trusted = "";
     private volatile String ownIssuer = "";
+
+    void trusted(String source) {
+        trusted = source;
+    }
+
+    /// Returns the source of the trusted authorities, or the fingerprint of the pinned certificate.
+    public String trusted() {
+        return trusted;
+    }
 
     /// Remembers who signed the last certificate that the client shows; empty if that is complete.
     void ownIssuer(String name) {

@@ -1,7 +1,6 @@
 package dev.reseat.client.tls;
 
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -12,7 +11,7 @@ import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.StandardConstants;
 
 /// Creates TLS sockets that ask for the certificate of a given name (SNI) instead of that in the address.
-final class NamedSockets extends SSLSocketFactory {
+final class NamedSockets extends LayeredSockets {
     private final SSLSocketFactory sockets;
     private final List<SNIServerName> names;
 
@@ -39,38 +38,5 @@ final class NamedSockets extends SSLSocketFactory {
             tls.setSSLParameters(parameters);
         }
         return socket;
-    }
-
-    @Override
-    public String[] getDefaultCipherSuites() {
-        return sockets.getDefaultCipherSuites();
-    }
-
-    @Override
-    public String[] getSupportedCipherSuites() {
-        return sockets.getSupportedCipherSuites();
-    }
-
-    // OkHttp connects by itself and uses none of the following.
-
-    @Override
-    public Socket createSocket(String host, int port) {
-        throw new UnsupportedOperationException("only connected sockets");
-    }
-
-    @Override
-    public Socket createSocket(String host, int port, InetAddress localHost, int localPort) {
-        throw new UnsupportedOperationException("only connected sockets");
-    }
-
-    @Override
-    public Socket createSocket(InetAddress host, int port) {
-        throw new UnsupportedOperationException("only connected sockets");
-    }
-
-    @Override
-    public Socket createSocket(
-            InetAddress address, int port, InetAddress localAddress, int localPort) {
-        throw new UnsupportedOperationException("only connected sockets");
     }
 }

@@ -22,10 +22,12 @@ import org.jspecify.annotations.Nullable;
 
 /// Configures which authorities a connection trusts. The oldest TLS version is 1.2, as in the servers' CLIs.
 public final class Trust {
-    private static final ConnectionSpec TLS =
-            new ConnectionSpec.Builder(ConnectionSpec.MODERN_TLS)
-                    .tlsVersions(TlsVersion.TLS_1_3, TlsVersion.TLS_1_2)
-                    .build();
+    static final List<ConnectionSpec> SPECS =
+            List.of(
+                    new ConnectionSpec.Builder(ConnectionSpec.MODERN_TLS)
+                            .tlsVersions(TlsVersion.TLS_1_3, TlsVersion.TLS_1_2)
+                            .build(),
+                    ConnectionSpec.CLEARTEXT);
 
     private Trust() {}
 
@@ -56,6 +58,10 @@ public final class Trust {
             Handshakes handshakes,
             OkHttpClient client)
             throws IOException {
+        handshakes.trusted(
+                tls.pinned().isEmpty()
+                        ? authorities.certificates().size() + " of " + authorities.place()
+                        : tls.pinned());
         try {
             ServerCheck check =
                     new ServerCheck(
@@ -64,7 +70,7 @@ public final class Trust {
             context.init(new KeyManager[] {own}, new TrustManager[] {check}, null);
             SSLSocketFactory sockets = context.getSocketFactory();
             return client.newBuilder()
-                    .connectionSpecs(List.of(TLS, ConnectionSpec.CLEARTEXT))
+                    .connectionSpecs(SPECS)
                     .hostnameVerifier(check)
                     .sslSocketFactory(
                             tls.serverName().isEmpty()
