@@ -62,7 +62,25 @@ if [ "$(uname -s)" = Linux ]; then
     said=$(_JAVA_OPTIONS="-Xlog:class+load:file=$work/classes" "$image/bin/reseat" status --practice --json --data "$work" 2> /dev/null || true)
     [[ $said == '{'*'"reseat-status/1"'*'}' ]] || found "reseat status --json" "printed no document, or more: $said"
     found "JavaFX in a command" "$(grep -E ' (com\.sun\.)?javafx\.' "$work/classes" || true)"
-    grep -q 'cli\.StatusCommand source: shared' "$work/classes" || found "reseat status" "doesn't use its start cache"
+    for class in dev.reseat.cli.StatusCommand picocli.CommandLine sun.security.ssl.Finished okhttp3.internal.http2.Http2Reader; do
+        grep -qF " $class source: shared" "$work/classes" || found "reseat status" "doesn't get $class from its start cache"
+    done
+    # Java doesn't wait at its exit, so a command must have written everything. This pipe is full until after the verdict.
+    said=$({
+        head -c 65536 /dev/zero
+        "$image/bin/reseat" reload --due --practice --yes --json --data "$work" 2> "$work/lines"
+    } | {
+        for _ in {1..120}; do
+            sleep 1
+            if grep -qsE '^Run [0-9a-f]+: ' "$work/lines"; then break; fi
+        done
+        sleep 1
+        tr -d '\0'
+    } || true)
+    [[ $said == '{'*'"reseat-run/1"'*$'\n}' ]] || found "reseat reload --json" "lost output in a slow pipe: $(tail -3 "$work/lines")"
+    # history would name an interrupted run if the verdict were missing
+    said=$("$image/bin/reseat" history --data "$work" 2>&1 || true)
+    [[ $said == *' verified '* && $said != *interrupted* ]] || found "reseat reload" "lost the end of its history: $said"
     # shellcheck disable=SC2016 # the inner shell expands these
     offered=$(bash -c '. "$0"; COMP_WORDS=(reseat reload --scope gl) COMP_CWORD=3 COMP_LINE="reseat reload --scope gl"
         _complete_reseat; echo "${COMPREPLY[*]}"' "$image/share/bash-completion/completions/reseat" 2> /dev/null)

@@ -47,6 +47,13 @@ OKIO
     --patch-module okio="$okio" "$work/okio/module-info.java"
 "$JAVA_HOME/bin/jar" --update --file "$okio" --date "$EPOCH_DATE" -C "$work/okio" module-info.class
 
+# picocli's class files are too old for the AOT cache
+picocli=$(ls "$jars"/picocli-[0-9]*.jar)
+mkdir -p "$work/picocli"
+(cd "$work/picocli" && "$JAVA_HOME/bin/jar" --extract --file "$picocli" picocli)
+"$JAVA_HOME/bin/java" packaging/StackMaps.java "$work/picocli"
+"$JAVA_HOME/bin/jar" --update --file "$picocli" --date "$EPOCH_DATE" -C "$work/picocli" .
+
 grep -v '^#' packaging/jlink.args > "$work/jlink.args"
 # reads the certificate authorities that Windows trusts
 case "$(uname -s)" in MINGW*) echo '--add-modules jdk.crypto.mscapi' >> "$work/jlink.args" ;; esac

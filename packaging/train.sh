@@ -1,13 +1,15 @@
 #!/usr/bin/env bash
 # train.sh IMAGE: creates the image's AOT cache (lib/reseat.aot) from the practice tour. If Xvfb is installed, the tour follows a usual
 # start on a virtual display, so that the cache also has the classes of that start and of a real window.
-# The commands get a cache of their own (lib/commands.aot).
+# The commands get a cache of their own (lib/commands.aot), from the practice cluster and from TrainingServer.java.
 # The cache contains loaded and linked classes, but no method profiles, because the JIT would compile the whole tour at each start.
 set -euo pipefail
 image=$1
+packaging=$(dirname "$0")
+. "$packaging/java-25.sh"
 java=$image/bin/java
 walk=$(mktemp -d)
-trap 'kill "${xvfb:-}" 2> /dev/null || true; rm -rf "$walk"' EXIT
+trap 'kill ${xvfb:-} ${server:-} 2> /dev/null || true; rm -rf "$walk"' EXIT
 screen=()
 platform=()
 if command -v Xvfb > /dev/null; then
@@ -35,15 +37,32 @@ if ! env -i "${kept[@]}" ${screen[@]+"${screen[@]}"} \
 fi
 grep '^verdict' "$walk/out"
 
-# the first command fails after it has prepared TLS; the exit code is that of the last
+# a server with TLS; its keys end with this script
+keytool() { "$JAVA_HOME/bin/keytool" "$@" -keystore "$walk/key.p12" -storepass training >> "$walk/out" 2>&1 || { cat "$walk/out"; exit 1; }; }
+keytool -genkeypair -alias ca -dname CN=ca -keyalg RSA -keysize 2048 -ext bc:c
+keytool -genkeypair -alias server -dname CN=server -keyalg EC -groupname secp256r1 -ext san=ip:127.0.0.1 -signer ca
+keytool -exportcert -alias ca -rfc -file "$walk/ca.pem"
+keytool -delete -alias ca
+"$JAVA_HOME/bin/java" -Djavax.net.ssl.keyStore="$walk/key.p12" -Djavax.net.ssl.keyStorePassword=training \
+    "$packaging/TrainingServer.java" > "$walk/port" &
+server=$!
+until [ -s "$walk/port" ]; do
+    kill -0 $server || { echo "TrainingServer does not start" >&2; exit 1; }
+    read -r -t 0.1 <> <(:) || true
+done
+address=https://127.0.0.1:$(cat "$walk/port")
+
+# the first command fails after it has read the system's authorities; the exit code is that of the last
 data=(--data "$walk/data")
-if ! env -i "${kept[@]}" RESEAT_SECRET=none \
+if ! env -i "${kept[@]}" RESEAT_SECRET=none VAULT_ADDR="$address" VAULT_TOKEN=none VAULT_CACERT="$walk/ca.pem" \
     "$java" -XX:AOTCacheOutput="$image/lib/commands.aot" -XX:+UnlockDiagnosticVMOptions -XX:-AOTRecordTraining -Xlog:aot=off -Xlog:cds=off \
-    -Dreseat.train=true --module dev.reseat/dev.reseat.app.Main status --connection a "${data[@]}" \
-    + reload --due --practice --yes "${data[@]}" + status --practice --json "${data[@]}" + status --practice "${data[@]}" >> "$walk/out" 2>&1; then
+    -Dreseat.train=true --module dev.reseat/dev.reseat.app.Main status --connection a "${data[@]}" + status "${data[@]}" \
+    + reload --due --practice --yes "${data[@]}" + history "${data[@]}" \
+    + status --practice --json "${data[@]}" + status --practice "${data[@]}" >> "$walk/out" 2>&1; then
     cat "$walk/out"
     exit 1
 fi
+grep -qF " at $address" "$walk/out" || { cat "$walk/out"; echo "no command has read the server with TLS" >&2; exit 1; }
 for cache in reseat commands; do
     rm -f "$image/lib/$cache.aot.config"
     [ -s "$image/lib/$cache.aot" ] || { cat "$walk/out"; echo "$cache.aot was not written" >&2; exit 1; }

@@ -1,5 +1,6 @@
 package dev.reseat.app;
 
+import dev.reseat.app.system.Preload;
 import dev.reseat.app.system.StartFailure;
 import dev.reseat.cli.Commands;
 import dev.reseat.cli.Help;
@@ -29,6 +30,7 @@ public final class Main {
         }
         String[] all = withHelpAsOption(all(args));
         if (all.length > 0 && Commands.NAMES.contains(all[0])) {
+            Preload.start();
             System.exit(command(List.of(all)));
         }
         try {
