@@ -2,13 +2,16 @@ package dev.reseat.bench;
 
 import dev.reseat.servers.BaoBinary;
 import dev.reseat.servers.DevServer;
+import dev.reseat.servers.TestAuthority;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
 /// The packaged `reseat status --json`, beside the three lists of `bao` in the same run. Needs `packaging/image.sh` first.
@@ -20,29 +23,32 @@ public final class StatusBenchmark {
 
     private StatusBenchmark() {}
 
-    /// Measures a new server, and again after filling it.
+    /// Measures a new server, and again after filling it, without and with TLS.
     ///
     /// @param args the number of mounts; 14000 without
     public static void main(String[] args) throws Exception {
         int count = args.length > 0 ? Integer.parseInt(args[0]) : 14_000;
-        try (DevServer server = DevServer.start("bench-status")) {
-            Map<String, String> environment =
+        Path folder = Files.createTempDirectory(Path.of("target").toAbsolutePath(), "bench-status");
+        TestAuthority authority = TestAuthority.in(folder);
+        try (DevServer server =
+                DevServer.startWithTls(
+                        "bench-status", authority.sign("server", "-1d", 5, "ip:127.0.0.1"))) {
+            Map<String, String> plain =
                     Map.of(
                             "BAO", BaoBinary.standard().path().toString(),
                             "BAO_ADDR", server.node().address().toString(),
                             "BAO_TOKEN", server.rootToken(),
-                            "DATA",
-                                    server.node()
-                                            .pluginDirectory()
-                                            .resolveSibling("reseat")
-                                            .toString());
+                            "DATA", folder.resolve("reseat").toString());
+            Map<String, String> tls = new HashMap<>(plain);
+            tls.put("BAO_ADDR", server.tls(0).toString());
+            tls.put("BAO_CACERT", authority.certificate().toString());
             // A user has a history, which each command opens.
-            run(
-                    environment,
-                    "target/image/bin/reseat reload --mount secret/ --yes --data \"$DATA\"");
-            measure("a new server", environment);
+            run(plain, "target/image/bin/reseat reload --mount secret/ --yes --data \"$DATA\"");
+            measure("a new server", plain);
+            measure("a new server, TLS", tls);
             ManyMounts.make(server.api(), count);
-            measure(count + " mounts", environment);
+            measure(count + " mounts", plain);
+            measure(count + " mounts, TLS", tls);
         }
     }
 
@@ -53,24 +59,26 @@ public final class StatusBenchmark {
             peer.add(run(environment, PEER));
             reseat.add(run(environment, "exec " + RESEAT));
         }
-        double[] ratios =
+        DoubleStream ratios =
                 IntStream.range(0, ROUNDS)
-                        .mapToDouble(i -> reseat.get(i).millis() / peer.get(i).millis())
-                        .sorted()
-                        .toArray();
+                        .mapToDouble(i -> reseat.get(i).millis() / peer.get(i).millis());
         System.out.printf(
-                "%s: bao %.0f ms, reseat %.0f ms and %d MB, ratio in the same round %.2f (%.2f to %.2f)%n",
+                "%s: bao %s ms, reseat %s ms and %d MB, ratio in the same round %s%n",
                 title,
-                median(peer),
-                median(reseat),
+                withRange("%.0f", peer.stream().mapToDouble(Used::millis)),
+                withRange("%.0f", reseat.stream().mapToDouble(Used::millis)),
                 reseat.stream().mapToLong(Used::kilobytes).max().orElseThrow() / 1024,
-                ratios[ROUNDS / 2],
-                ratios[0],
-                ratios[ROUNDS - 1]);
+                withRange("%.2f", ratios));
     }
 
-    private static double median(List<Used> all) {
-        return all.stream().mapToDouble(Used::millis).sorted().toArray()[ROUNDS / 2];
+    /// Formats the median, the lowest and the highest value.
+    private static String withRange(String number, DoubleStream values) {
+        double[] sorted = values.sorted().toArray();
+        return String.format(
+                number + " (" + number + " to " + number + ")",
+                sorted[ROUNDS / 2],
+                sorted[0],
+                sorted[ROUNDS - 1]);
     }
 
     /// @param kilobytes the peak of resident memory
