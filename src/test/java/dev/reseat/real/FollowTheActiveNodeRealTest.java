@@ -14,6 +14,7 @@ import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.Verdict;
 import dev.reseat.reload.advice.NextStep;
 import dev.reseat.reload.state.CellState;
+import dev.reseat.reload.state.Progress;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.servers.Await;
 import dev.reseat.servers.LabPlugins;
@@ -28,11 +29,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executors;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Another node becomes active during or right after a reload. Only the active node of HashiCorp Vault runs plugins, so the
 /// verdict is about the one that is active at the end.
@@ -92,17 +94,22 @@ class FollowTheActiveNodeRealTest {
         }
     }
 
-    /// A sealed node proves nothing.
+    /// A sealed node proves nothing. After the last answer, only the node's next answers can show the step-down.
     @ParameterizedTest
-    @ValueSource(strings = {"step-down", "seal"})
-    void aMountThatTheNextActiveNodeCannotStartIsDown(String lost) {
+    @CsvSource({"step-down, 1", "seal, 0"})
+    void aMountThatTheNextActiveNodeCannotStartIsDown(String lost, int step) {
         removeFromStandbys();
 
         ReloadRun run =
-                during(
-                        ReloadEvent.Answered.class,
-                        1,
-                        () -> cluster.api(active).put("sys/" + lost, Map.of()).ok());
+                reload(
+                        progress -> {
+                            if (progress.run().newest().orElse(null)
+                                            instanceof ReloadEvent.Answered a
+                                    && a.step() == step) {
+                                cluster.api(active).put("sys/" + lost, Map.of()).ok();
+                            }
+                        },
+                        _ -> {});
 
         assertDeadAtTheNext(run);
     }
@@ -113,7 +120,6 @@ class FollowTheActiveNodeRealTest {
 
         ReloadRun run =
                 during(
-                        ReloadEvent.Sent.class,
                         1,
                         () -> {
                             awaitReloads(1);
@@ -141,7 +147,6 @@ class FollowTheActiveNodeRealTest {
 
         ReloadRun run =
                 during(
-                        ReloadEvent.Sent.class,
                         2,
                         () -> {
                             awaitReloads(2);
@@ -176,8 +181,25 @@ class FollowTheActiveNodeRealTest {
         cluster.standbys().forEach(node -> NEXT.removeFrom(node.pluginDirectory()));
     }
 
-    /// Reloads both mounts, one after the other, and acts once so many events of a kind are recorded.
-    private ReloadRun during(Class<? extends ReloadEvent> kind, int count, Runnable act) {
+    /// Acts once so many requests are sent.
+    private ReloadRun during(int sent, Runnable act) {
+        return reload(
+                _ -> {},
+                running -> {
+                    Await.until(
+                            "the request is sent",
+                            () ->
+                                    running.ended()
+                                            || journal.events(ReloadEvent.Sent.class).size()
+                                                    >= sent);
+                    act.run();
+                });
+    }
+
+    /// Reloads both mounts, one after the other.
+    ///
+    /// @param atEvent the run waits for it
+    private ReloadRun reload(Consumer<Progress> atEvent, Consumer<StartResult.Begun> meanwhile) {
         ServerNode entry = cluster.standbys().getFirst();
         try (Operator operator = Operator.at(entry.address(), cluster.rootToken())) {
             ReloadPlan plan =
@@ -185,11 +207,8 @@ class FollowTheActiveNodeRealTest {
                             Operator.mounts("first/", "second/"),
                             ReloadScope.LOCAL,
                             Pace.ONE_BY_ONE);
-            StartResult.Begun running = operator.start(plan, journal, _ -> {});
-            Await.until(
-                    kind.getSimpleName() + " is recorded",
-                    () -> running.ended() || journal.events(kind).size() >= count);
-            act.run();
+            StartResult.Begun running = operator.start(plan, journal, atEvent);
+            meanwhile.accept(running);
             ReloadRun run = Operator.ended(running);
             for (ReloadEvent e :
                     EndedRuns.checkAgain(

@@ -31,21 +31,8 @@ record ActiveNodeTracker(Cluster cluster, EventRecorder recorder, RunClock clock
         record(await(n -> !former.is(n), watching).or(this::active));
     }
 
-    /// Follows the active node at the end of a run. Waits before, because a reload ends before a step-down that was requested
-    /// meanwhile.
-    boolean followToTheEnd(Executor threads, BooleanSupplier watching) {
-        boolean mayChange =
-                recorder.run().plan().followsActive()
-                        && sent()
-                        && cluster.readNodes().known().orElse(List.of()).size() > 1;
-        if (mayChange && watching.getAsBoolean()) {
-            clock.pause(WaitTimes.FOR_STANDBYS);
-        }
-        return follow(threads, watching);
-    }
-
     /// Reads and probes what the run touched until the node that is active has answered for all of it. Returns true if
-    /// another node has become active.
+    /// another node has become active. A step-down that has waited for a reload needs no pause: it comes before any later request.
     boolean follow(Executor threads, BooleanSupplier watching) {
         boolean follows = recorder.run().plan().followsActive() && sent();
         boolean changed = false;

@@ -29,7 +29,7 @@ record FinalCheck(
     void take(BooleanSupplier watching) {
         ReloadPlan plan = recorder.run().plan();
         ActiveNodeTracker tracker = new ActiveNodeTracker(cluster, recorder, clock);
-        boolean changed = tracker.followToTheEnd(threads, watching);
+        boolean changed = tracker.follow(threads, watching);
         Optional<Step> last =
                 plan.steps().reversed().stream()
                         .filter(s -> recorder.run().steps().get(s.number()).touched())
