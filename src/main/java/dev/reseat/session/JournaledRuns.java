@@ -5,6 +5,7 @@ import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.RunId;
 import dev.reseat.reload.SecretValues;
+import dev.reseat.reload.Verdict;
 import dev.reseat.reload.execute.CheckAgain;
 import dev.reseat.reload.execute.CrashRecovery;
 import dev.reseat.reload.execute.RunClock;
@@ -45,6 +46,10 @@ public final class JournaledRuns implements Runs, RunHistory, AutoCloseable {
 
     /// Limits the runs that are read for a new connection.
     private static final int RECALLED = 20;
+
+    /// The verdicts of runs whose events a new connection needn't read.
+    private static final Set<String> WITHOUT_FAILED_CELL =
+            Set.of(Verdict.Word.VERIFIED.label(), Verdict.Word.ACCEPTED.label());
 
     private final Opening opening;
     private final RunClock clock;
@@ -236,6 +241,7 @@ public final class JournaledRuns implements Runs, RunHistory, AutoCloseable {
             List<Journal.Summary> there =
                     recent(RECALLED).stream()
                             .filter(row -> row.where().sharesCluster(on.where()))
+                            .filter(row -> !WITHOUT_FAILED_CELL.contains(row.verdict()))
                             .toList();
             runs(there)
                     .filter(run -> on.reaches(run.plan()))
