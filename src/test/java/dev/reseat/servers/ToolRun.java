@@ -17,7 +17,7 @@ public record ToolRun(int exit, String out, String err) {
 
     /// Runs `command` to its end. Adds `extra` to this process's environment, without the variables that begin with
     /// `VAULT_` or `BAO_`. Throws [UncheckedIOException] if the program doesn't exist, and kills it after `limit`.
-    static ToolRun of(List<String> command, Map<String, String> extra, Duration limit) {
+    public static ToolRun of(List<String> command, Map<String, String> extra, Duration limit) {
         return in(Path.of("").toAbsolutePath(), command, extra, limit);
     }
 
@@ -69,7 +69,7 @@ public record ToolRun(int exit, String out, String err) {
     }
 
     /// The last line of output, as a short reason.
-    String lastWords() {
+    public String lastWords() {
         List<String> lines = (out + "\n" + err).lines().filter(line -> !line.isBlank()).toList();
         return lines.isEmpty() ? "exit code " + exit : lines.getLast().strip();
     }
