@@ -232,7 +232,7 @@ public sealed interface ReloadEvent {
     enum Says {
         /// The server has reloaded the mount, or ended the process that it started.
         RESTART,
-        /// The node restarts all its plugins. The text is the cause.
+        /// The node restarts all its plugins. The text is the cause; empty if the node has ended its log before the line.
         CORE_RESTART,
         ERROR,
         WARNING,

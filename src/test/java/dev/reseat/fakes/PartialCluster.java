@@ -344,6 +344,12 @@ abstract class PartialCluster implements Cluster {
         Optional.ofNullable(streams.get(Example.address(node))).ifPresent(s -> s.line(line));
     }
 
+    /// Lets the server finish the stream of a node, if that is open.
+    public void finishLog(String node) {
+        Optional.ofNullable(streams.get(Example.address(node)))
+                .ifPresent(LogStream.Listener::finished);
+    }
+
     public void whenLogOpens(Runnable then) {
         opening = then;
     }

@@ -121,6 +121,9 @@ abstract class ReadingLogs {
                         }
 
                         @Override
+                        public void finished() {}
+
+                        @Override
                         public void ended(String why) {}
                     };
             try (LogStream _ =

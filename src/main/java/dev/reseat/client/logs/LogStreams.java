@@ -169,6 +169,11 @@ public final class LogStreams {
                 answered.complete(Optional.empty());
                 try {
                     lines(response.body().source());
+                    // Only in chunks does the server's own end differ from a cut.
+                    if (reason.get() == null
+                            && "chunked".equalsIgnoreCase(response.header("Transfer-Encoding"))) {
+                        listener.finished();
+                    }
                 } finally {
                     // Before the response closes, which would first try to read the rest.
                     call.cancel();

@@ -135,6 +135,15 @@ final class LogWatcher {
             filter.keep(line).ifPresent(this::record);
         }
 
+        /// The node that got the request tells a failure in its answer.
+        @Override
+        public void finished() {
+            ReloadPlan plan = recorder.run().plan();
+            if (plan.traits().hazards().failureRestartsNode() && node != plan.askedNode(step)) {
+                record(new LogFilter.Kept(LogFilter.NONE, Says.CORE_RESTART, ""));
+            }
+        }
+
         private void record(LogFilter.Kept line) {
             synchronized (LogWatcher.this) {
                 if (!current() || seen.contains(line)) {

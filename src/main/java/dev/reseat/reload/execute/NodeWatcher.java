@@ -33,16 +33,21 @@ import org.jspecify.annotations.Nullable;
 /// Watches one step at one node. Reads its mounts until each is decided or late, then probes each once. While the request
 /// is in flight it reads only mounts that can change, by a path that doesn't wait for the reload.
 public final class NodeWatcher {
-    /// Time for which a log line is awaited. It takes another connection, and on a busy node it comes well after the answer or probe.
+    /// Time limit for a log line that has to come. It takes another connection than the answer.
     private static final Duration LINE = Duration.ofSeconds(1);
 
+    /// Time after a good probe for which a standby may still tell of a failure. Nothing tells of a success. See `LogsBenchmark`.
+    private static final Duration FAILURE_LINE = Duration.ofMillis(250);
+
     private static final Duration MOMENT = Duration.ofMillis(5);
-    private static final Duration GLANCE = Duration.ofMillis(20);
 
     public static final String UNWATCHED = "no longer watched";
 
     /// Stands for the answer of a former active node. The new one has started every mount by itself.
     private static final Answer STARTED = new Answer.Done(0, "", "", List.of());
+
+    /// The first pause after an answer, when the result is near.
+    private static final Duration SOON = Duration.ofMillis(25);
 
     private static final Duration SHORTEST = Duration.ofMillis(100);
     private static final Duration AGAIN = Duration.ofMillis(500);
@@ -269,7 +274,7 @@ public final class NodeWatcher {
             BooleanSupplier logging) {
         ReloadArrival arrival = new ReloadArrival(cluster, recorder, clock, step, node, answered);
         List<Integer> open = new ArrayList<>(step.mounts());
-        Duration pause = SHORTEST;
+        Duration pause = SOON;
         while (!open.isEmpty()) {
             if (!watching.getAsBoolean()) {
                 open.forEach(this::recordEndOfWatching);
@@ -291,7 +296,7 @@ public final class NodeWatcher {
             }
             if (!open.isEmpty() && early) {
                 arrival.await(pause);
-                pause = arrival.begun() ? SHORTEST : longer(pause);
+                pause = arrival.begun() ? SOON : longer(pause);
             } else if (!open.isEmpty()) {
                 clock.pause(pause);
                 pause = longer(pause);
@@ -311,12 +316,13 @@ public final class NodeWatcher {
     private void awaitAnswer(Duration most) {
         Duration end = clock.elapsed().plus(most);
         while (!(state() instanceof StepState.Ended) && clock.elapsed().compareTo(end) < 0) {
-            clock.pause(GLANCE);
+            clock.pause(MOMENT);
         }
     }
 
+    /// Grows slowly, because a result that comes during a pause is seen late by up to that pause.
     private static Duration longer(Duration pause) {
-        return Collections.min(List.of(pause.multipliedBy(3).dividedBy(2), LONGEST));
+        return Collections.min(List.of(pause.multipliedBy(4).dividedBy(3), LONGEST));
     }
 
     /// Looks at each open mount once, and returns those that are decided.
@@ -356,7 +362,7 @@ public final class NodeWatcher {
     private void awaitLastLines(BooleanSupplier logging) {
         Duration decided = clock.elapsed();
         // A failed reload lets the probe pass, and is logged next.
-        awaitLines(decided, LINE, logging, m -> cell(m).log().coreRestarted());
+        awaitLines(decided, FAILURE_LINE, logging, m -> cell(m).log().coreRestarted());
         awaitLines(
                 decided,
                 LINE,

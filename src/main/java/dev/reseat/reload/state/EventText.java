@@ -89,6 +89,10 @@ public final class EventText {
     }
 
     private static String logged(ReloadEvent.Logged e, ReloadPlan plan) {
+        if (e.says() == ReloadEvent.Says.CORE_RESTART && e.text().isEmpty()) {
+            return plan.nodes().get(e.node()).name()
+                    + " ends its log, as when it restarts all plugins";
+        }
         return plan.nodes().get(e.node()).name()
                 + (e.says() == ReloadEvent.Says.CORE_RESTART
                         ? " restarts all plugins, and logs"

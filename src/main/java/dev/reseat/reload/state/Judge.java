@@ -17,8 +17,8 @@ public final class Judge {
             "this node reports no sha256 for the plugin, so it couldn’t start it";
     private static final String CANNOT_SAVE =
             "it responds again, but can’t save anything until another node becomes active";
-    private static final String CAME_BACK =
-            " had no backend after the reload and responds again, as after a failed initialization";
+    private static final String RESTARTED_ALL =
+            " restarted all plugins during the reload, as after a failed initialization";
     private static final String LAGS = "this node hasn’t shown that it has received the reload";
 
     private final ReloadPlan plan;
@@ -62,7 +62,7 @@ public final class Judge {
             String cause = cell.log().cause();
             String restarted =
                     cause.isEmpty()
-                            ? CAME_BACK
+                            ? RESTARTED_ALL
                             : " restarted all plugins after this error: " + cause;
             return new CellState.Failed(plan.nodes().get(node).name() + restarted);
         }

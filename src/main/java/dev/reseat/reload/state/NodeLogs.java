@@ -41,7 +41,7 @@ public record NodeLogs(ReloadPlan plan, List<ReloadEvent> events) {
     public List<Quote> quotes() {
         Map<Said, Set<String>> nodes = new LinkedHashMap<>();
         for (ReloadEvent event : events) {
-            if (event instanceof Logged e) {
+            if (event instanceof Logged e && !e.text().isEmpty()) {
                 nodes.computeIfAbsent(new Said(e.says(), e.mount(), e.text()), _ -> new TreeSet<>())
                         .add(plan.nodes().get(e.node()).name());
             }

@@ -11,6 +11,10 @@ public interface LogStream extends AutoCloseable {
     interface Listener {
         void line(LogLine line);
 
+        /// Reports that the server itself has finished the stream. It does so when it restarts its core, sometimes before the line
+        /// about that is out. A broken connection doesn't count. [#ended] follows.
+        void finished();
+
         /// Reports an end other than by [LogStream#close()].
         ///
         /// @param why a clause for the user

@@ -55,6 +55,11 @@ class LogStreamsTest implements LogStream.Listener {
     }
 
     @Override
+    public void finished() {
+        ends.add("finished");
+    }
+
+    @Override
     public void ended(String why) {
         ends.add(why);
     }
@@ -117,6 +122,28 @@ class LogStreamsTest implements LogStream.Listener {
                     assertThrows(RequestFailedException.class, () -> open(streams(server), server))
                             .why());
         }
+    }
+
+    private String firstEnd(String answer) throws Exception {
+        ends.clear();
+        try (RawServer server =
+                        RawServer.answering(socket -> {
+                            RawServer.say(socket, answer);
+                            socket.shutdownOutput();
+                            var _ = socket.getInputStream().read();
+                        });
+                LogStream _ = open(streams(server), server)) {
+            return ends.take();
+        }
+    }
+
+    @Test
+    void onlyTheServersOwnEndFinishesALog() throws Exception {
+        String chunked = "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n";
+
+        assertEquals("the node stopped sending it", firstEnd(chunked));
+        assertEquals("the node stopped sending it", firstEnd(HEAD));
+        assertEquals("finished", firstEnd(chunked + "0\r\n\r\n"));
     }
 
     @Test

@@ -191,6 +191,23 @@ class LogProofTest {
     }
 
     @Test
+    void soHasOneThatFinishesItsLogBeforeThatLine() throws Exception {
+        ReloadRun run =
+                run(
+                        named(Plans.sameBinary(BAO_2_7, ReloadScope.GLOBAL, Pace.CAREFUL, 2)),
+                        c -> {
+                            restartEverywhere(c);
+                            c.finishLog("bao-0");
+                            c.finishLog("bao-1");
+                        });
+
+        assertEquals(
+                "The reload failed for docs-0/ on bao-1.", run.verdict().orElseThrow().sentence());
+        assertEquals(1, run.mountsNotTouched());
+        assertEquals(List.of(), run.logs().quotes());
+    }
+
+    @Test
     void thatLineCountsIfItFollowsTheLastProbe() throws Exception {
         ReloadPlan plan = named(SimulatedRun.global(1));
         ScriptedCluster cluster = stage.cluster(plan);
