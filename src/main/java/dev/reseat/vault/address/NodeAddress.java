@@ -4,12 +4,18 @@ import java.net.IDN;
 import java.net.URI;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 
 /// A node's API address without a trailing slash, such as `https://bao-0.example.com:8200`. User name and password are
 /// removed, so that no message, log or journal contains them.
 public record NodeAddress(String value) {
     /// Longest text of an address that a user can enter or import, in characters.
     public static final int LONGEST = 2_000;
+
+    private static final Pattern PORT = Pattern.compile(":\\d*$");
+    private static final Pattern LOCAL_NAME = Pattern.compile("localhost[46]?(\\.localdomain)?");
+    private static final Pattern LOCAL_NUMBER =
+            Pattern.compile("127(\\.\\d{1,3}){3}|0\\.0\\.0\\.0|\\[::1?]");
 
     public NodeAddress {
         String bare = ServerAddress.withoutUser(value.strip()).replaceFirst("(?<!/)/++$", "");
@@ -33,7 +39,7 @@ public record NodeAddress(String value) {
             String authority = URI.create(value).getRawAuthority();
             return authority == null
                     ? ""
-                    : authority.replaceFirst(":\\d*$", "").toLowerCase(Locale.ROOT);
+                    : PORT.matcher(authority).replaceFirst("").toLowerCase(Locale.ROOT);
         } catch (IllegalArgumentException e) {
             return "";
         }
@@ -62,12 +68,13 @@ public record NodeAddress(String value) {
     /// Returns true for an address that leads to this computer from anywhere. `0.0.0.0` does too: servers that listen
     /// everywhere, as in containers, name themselves so.
     public boolean local() {
-        return isLocalName(host()) || host().matches("127(\\.\\d{1,3}){3}|0\\.0\\.0\\.0|\\[::1?]");
+        String host = host();
+        return isLocalName(host) || LOCAL_NUMBER.matcher(host).matches();
     }
 
     /// Returns true for the names that every computer has for itself.
     public static boolean isLocalName(String host) {
-        return host.matches("localhost[46]?(\\.localdomain)?");
+        return LOCAL_NAME.matcher(host).matches();
     }
 
     /// Returns the same address with another scheme.
