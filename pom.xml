@@ -42,8 +42,12 @@
         <errorprone.version>2.52.0</errorprone.version>
         <nullaway.version>0.14.3</nullaway.version>
 
-        <quick.jvm>-XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:CompilerDirectivesFile=${project.basedir}/src/test/jvm/compiler.json</quick.jvm>
-        <test.jvm>${quick.jvm} -Dglass.platform=Headless -Dprism.order=sw -Djavafx.animation.pulse=250 --enable-native-access=javafx.graphics,org.xerial.sqlitejdbc,dev.reseat --add-opens=javafx.graphics/com.sun.javafx.application=ALL-UNNAMED --add-opens=javafx.graphics/com.sun.glass.ui=dev.reseat --add-opens=dev.reseat/dev.reseat.servers=ALL-UNNAMED --add-opens=dev.reseat/dev.reseat.ui.window=ALL-UNNAMED</test.jvm>
+        <!-- A test run is too short for the optimizing compiler and for a heap that grows. Only Linux has huge pages. -->
+        <memory.jvm>-XX:+UseSerialGC -Xms512m -Xmn256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</memory.jvm>
+        <quick.jvm>${memory.jvm} -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m</quick.jvm>
+        <real.jvm>${memory.jvm} -XX:+UnlockDiagnosticVMOptions -XX:CompilerDirectivesFile=${project.basedir}/src/test/jvm/compiler.json</real.jvm>
+        <headless.jvm>-Dglass.platform=Headless -Dprism.order=sw -Djavafx.animation.pulse=250 --enable-native-access=javafx.graphics,org.xerial.sqlitejdbc,dev.reseat --add-opens=javafx.graphics/com.sun.javafx.application=ALL-UNNAMED --add-opens=javafx.graphics/com.sun.glass.ui=dev.reseat --add-opens=dev.reseat/dev.reseat.servers=ALL-UNNAMED --add-opens=dev.reseat/dev.reseat.ui.window=ALL-UNNAMED</headless.jvm>
+        <test.jvm>${quick.jvm} ${headless.jvm}</test.jvm>
         <screen.jvm>${quick.jvm} -Dprism.order=sw -Dglass.gtk.uiScale=1 --enable-native-access=javafx.graphics,org.xerial.sqlitejdbc,dev.reseat --add-opens=dev.reseat/dev.reseat.screen=ALL-UNNAMED</screen.jvm>
 
         <!-- properties that can be set on Maven's command line -->
@@ -362,6 +366,7 @@
                         </goals>
                         <configuration>
                             <groups>real | slow</groups>
+                            <argLine>${real.jvm} ${headless.jvm}</argLine>
                             <properties>
                                 <configurationParameters>
                                     junit.jupiter.execution.parallel.enabled = true
