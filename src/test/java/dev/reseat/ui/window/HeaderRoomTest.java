@@ -41,8 +41,8 @@ class HeaderRoomTest {
 
     private static HeaderView drawn(Scene scene) {
         // two passes, because the first one decides what to hide
-        scene.snapshot(null);
-        scene.snapshot(null);
+        Pictures.pulse(scene);
+        Pictures.pulse(scene);
         return (HeaderView) scene.lookup(".header");
     }
 

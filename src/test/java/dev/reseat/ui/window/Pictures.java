@@ -27,6 +27,7 @@ import java.time.ZoneOffset;
 import java.util.function.Consumer;
 import javafx.scene.Parent;
 import javafx.scene.Scene;
+import javafx.scene.image.WritableImage;
 
 /// Screenshots of the window without a display.
 public final class Pictures {
@@ -116,12 +117,17 @@ public final class Pictures {
         return scene;
     }
 
+    /// Styles and lays out a scene as a frame does, but paints only one pixel.
+    public static void pulse(Scene scene) {
+        scene.snapshot(new WritableImage(1, 1));
+    }
+
     /// Saves a screenshot of a scene to `target/pictures`.
     public static Path write(String name, Scene scene) {
         Path file = Path.of("target", "pictures", name + ".png");
         try {
             // tables create their rows in the second pass
-            scene.snapshot(null);
+            pulse(scene);
             Png.write(scene.snapshot(null), file);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -35,6 +35,7 @@ import javafx.scene.Scene;
 import javafx.scene.control.ButtonBase;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.control.TextField;
+import javafx.scene.image.WritableImage;
 
 /// The whole window on fakes that answer at once, and short ways to bring it into a situation.
 final class SampleWindow {
@@ -249,9 +250,10 @@ final class SampleWindow {
         return Pictures.shown(shell, parts.window(), width, height);
     }
 
+    /// Styles and lays out what has changed, as a frame does. The snapshot of any node does that for its whole scene, whereas
+    /// `applyCss` would style every node anew.
     MainWindow laidOut() {
-        parts.window().applyCss();
-        parts.window().layout();
+        parts.window().getTop().snapshot(null, new WritableImage(1, 1));
         return parts.window();
     }
 

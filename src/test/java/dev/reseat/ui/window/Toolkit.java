@@ -10,7 +10,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import javafx.application.Platform;
+import javafx.beans.InvalidationListener;
 import javafx.stage.Stage;
 import javafx.stage.Window;
 import org.testfx.api.FxToolkit;
@@ -23,10 +25,15 @@ public final class Toolkit {
             new Threads(Platform::runLater, Thread::startVirtualThread);
 
     private static final int MINIMIZED = 2;
+    private static final AtomicBoolean WATCHING = new AtomicBoolean();
+
+    /// JavaFX lists a window before it shows it.
+    private static final InvalidationListener STOP_PAINTING =
+            _ -> Platform.runLater(Toolkit::stopPainting);
 
     private Toolkit() {}
 
-    /// Starts the toolkit unless it is running.
+    /// Starts the toolkit unless it is running. Without a display, it paints windows only for snapshots.
     public static void start() {
         CountDownLatch up = new CountDownLatch(1);
         try {
@@ -37,6 +44,9 @@ public final class Toolkit {
         }
         Platform.setImplicitExit(false);
         Tool.TEXT.require();
+        if ("Headless".equals(System.getProperty("glass.platform")) && !WATCHING.getAndSet(true)) {
+            Platform.runLater(() -> Window.getWindows().addListener(STOP_PAINTING));
+        }
     }
 
     /// Returns the window that TestFX looks at.
@@ -55,7 +65,7 @@ public final class Toolkit {
 
     /// Stops painting the open windows, which takes a third of a test's time. Snapshots still work. JavaFX paints no window
     /// that it takes for minimized; the program must not see that, because it refreshes less often then.
-    static void stopPainting() {
+    private static void stopPainting() {
         try {
             Class<?> type = Class.forName("com.sun.glass.ui.Window");
             Method setState = type.getDeclaredMethod("setState", int.class);

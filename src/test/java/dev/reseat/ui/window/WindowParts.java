@@ -57,7 +57,6 @@ public record WindowParts(
         stage.setScene(Pictures.scene(window, Theme.LIGHT, width, 760));
         stage.show();
         window.shown();
-        Toolkit.stopPainting();
         return this;
     }
 }
