@@ -3,9 +3,7 @@ package dev.reseat.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.reseat.app.Main;
 import dev.reseat.servers.Await;
-import dev.reseat.servers.SeparateJvm;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -21,7 +19,12 @@ public final class CommandShell {
     private final Path folder;
     private final Path output;
 
-    public CommandShell(Path folder, String address, String token) throws IOException {
+    public CommandShell(Path folder, String address, String token)
+            throws IOException, InterruptedException {
+        this(folder, address, token, ProgramJvm.command());
+    }
+
+    CommandShell(Path folder, String address, String token, String program) throws IOException {
         this.folder = folder;
         this.output = folder.resolve("output.txt");
         environment.putAll(
@@ -40,13 +43,7 @@ public final class CommandShell {
                         address,
                         "VAULT_TOKEN",
                         token));
-        install(
-                "reseat",
-                "'%s/bin/java' -XX:+UseSerialGC -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED -cp '%s' %s"
-                        .formatted(
-                                System.getProperty("java.home"),
-                                SeparateJvm.classPath(Main.class),
-                                Main.class.getName()));
+        install("reseat", program);
     }
 
     /// The folder of connections and history.

@@ -24,10 +24,13 @@ public final class PlainClients {
     public static final NetworkSetup REACH =
             new NetworkSetup(PROXIES, new Handshakes(), List.of(), Transport.DIRECT);
 
+    /// Shared, because each new one indexes all authorities of the system. [HttpClients] have their own connections.
+    private static final OkHttpClient PLAIN = new OkHttpClient();
+
     private PlainClients() {}
 
     public static HttpClients make() {
-        return HttpClients.of(new OkHttpClient(), REACH);
+        return HttpClients.of(PLAIN, REACH);
     }
 
     /// Creates clients that trust no server.

@@ -40,6 +40,8 @@ final class OtherReseat implements AutoCloseable {
                                 TestClassPath.get(),
                                 "--enable-native-access=ALL-UNNAMED",
                                 "-Xshare:auto",
+                                "-XX:+UseSerialGC",
+                                "-XX:TieredStopAtLevel=1",
                                 "-Xmx256m",
                                 "-Dorg.sqlite.tmpdir=" + home,
                                 OtherReseat.class.getName(),

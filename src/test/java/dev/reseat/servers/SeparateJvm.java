@@ -20,7 +20,8 @@ public final class SeparateJvm implements AutoCloseable {
         // A build in the background ignores SIGINT, and would pass that on.
         List<String> command = new ArrayList<>(List.of("setsid", "env", "--default-signal"));
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(List.of("-XX:TieredStopAtLevel=1", "-cp", classPath(main), main.getName()));
+        command.addAll(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
+        command.addAll(List.of("-cp", classPath(main), main.getName()));
         command.addAll(List.of(arguments));
         try {
             process =

@@ -20,6 +20,15 @@ public record TestAuthority(Path folder) {
     private static final String PASSWORD = "changeit";
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
+    /// By default, keytool spends most of its time on protecting the file with its password.
+    private static final List<String> QUICK =
+            List.of(
+                    "-J-XX:+UseSerialGC",
+                    "-J-XX:TieredStopAtLevel=1",
+                    "-J-Dkeystore.pkcs12.keyPbeIterationCount=1",
+                    "-J-Dkeystore.pkcs12.certPbeIterationCount=1",
+                    "-J-Dkeystore.pkcs12.macIterationCount=1");
+
     /// A certificate with its key, in the two files that a listener needs.
     public record Pair(Path certificate, Path key) {}
 
@@ -85,6 +94,7 @@ public record TestAuthority(Path folder) {
                                 file().toString(),
                                 "-storepass",
                                 PASSWORD));
+        command.addAll(QUICK);
         command.addAll(List.of(more));
         ToolRun run = ToolRun.of(command, Map.of(), LIMIT);
         if (run.exit() != 0) {
