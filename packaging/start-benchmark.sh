@@ -29,7 +29,8 @@ find target/image/lib -maxdepth 1 \( -name 'libglass*' -o -name 'libprism*' -o -
     -exec cp {} "$work/floor/lib/" \;
 find "$work/floor/lib" -name '*.so' -exec strip --strip-unneeded {} + 2> /dev/null || true
 
-Xvfb -displayfd 3 -screen 0 1400x900x24 -nolisten tcp 3> "$work/display" > /dev/null 2>&1 &
+# without -noreset, it restarts after each window, and delays or refuses the next
+Xvfb -displayfd 3 -screen 0 1400x900x24 -noreset -nolisten tcp 3> "$work/display" > /dev/null 2>&1 &
 xvfb=$!
 until [ -s "$work/display" ]; do
     kill -0 $xvfb || { echo "Xvfb does not start" >&2; exit 1; }

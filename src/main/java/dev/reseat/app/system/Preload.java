@@ -14,11 +14,11 @@ public final class Preload {
         Thread.ofPlatform().daemon().name("preload").start(Preload::run);
     }
 
-    /// In the order of their use: by the log, addresses, OkHttp and Jackson.
+    /// In the order of their use: by the log, Jackson, addresses and OkHttp.
     private static void run() {
         var _ = ZoneId.systemDefault();
+        var _ = BigDecimal.ONE.signum();
         var _ = Normalizer.normalize("a", Normalizer.Form.NFKC);
         var _ = Security.getProviders();
-        var _ = BigDecimal.ONE.signum();
     }
 }
