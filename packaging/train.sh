@@ -9,7 +9,7 @@ packaging=$(dirname "$0")
 . "$packaging/java-25.sh"
 java=$image/bin/java
 walk=$(mktemp -d)
-trap 'kill ${xvfb:-} ${server:-} 2> /dev/null || true; rm -rf "$walk"' EXIT
+trap 'kill ${xvfb:-} ${server:-} 2> /dev/null || true; wait; rm -rf "$walk"' EXIT
 screen=()
 platform=()
 if command -v Xvfb > /dev/null; then
