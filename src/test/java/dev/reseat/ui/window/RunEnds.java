@@ -15,6 +15,7 @@ import dev.reseat.vault.plugins.Catalog;
 import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.Plugin;
+import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.traits.ServerTraits;
@@ -109,7 +110,9 @@ final class RunEnds {
                 .filter(n -> n != last)
                 .forEach(n -> runs.seen(canary, n, SampleCluster.CORP_NEW));
         ReloadEvent.CellRef place = new ReloadEvent.CellRef(canary, last);
-        runs.then(n ->
+        PluginBuild none = new PluginBuild("", "");
+        runs.then(n -> new ReloadEvent.Read(n, SampleCluster.READ, place, none, 4))
+                .then(n ->
                         new ReloadEvent.Probed(
                                 n, SampleCluster.READ, place, new Probe.Down(500, cause), 4))
                 .stopped(Cause.BAD_SIGN, "Stopped early.")
