@@ -13,12 +13,14 @@ import dev.reseat.app.files.PreferencesFile;
 import dev.reseat.app.files.SeenClusters;
 import dev.reseat.app.files.TemporaryMountsFile;
 import dev.reseat.app.system.SystemClock;
+import dev.reseat.cli.CommandUser;
 import dev.reseat.fakes.FakeServices;
 import dev.reseat.fakes.MemoryTemporaryMounts;
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.history.RunReports;
 import dev.reseat.history.SqliteJournal;
 import dev.reseat.profile.ClusterIdentity;
+import dev.reseat.profile.ClusterMemory;
 import dev.reseat.profile.Directories;
 import dev.reseat.profile.SavedConnection;
 import dev.reseat.reload.Verdict;
@@ -34,9 +36,14 @@ import dev.reseat.ui.state.Preferences;
 import dev.reseat.ui.state.SavedConnections;
 import dev.reseat.ui.state.Threads;
 import dev.reseat.ui.state.UiServices;
+import dev.reseat.ui.table.ColumnLayout;
+import dev.reseat.ui.table.TableModel;
 import dev.reseat.ui.table.View;
 import dev.reseat.ui.table.Views;
+import dev.reseat.vault.TestRead;
 import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.address.Tunnel;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.signin.AuthMethod;
 import dev.reseat.vault.signin.Environment;
@@ -61,12 +68,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Opens files that earlier versions have written, each in a folder named after its commit. Every later version must do so.
-/// The last runs in the journals were in flight when their process was killed.
+/// The last runs in the journals were in flight when their process was killed. A folder `read` has what the release itself
+/// read from its files.
 class StoredByReleasesTest {
     private static final ClusterIdentity CLUSTER = new ClusterIdentity("7f3a", "");
+    private static final String CONTEXT = "arn:aws:eks:eu-central-1:000000000000:cluster/eu";
+    private static final String KILLED = "5cb57c82";
+    private static final JsonMapper JSON = JsonMapper.shared();
 
     private final Threads threads = new Threads(Runnable::run, Runnable::run);
     private final List<String> troubles = new ArrayList<>();
@@ -94,7 +106,7 @@ class StoredByReleasesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"e5cf25c", "5b9cc176"})
+    @ValueSource(strings = {"e5cf25c", "5b9cc176", "22f7d8b2"})
     void settingsAreAsTheyWere(String commit) {
         PreferencesFile file =
                 new PreferencesFile(written(commit).settingsFile(), Runnable::run, troubles::add);
@@ -105,14 +117,30 @@ class StoredByReleasesTest {
         return new PreferencesFile(folder.resolve("looks.json"), Runnable::run, troubles::add);
     }
 
-    private Views views(Preferences looks) {
+    private TableModel<?> table(Preferences looks) {
         UiServices services = FakeServices.of(threads, Clock.systemUTC(), looks, (_, _, _) -> "");
-        return new MountsModel(new CurrentSnapshot(threads), services).table().views();
+        return new MountsModel(new CurrentSnapshot(threads), services).table();
+    }
+
+    private Views views(Preferences looks) {
+        return table(looks).views();
+    }
+
+    @Test
+    void columnsKeepWidthAndVisibility() {
+        var _ = written("22f7d8b2");
+        List<ColumnLayout> columns = table(looks()).columns().columnsProperty().get();
+        assertTrue(
+                columns.containsAll(
+                        List.of(
+                                new ColumnLayout("path", 310, true),
+                                new ColumnLayout("next", 96, false))),
+                columns::toString);
     }
 
     /// The first release said *in order*, the second *as configured*.
     @ParameterizedTest
-    @ValueSource(strings = {"e5cf25c", "5b9cc176", "72581530"})
+    @ValueSource(strings = {"e5cf25c", "5b9cc176", "72581530", "22f7d8b2"})
     void savedViewsFilterByTheWordsOfToday(String commit) {
         var _ = written(commit);
         List<View> views = views(looks()).savedProperty().get();
@@ -196,6 +224,70 @@ class StoredByReleasesTest {
     }
 
     @Test
+    void connectionsKeepTheirRoutesAndClusters() {
+        List<SavedConnection> all = connections("22f7d8b2");
+        assertEquals(
+                JSON.readTree(folder.resolve("read/connections.json")),
+                JSON.valueToTree(all.stream().map(SavedConnection::texts).toList()));
+        assertEquals(
+                List.of(
+                        Optional.of(new Tunnel.Kubernetes(CONTEXT, "secrets", "bao-0")),
+                        Optional.of(new Tunnel.Ssh("ada@bastion.example.com")),
+                        Optional.empty()),
+                all.stream().map(c -> c.route().tunnel()).toList());
+    }
+
+    @Test
+    void eachClusterKeepsItsNodeAddressesLogSwitchAndTestReads() {
+        List<ClusterMemory> all =
+                connections("22f7d8b2").stream()
+                        .map(c ->
+                                ClusterMemory.met(
+                                        looks(), c.cluster(), new NodeAddress(c.address())))
+                        .toList();
+        assertEquals(
+                List.of(
+                        Map.of(),
+                        Map.of("vault-4", new NodeAddress("https://192.0.2.14:8200")),
+                        Map.of(
+                                "bao 1",
+                                new NodeAddress("https://192.0.2.11:8200"),
+                                "bao-2",
+                                new NodeAddress("https://[2001:db8::12]:8200"))),
+                all.stream().map(ClusterMemory::given).toList());
+        assertEquals(
+                List.of(
+                        Set.of(),
+                        Set.of(new NodeAddress("https://vault-3.internal.example.com:8200")),
+                        Set.of()),
+                all.stream().map(ClusterMemory::accepted).toList());
+        assertEquals(List.of(true, false, false), all.stream().map(ClusterMemory::logs).toList());
+        assertEquals(
+                Optional.of("auth/corp/config"),
+                all.getFirst()
+                        .testRead(new Namespace("team-a"), MountPath.auth("corp"))
+                        .map(TestRead::path));
+    }
+
+    @Test
+    void aClusterInKubernetesIsRememberedWithWhatWasDown() {
+        ClusterSnapshot then =
+                new SeenClusters(written("22f7d8b2").seenClusters(), Runnable::run)
+                        .before(
+                                new ClusterIdentity("7f3a", CONTEXT + "/secrets"),
+                                ClusterSnapshot.awaited(
+                                        SampleCluster.TRAITS,
+                                        "practice",
+                                        Namespace.ROOT,
+                                        SampleCluster.READ))
+                        .orElseThrow();
+        assertEquals(Instant.parse("2026-12-26T17:54:46.702240792Z"), then.begunAt());
+        assertEquals(34, then.mounts().size());
+        assertEquals(28, then.catalog().known().orElseThrow().plugins().size());
+        assertEquals(3, Assessment.of(then).down());
+    }
+
+    @Test
     void aClusterIsRememberedWithMountsAndCatalog() {
         ClusterSnapshot now =
                 ClusterSnapshot.awaited(
@@ -219,8 +311,7 @@ class StoredByReleasesTest {
     @Test
     void aCopyOfAClusterLosesNothing() throws IOException {
         Path file = written("72581530").state().resolve("copy.json");
-        JsonMapper json = new JsonMapper();
-        assertEquals(json.readTree(file), json.readTree(CopyFile.read(file).file(true)));
+        assertEquals(JSON.readTree(file), JSON.readTree(CopyFile.read(file).file(true)));
     }
 
     /// `verdicts.txt` has what the release itself read: a registration, a move, and reloads on good and bad days.
@@ -256,6 +347,62 @@ class StoredByReleasesTest {
         return run.placedCells()
                 .collect(groupingBy(c -> c.cell().state().word(), TreeMap::new, counting()))
                 .toString();
+    }
+
+    /// The runs have read logs: one that verifies a restart, one that explains a failure in Kubernetes. The release itself has
+    /// ended the first of two killed runs.
+    @Test
+    void runsWithLogsReadAsTheyDid() throws IOException {
+        CommandUser user = new CommandUser(written("22f7d8b2").state());
+        assertKept(
+                JSON.readTree(folder.resolve("read/history.json")),
+                user.json("history").ends(0).json(),
+                Set.of(),
+                "history");
+        List<String> runs = Files.readAllLines(folder.resolve("read/runs.jsonl"));
+        assertEquals(7, runs.size());
+        for (String line : runs) {
+            JsonNode then = JSON.readTree(line);
+            String id = then.at("/plan/id").asString();
+            // The killed run ends now, by the rules of today.
+            Set<String> changed = id.startsWith(KILLED) ? Set.of("at", "time", "rules") : Set.of();
+            assertKept(then, user.json("history " + id).ends(0).json(), changed, id);
+        }
+    }
+
+    /// Compares all values of a release's document. Objects may have gained fields.
+    private static void assertKept(JsonNode then, JsonNode now, Set<String> skipped, String where) {
+        if (then.isObject()) {
+            for (String name : then.propertyNames()) {
+                if (!skipped.contains(name)) {
+                    assertKept(then.path(name), now.path(name), skipped, where + "/" + name);
+                }
+            }
+        } else if (then.isArray() && now.isArray() && then.size() == now.size()) {
+            for (int i = 0; i < then.size(); i++) {
+                assertKept(then.path(i), now.path(i), skipped, where + "/" + i);
+            }
+        } else {
+            assertEquals(then, now, where);
+        }
+    }
+
+    /// It was killed while a slow node still reloaded the first of two mounts. Its lock file is still there.
+    @Test
+    void aRunKilledWhileReadingLogsIsReportedOnce() {
+        CommandUser user = new CommandUser(written("22f7d8b2").state());
+        CommandUser.Result first = user.json("history").ends(0);
+        assertTrue(first.text("/interrupted/0/run").startsWith(KILLED), first::toString);
+        assertEquals(
+                List.of("auth/corp-partners/", "auth/corp/"),
+                first.texts("/interrupted/0/leftSet"));
+        assertTrue(user.json("history").ends(0).json().path("interrupted").isEmpty());
+    }
+
+    @Test
+    void theHistoryNamesThePodsOfARunInKubernetes() {
+        JsonNode runs = new CommandUser(written("22f7d8b2").state()).json("history").json();
+        assertEquals(List.of(CONTEXT), runs.findValuesAsString("context"));
     }
 
     /// One was following a reload on Vault Enterprise, the other waited for its first answer.
