@@ -24,23 +24,23 @@
         <atlantafx.version>2.1.0</atlantafx.version>
         <controlsfx.version>11.2.4</controlsfx.version>
         <okhttp.version>5.5.1</okhttp.version>
-        <jackson.version>3.3.0</jackson.version>
+        <jackson.version>3.3.1</jackson.version>
         <sqlite.version>3.54.1.0</sqlite.version>
         <keychain.version>1.0.3</keychain.version>
         <jna.version>5.19.1</jna.version>
         <picocli.version>4.7.7</picocli.version>
         <slf4j.version>2.0.20</slf4j.version>
-        <logback.version>1.6.8</logback.version>
+        <logback.version>1.6.10</logback.version>
         <jspecify.version>1.0.1</jspecify.version>
 
         <!-- libraries of the tests -->
-        <junit.version>5.14.4</junit.version>
+        <junit.version>5.14.5</junit.version>
         <testfx.version>4.0.18</testfx.version>
-        <archunit.version>1.5.0</archunit.version>
-        <unboundid.version>7.0.3</unboundid.version>
+        <archunit.version>1.5.1</archunit.version>
+        <unboundid.version>7.0.7</unboundid.version>
         <commonmark.version>0.29.0</commonmark.version>
         <errorprone.version>2.52.0</errorprone.version>
-        <nullaway.version>0.14.3</nullaway.version>
+        <nullaway.version>0.14.4</nullaway.version>
 
         <!-- A test run is too short for the optimizing compiler and for a heap that grows. Only Linux has huge pages. -->
         <memory.jvm>-XX:+UseSerialGC -Xms512m -Xmn256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</memory.jvm>
@@ -65,7 +65,7 @@
         <jar.plugin.version>3.5.1</jar.plugin.version>
         <exec.plugin.version>3.6.4</exec.plugin.version>
         <dependency.plugin.version>3.11.0</dependency.plugin.version>
-        <cyclonedx.plugin.version>2.9.1</cyclonedx.plugin.version>
+        <cyclonedx.plugin.version>2.9.3</cyclonedx.plugin.version>
         <spotless.plugin.version>3.11.0</spotless.plugin.version>
         <googlejavaformat.version>2.0.0</googlejavaformat.version>
     </properties>
