@@ -373,6 +373,22 @@ class CommandsTest {
     }
 
     @Test
+    void theCommandOfTheReadmePrintsWhatItShows() throws IOException {
+        List<String> shown =
+                Files.readAllLines(Path.of("README.md")).stream()
+                        .dropWhile(line -> !line.startsWith("$ reseat "))
+                        .takeWhile(line -> !line.equals("```"))
+                        .toList();
+
+        Result result =
+                new CommandUser(folder).run(shown.getFirst().replace("$ reseat ", "")).ends(0);
+
+        List<String> output = shown.stream().skip(1).filter(line -> !line.equals("…")).toList();
+        assertTrue(output.getLast().contains("verified"), output::toString);
+        output.forEach(line -> result.says(line.replaceFirst("^Run \\w+", "")));
+    }
+
+    @Test
     void theManualNamesEveryCodeAndOnlyOptionsThatExist() throws IOException {
         String page = Files.readString(Path.of("src/docs/automation.md"));
         Stream.of(
