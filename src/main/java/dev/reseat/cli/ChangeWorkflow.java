@@ -4,7 +4,6 @@ import dev.reseat.cli.Output.Tone;
 import dev.reseat.history.PlanExport;
 import dev.reseat.reload.Check;
 import dev.reseat.reload.Pace;
-import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
@@ -16,7 +15,6 @@ import dev.reseat.reload.plan.PluginChange;
 import dev.reseat.reload.state.EventText;
 import dev.reseat.reload.state.Progress;
 import dev.reseat.reload.state.ReloadRun;
-import dev.reseat.reload.verdict.AttentionNeeded;
 import dev.reseat.session.Approval;
 import dev.reseat.session.CheckedRun;
 import dev.reseat.session.ChoiceBuilder;
@@ -31,7 +29,6 @@ import dev.reseat.vault.Cluster;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.snapshot.Assessment;
-import dev.reseat.vault.snapshot.FailedReload;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -39,7 +36,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.stream.Stream;
 
 /// Takes one change from its plan to its verdict: show, ask, rehearse, apply and report. The session decides each step.
 final class ChangeWorkflow {
@@ -128,10 +124,7 @@ final class ChangeWorkflow {
     List<ReloadChoice> following(String id, NextStep.Kind kind, Pace pace) throws CommandFailure {
         ReloadRun run = call.find(id).run();
         ReloadPlan.Origin origin = run.plan().origin();
-        // --address may name another node, because the run's own may have died. A forgotten
-        // variable may not: it could lead to a restored copy.
-        boolean otherNode = where.address != null && connection().hasClusterOf(run.plan());
-        if (!connection().reaches(run.plan()) && !otherNode) {
+        if (!connection().mayFollow(run.plan(), where.address != null)) {
             String why =
                     "This run was on %s at %s, in the namespace %s. Connect as it did."
                             .formatted(
@@ -225,11 +218,7 @@ final class ChangeWorkflow {
 
     /// Prints the way back of the failed run that a blocked plan was to repair, so that `--accept` isn't the only advice.
     private void offerWayBack(ReloadPlan repair) throws CommandFailure {
-        Optional<String> id =
-                repair.mounts().stream()
-                        .flatMap(m -> earlierAttempts(repair, m))
-                        .map(FailedReload::run)
-                        .findFirst();
+        Optional<String> id = session.repairedRun(repair);
         if (id.isPresent()) {
             ReloadRun failed = call.find(id.get()).run();
             if (failed.verdict().isPresent() && connection().reaches(failed.plan())) {
@@ -242,11 +231,6 @@ final class ChangeWorkflow {
                         .printWayBack();
             }
         }
-    }
-
-    private Stream<FailedReload> earlierAttempts(ReloadPlan repair, PlannedMount mount) {
-        return now.failuresOf(repair.locate(mount)).stream()
-                .filter(f -> f.tried(ReloadPlan.starts(repair.choice(), mount)));
     }
 
     private boolean covers(ReloadPlan plan) {
@@ -333,13 +317,9 @@ final class ChangeWorkflow {
     private String confirm(ReloadPlan plan) throws CommandFailure {
         String own = session.connection().name();
         String name = Objects.requireNonNullElse(options.name, "");
-        if (!name.isEmpty() && !name.strip().equals(own.strip())) {
-            throw new CommandFailure(
-                    new Refusal(
-                            Refusal.Code.NAME_MISSING,
-                            "Nothing was sent, because this connection is %s, not %s."
-                                    .formatted(own, name)),
-                    "");
+        Optional<Refusal> misnamed = session.objectionToName(name);
+        if (misnamed.isPresent()) {
+            throw new CommandFailure(misnamed.get(), "");
         }
         if (!options.yes) {
             boolean named = session.needsName(plan);
@@ -393,26 +373,22 @@ final class ChangeWorkflow {
         PlanText.rehearsed(
                 after.checks().stream().filter(c -> !plan.checks().contains(c)).toList(), out);
         review(after);
-        if (!after.steps().equals(plan.steps()) || !after.mounts().equals(plan.mounts())) {
-            throw refused(
-                    new Refusal(
-                            Refusal.Code.CHANGED,
-                            "Nothing was reloaded, because the cluster has changed during the rehearsal."),
-                    after);
+        Optional<Refusal> changed = Session.objectionAfterRehearsal(plan, after);
+        if (changed.isPresent()) {
+            throw refused(changed.get(), after);
         }
         return after;
     }
 
     private int end(Progress progress, List<ReloadEvent> events) {
         ReloadRun run = progress.run();
-        boolean done = !AttentionNeeded.after(run) && run.finished();
+        boolean done = CheckedRun.done(run);
         progress.notRecorded().lines().forEach(out::note);
         RunText.print(run, true, now.snapshot().catalog().known(), out);
         List<ReloadEvent> all = new ArrayList<>(events);
         out.document().remove(List.of("accept", "confirm"));
         out.document().putArray("next");
-        boolean open = !done || !run.otherMounts().halfStarted().isEmpty();
-        if (run.verdict().isPresent() && (open || !session.series(run).earlier().isEmpty())) {
+        if (CheckedRun.needed(session, run)) {
             CheckedRun after = CheckedRun.of(session, run, true);
             all.addAll(after.check());
             after.run()

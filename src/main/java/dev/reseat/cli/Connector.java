@@ -331,13 +331,11 @@ final class Connector {
             }
         }
         String given = environment.variables().getOrDefault(SECRET, "");
-        // A token variable without an address belongs to no other server. A token file may.
-        boolean free =
-                options.kubernetes()
-                        && offer.address() == null
-                        && token != null
-                        && List.of("VAULT_TOKEN", "BAO_TOKEN").contains(token.from());
-        return given.isBlank() && free && token != null ? token.value().reveal() : given;
+        return new EnvironmentSecrets(offer)
+                .tokenWithoutAddress()
+                .filter(_ -> options.kubernetes() && given.isBlank())
+                .map(Token::reveal)
+                .orElse(given);
     }
 
     private EnteredSecrets ask(MissingField missing, SavedConnection used, EnteredSecrets known)

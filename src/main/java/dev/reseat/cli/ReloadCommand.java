@@ -222,11 +222,10 @@ final class ReloadCommand extends Subcommand {
         }
     }
 
-    /// Keeps a step-down that is pasted late, or twice, from hitting the node that has taken over.
     private void checkActive(Assessment now) throws CommandFailure {
         List<NodeAddress> named = new NameLookup(now).nodes(nodes);
-        Optional<Node> active = now.snapshot().active();
-        if (!named.isEmpty() && active.filter(n -> !named.contains(n.asked())).isPresent()) {
+        Optional<Node> active = ChoiceBuilder.activeInsteadOf(named, now.snapshot());
+        if (active.isPresent()) {
             throw new CommandFailure(
                     CommandFailure.Code.NO_SUCH_STEP,
                     "Nothing was sent, because %s is active now, not %s."
@@ -324,8 +323,8 @@ final class ReloadCommand extends Subcommand {
             throws CommandFailure {
         NameLookup names = new NameLookup(change.now());
         ClusterSnapshot snapshot = change.now().snapshot();
-        List<NodeAddress> at = names.nodes(nodes);
-        Scope chosen = wanted.orElse(defaultScope(at, snapshot));
+        List<NodeAddress> named = names.nodes(nodes);
+        Scope chosen = wanted.orElse(Scope.usual(snapshot.traits(), named));
         Optional<String> objection = chosen.objection(snapshot.traits());
         if (objection.isPresent()) {
             // An explicit this-node could mean a standby.
@@ -337,9 +336,7 @@ final class ReloadCommand extends Subcommand {
                     CommandFailure.Code.SCOPE_NOT_OFFERED,
                     "%s isn’t possible: %s %s".formatted(chosen.label(), objection.get(), advice));
         }
-        if (chosen == Scope.NODE_BY_NODE && at.isEmpty()) {
-            at = Scope.inService(snapshot).stream().map(Node::asked).toList();
-        }
+        List<NodeAddress> at = chosen.nodes(named, snapshot);
         if (wanted.equals(Optional.of(Scope.THIS_NODE)) && at.isEmpty() && version == null) {
             at = thisNode(change.connection(), snapshot);
         }
@@ -356,13 +353,5 @@ final class ReloadCommand extends Subcommand {
                         to,
                         to != null,
                         ReloadChoice.Pinning.KEEP));
-    }
-
-    private static Scope defaultScope(List<NodeAddress> nodes, ClusterSnapshot snapshot) {
-        return switch (nodes.size()) {
-            case 0 -> Scope.usual(snapshot.traits());
-            case 1 -> Scope.THIS_NODE;
-            default -> Scope.NODE_BY_NODE;
-        };
     }
 }

@@ -1,6 +1,5 @@
 package dev.reseat.cli;
 
-import dev.reseat.reload.plan.ExpectedNodes;
 import dev.reseat.session.Health;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.plugins.Catalog;
@@ -44,13 +43,8 @@ final class StatusDocument {
                 .forEach(gap ->
                         unknown.addObject().put("what", gap.open().name()).put("why", gap.why()));
         ArrayNode nodes = status.putArray("nodes");
-        snapshot.nodes().known().orElse(List.of()).forEach(n -> node(nodes.addObject(), n, now));
-        snapshot.unlisted()
-                .forEach(m ->
-                        member(
-                                nodes.addObject(),
-                                m,
-                                ExpectedNodes.absent(snapshot).contains(m.id())));
+        snapshot.nodes().known().orElse(List.of()).forEach(n -> node(nodes.addObject(), n, health));
+        snapshot.unlisted().forEach(m -> member(nodes.addObject(), m, health.of(m)));
         plugins(status.putArray("plugins"), now);
         ArrayNode mounts = status.putArray("mounts");
         now.mounts().stream()
@@ -60,16 +54,13 @@ final class StatusDocument {
         return status;
     }
 
-    private static void node(ObjectNode to, Node node, Assessment now) {
+    private static void node(ObjectNode to, Node node, Health health) {
+        Assessment now = health.now();
         to.put("name", node.name())
                 .put("address", node.asked().value())
                 .put("role", node.role().name())
                 .put("version", node.version())
-                .put(
-                        "state",
-                        ExpectedNodes.absent(now.snapshot(), node)
-                                ? "DOWN"
-                                : node.failure().isPresent() ? "UNREAD" : "OK")
+                .put("state", health.of(node).name())
                 .put(
                         "why",
                         node.seal().closed()
@@ -80,12 +71,13 @@ final class StatusDocument {
     }
 
     /// Adds a member that only the storage knows.
-    private static void member(ObjectNode to, Raft.Server member, boolean absent) {
+    private static void member(ObjectNode to, Raft.Server member, Health.NodeState state) {
+        boolean absent = state == Health.NodeState.DOWN;
         to.put("name", member.id())
                 .put("address", "")
                 .put("role", NodeRole.UNKNOWN.name())
                 .put("version", "")
-                .put("state", absent ? "DOWN" : "UNREAD")
+                .put("state", state.name())
                 .put("why", absent ? "sealed or stopped" : "not in the cluster’s list of nodes")
                 .putArray("down");
         to.putArray("unknown");

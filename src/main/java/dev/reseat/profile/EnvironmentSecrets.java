@@ -5,6 +5,7 @@ import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.address.Token;
 import dev.reseat.vault.signin.OfferedSettings;
 import dev.reseat.vault.signin.OfferedSettings.Sourced;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +41,14 @@ public final class EnvironmentSecrets {
     /// Returns the token with its source, if it may go to this address.
     public Optional<Sourced<Token>> token(NodeAddress address) {
         return only(address, offer.token());
+    }
+
+    /// Returns a token that belongs to no server: that of a variable, while no address is set. A token file may belong to any.
+    public Optional<Token> tokenWithoutAddress() {
+        return Optional.ofNullable(offer.token())
+                .filter(_ -> offer.address() == null)
+                .filter(token -> List.of("VAULT_TOKEN", "BAO_TOKEN").contains(token.from()))
+                .map(Sourced::value);
     }
 
     String factor(NodeAddress address) {

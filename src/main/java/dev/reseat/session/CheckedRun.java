@@ -4,6 +4,7 @@ import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.advice.FollowUp;
 import dev.reseat.reload.advice.RunSeries;
 import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.reload.verdict.AttentionNeeded;
 import dev.reseat.vault.Cluster;
 import dev.reseat.vault.snapshot.Assessment;
 import java.util.List;
@@ -30,6 +31,19 @@ public record CheckedRun(RunSeries series, List<ReloadEvent> check, Assessment n
         // for there.
         cluster.readNodes();
         return new CheckedRun(session.series(run), check, session.read());
+    }
+
+    /// Returns true if a run has sent its whole plan, and its end needs no attention.
+    public static boolean done(ReloadRun run) {
+        return !AttentionNeeded.after(run) && run.finished();
+    }
+
+    /// Returns true if an ended run, or one that it follows, may have left something to do. Blocks.
+    public static boolean needed(Session session, ReloadRun run) {
+        return run.verdict().isPresent()
+                && (!done(run)
+                        || !run.otherMounts().halfStarted().isEmpty()
+                        || !session.series(run).earlier().isEmpty());
     }
 
     public ReloadRun run() {

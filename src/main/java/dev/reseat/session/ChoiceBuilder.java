@@ -12,11 +12,14 @@ import dev.reseat.reload.advice.FollowUp;
 import dev.reseat.reload.advice.NextConnectionMove;
 import dev.reseat.reload.advice.NextStep;
 import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.Plugin;
 import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.DatabaseConnection;
+import dev.reseat.vault.snapshot.Node;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -54,6 +57,11 @@ public final class ChoiceBuilder {
                         step.byBatch(),
                         step.pinning(),
                         step.earlier());
+    }
+
+    /// Finds the node that a step-down would hit instead of the named one, because it comes late or twice. Empty if none is named.
+    public static Optional<Node> activeInsteadOf(List<NodeAddress> named, ClusterSnapshot now) {
+        return now.active().filter(n -> !named.isEmpty() && !named.contains(n.asked()));
     }
 
     /// Returns the move of those connections that don't use a version yet.

@@ -179,7 +179,7 @@ public record Connection(
 
     /// Returns true if a plan was made for this namespace of a cluster with this ID, maybe at another node. A restored copy has
     /// the same ID, so that alone allows no change.
-    public boolean hasClusterOf(ReloadPlan plan) {
+    boolean hasClusterOf(ReloadPlan plan) {
         ReloadPlan.Origin then = plan.origin();
         return identity.known()
                 && identity.id().equals(then.clusterId())
@@ -187,6 +187,14 @@ public record Connection(
                 && cluster.tunnel().isEmpty()
                 && then.kubernetes() == null
                 && then.bastion().isEmpty();
+    }
+
+    /// Returns true if the next steps of a run may be taken here.
+    ///
+    /// @param addressNamed true if the user has just named the address, because the run's own node may have died. A forgotten
+    ///     variable doesn't count: it could lead to a restored copy.
+    public boolean mayFollow(ReloadPlan plan, boolean addressNamed) {
+        return reaches(plan) || (addressNamed && hasClusterOf(plan));
     }
 
     /// Returns true if a plan was made for this cluster and namespace.

@@ -2,8 +2,9 @@ package dev.reseat.session;
 
 import dev.reseat.reload.plan.ExpectedNodes;
 import dev.reseat.vault.snapshot.Assessment;
-import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.MountState;
+import dev.reseat.vault.snapshot.Node;
+import dev.reseat.vault.snapshot.Raft;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -23,6 +24,15 @@ public record Health(Assessment now) {
         /// A node is sealed, or neither Reseat nor the active node hears from it.
         NODE_DOWN,
         /// Mounts may be down or due without Reseat seeing it.
+        UNREAD
+    }
+
+    /// Scripts contain these names: never change them.
+    public enum NodeState {
+        OK,
+        /// It is sealed or stopped.
+        DOWN,
+        /// It may serve, but Reseat has no answer from it.
         UNREAD
     }
 
@@ -57,7 +67,6 @@ public record Health(Assessment now) {
     }
 
     private boolean has(Concern concern) {
-        ClusterSnapshot snapshot = now.snapshot();
         return switch (concern) {
             case DOWN -> now.downEverywhere() > 0;
             case DUE -> now.due() > 0;
@@ -66,9 +75,26 @@ public record Health(Assessment now) {
             case NOT_IN_CATALOG ->
                     now.mounts().stream()
                             .anyMatch(a -> a.state() instanceof MountState.NoCatalogRow);
-            case NODE_DOWN -> !ExpectedNodes.absent(snapshot).isEmpty();
+            case NODE_DOWN -> !nodesDown().isEmpty();
             case UNREAD -> unknown().stream().anyMatch(gap -> !gap.expected());
         };
+    }
+
+    /// Names the nodes that are sealed or stopped, also those that only the storage still knows.
+    public List<String> nodesDown() {
+        return ExpectedNodes.absent(now.snapshot());
+    }
+
+    public NodeState of(Node node) {
+        if (ExpectedNodes.absent(now.snapshot(), node)) {
+            return NodeState.DOWN;
+        }
+        return node.failure().isPresent() ? NodeState.UNREAD : NodeState.OK;
+    }
+
+    /// Returns the state of a member that the cluster's list of nodes lacks.
+    public NodeState of(Raft.Server unlisted) {
+        return nodesDown().contains(unlisted.id()) ? NodeState.DOWN : NodeState.UNREAD;
     }
 
     /// Lists everything that Reseat has no answer about.

@@ -3,6 +3,7 @@ package dev.reseat.session;
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ScopeText;
+import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.snapshot.NodeRole;
@@ -22,11 +23,32 @@ public enum Scope {
         return GLOBAL.offeredBy(traits) ? GLOBAL : THIS_NODE;
     }
 
+    /// Returns the scope for a user who names only nodes, or nothing.
+    public static Scope usual(ServerTraits traits, List<NodeAddress> named) {
+        return switch (named.size()) {
+            case 0 -> usual(traits);
+            case 1 -> THIS_NODE;
+            default -> NODE_BY_NODE;
+        };
+    }
+
     public static Scope of(ReloadChoice choice) {
         if (choice.scope() == ReloadScope.GLOBAL) {
             return GLOBAL;
         }
         return choice.nodeByNode() ? NODE_BY_NODE : THIS_NODE;
+    }
+
+    /// Returns the nodes of a choice in this scope. Node by node takes all in service, unless the user has named some.
+    public List<NodeAddress> nodes(List<NodeAddress> named, ClusterSnapshot snapshot) {
+        return switch (this) {
+            case GLOBAL -> List.of();
+            case THIS_NODE -> named;
+            case NODE_BY_NODE ->
+                    named.isEmpty()
+                            ? inService(snapshot).stream().map(Node::asked).toList()
+                            : named;
+        };
     }
 
     /// Returns the nodes that can be reloaded now.

@@ -25,6 +25,7 @@ import dev.reseat.vault.TestRead;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.FailedReload;
 import dev.reseat.vault.snapshot.FailedReloads;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -270,6 +271,27 @@ public final class Session {
         return connection.production() && !nameConfirmation.includes(plan);
     }
 
+    /// Refuses another name than the connection's also where none is needed, because the user has meant another cluster.
+    ///
+    /// @param given empty if the user gave none
+    public Optional<Refusal> objectionToName(String given) {
+        return given.isEmpty() || given.strip().equals(connection.name().strip())
+                ? Optional.empty()
+                : refusal(
+                        Refusal.Code.NAME_MISSING,
+                        "Nothing was sent, because this connection is %s, not %s."
+                                .formatted(connection.name(), given));
+    }
+
+    /// Returns why an approval from before a rehearsal doesn't cover the plan after it. The rehearsal itself changes only checks.
+    public static Optional<Refusal> objectionAfterRehearsal(ReloadPlan before, ReloadPlan after) {
+        return after.steps().equals(before.steps()) && after.mounts().equals(before.mounts())
+                ? Optional.empty()
+                : refusal(
+                        Refusal.Code.CHANGED,
+                        "Nothing was reloaded, because the cluster has changed during the rehearsal.");
+    }
+
     /// Returns why a rehearsal would be refused, as far as that is known without asking a server.
     public Optional<Refusal> objectionToRehearsal(Approval approval) {
         ReloadPlan plan = approval.plan();
@@ -423,6 +445,17 @@ public final class Session {
             // Each plan says that the history can't be read.
             return RunSeries.of(run);
         }
+    }
+
+    /// Finds the ID of a run whose failure a plan would repair, because it starts the same build on the same mount.
+    public Optional<String> repairedRun(ReloadPlan repair) {
+        Assessment now = newest();
+        return repair.mounts().stream()
+                .flatMap(m ->
+                        now.failuresOf(repair.locate(m)).stream()
+                                .filter(f -> f.tried(ReloadPlan.starts(repair.choice(), m))))
+                .map(FailedReload::run)
+                .findFirst();
     }
 
     /// Lists what can follow a series whose mounts are known as they are now. Plans each step, and sends nothing. Blocks.

@@ -109,7 +109,8 @@ class OtherNodeAddressTest {
                         new ClusterIdentity(now, ""),
                         "");
 
-        assertEquals(follows, other.hasClusterOf(plan));
+        assertEquals(follows, other.mayFollow(plan, true));
+        assertFalse(other.mayFollow(plan, false), "a variable may lead to a copy");
         assertFalse(other.reaches(plan), "the plan itself stays with its address");
     }
 

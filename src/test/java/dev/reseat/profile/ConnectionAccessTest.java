@@ -15,6 +15,7 @@ import dev.reseat.vault.address.ExtraHeaders;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.signin.SignIn;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
@@ -36,12 +37,19 @@ class ConnectionAccessTest {
     private final KeychainSecrets kept = new KeychainSecrets(keychain);
 
     private EnvironmentSecrets environment() {
-        Map<String, String> variables =
+        return environment(
                 Map.of(
-                        "VAULT_ADDR", OWN,
-                        "VAULT_TOKEN", "s.own",
-                        "VAULT_MFA", "totp:123456",
-                        "VAULT_HEADERS", "X-Gate: open");
+                        "VAULT_ADDR",
+                        OWN,
+                        "VAULT_TOKEN",
+                        "s.own",
+                        "VAULT_MFA",
+                        "totp:123456",
+                        "VAULT_HEADERS",
+                        "X-Gate: open"));
+    }
+
+    private EnvironmentSecrets environment(Map<String, String> variables) {
         Defaults none = new Defaults(Map.of(), List.of());
         return new EnvironmentSecrets(new EnvironmentReader(variables, home, none, home).read());
     }
@@ -83,6 +91,19 @@ class ConnectionAccessTest {
                 assertTrue(cluster.readOnly());
             }
         }
+    }
+
+    @Test
+    void onlyATokenVariableWithoutAnAddressBelongsToNoServer() throws IOException {
+        Files.writeString(home.resolve(".vault-token"), "s.file");
+        assertEquals(Optional.empty(), environment(Map.of()).tokenWithoutAddress());
+        assertEquals(Optional.empty(), environment().tokenWithoutAddress());
+        assertEquals(
+                "s.free",
+                environment(Map.of("BAO_TOKEN", "s.free"))
+                        .tokenWithoutAddress()
+                        .orElseThrow()
+                        .reveal());
     }
 
     @Test

@@ -87,6 +87,30 @@ class SessionTest {
     }
 
     @Test
+    void anotherNameIsRefusedAlsoWhereNoneIsNeeded() {
+        Session local = session.next(production.as(Environment.DEVELOPMENT));
+        assertEquals(Code.NAME_MISSING, local.objectionToName("another").orElseThrow().code());
+        assertEquals(Optional.empty(), local.objectionToName(" " + production.name()));
+        assertEquals(Optional.empty(), local.objectionToName(""));
+    }
+
+    @Test
+    void anApprovalOutlastsTheResultOfARehearsalButNoOtherChange() {
+        Approval approval = named(RELOAD);
+        ReloadPlan before = approval.plan();
+        runs.rehearsing(Trials.of(before, _ -> new Starts()));
+        session.rehearse(approval, _ -> {});
+        ReloadPlan after = session.plan(RELOAD);
+        assertFalse(after.doesTheSameAs(before));
+        assertEquals(Optional.empty(), Session.objectionAfterRehearsal(before, after));
+
+        session.see(Assessment.of(SampleCluster.denied()));
+        assertEquals(
+                Code.CHANGED,
+                Session.objectionAfterRehearsal(before, session.plan(RELOAD)).orElseThrow().code());
+    }
+
+    @Test
     void aPlanForAnotherClusterIsNotSent() {
         Connection other =
                 Example.connection(

@@ -1,6 +1,7 @@
 package dev.reseat.ui.details;
 
 import dev.reseat.reload.advice.NextStep;
+import dev.reseat.reload.advice.Repair;
 import dev.reseat.ui.kit.card.Action;
 import dev.reseat.ui.kit.card.Card;
 import dev.reseat.ui.kit.card.Fact;
@@ -61,7 +62,7 @@ record NodeFacts(
                 Stream.concat(down.stream(), different).toList(),
                 Repair.of(
                         assessment,
-                        down.stream().filter(Assessed::needsReload).toList(),
+                        Repair.curable(down).toList(),
                         n -> n.name().equals(node.name())));
     }
 

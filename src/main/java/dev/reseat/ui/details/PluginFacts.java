@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toSet;
 
 import dev.reseat.reload.advice.NextStep;
+import dev.reseat.reload.advice.Repair;
 import dev.reseat.text.Plurals;
 import dev.reseat.ui.kit.card.Action;
 import dev.reseat.ui.kit.card.Card;
@@ -118,13 +119,9 @@ record PluginFacts(
                         plugin.type() == PluginType.DATABASE
                                 ? ConnectionFacts.ofPlugin(assessment.snapshot(), plugin.name())
                                 : ConnectionFacts.NONE,
-                        Repair.of(assessment, curable(mounts).toList(), _ -> true),
+                        Repair.of(assessment, Repair.curable(mounts).toList(), _ -> true),
                         assessment.down() == 0 || mounts.stream().anyMatch(Assessed::down),
                         assessment.snapshot().traits().hasVersions() && !unnamed(mounts)));
-    }
-
-    private static Stream<Assessed> curable(List<Assessed> mounts) {
-        return mounts.stream().filter(a -> a.down() && !a.tainted());
     }
 
     private static boolean isSetTo(Assessed mount, Plugin row) {
@@ -196,7 +193,7 @@ record PluginFacts(
 
     private Card trouble(Panel panel) {
         List<MountPath> urgent = urgent();
-        boolean down = curable(mounts).findAny().isPresent();
+        boolean down = Repair.curable(mounts).findAny().isPresent();
         String title =
                 urgent.isEmpty()
                         ? ""
@@ -315,7 +312,7 @@ record PluginFacts(
 
     /// The mounts that are down and that a reload may cure. If there are none, those that need a reload.
     List<MountPath> urgent() {
-        List<MountPath> down = paths(curable(mounts));
+        List<MountPath> down = paths(Repair.curable(mounts));
         return down.isEmpty() ? paths(mounts.stream().filter(Assessed::needsReload)) : down;
     }
 

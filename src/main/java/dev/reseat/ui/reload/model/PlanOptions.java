@@ -68,16 +68,12 @@ public final class PlanOptions {
         check(snapshot);
         Scope asked = SCOPES.get(scope.get());
         Scope used = asked.offeredBy(snapshot.traits()) ? asked : Scope.THIS_NODE;
-        List<NodeAddress> selected = nodes.get();
-        if (used == Scope.NODE_BY_NODE && selected.isEmpty()) {
-            selected = Scope.inService(snapshot).stream().map(Node::asked).toList();
-        }
         return new PlanInput(
                 mounts,
                 target.get() == BY_PLUGIN,
                 used.field(),
                 pace.get(),
-                used == Scope.GLOBAL ? List.of() : selected,
+                used.nodes(nodes.get(), snapshot),
                 version.get(),
                 change,
                 earlier);

@@ -1,22 +1,27 @@
-package dev.reseat.ui.details;
+package dev.reseat.reload.advice;
 
 import dev.reseat.reload.PlannedNode;
-import dev.reseat.reload.advice.NextStep;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Assessment.Assessed;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// Joins the reloads that repair single mounts.
-final class Repair {
+public final class Repair {
     private Repair() {}
+
+    /// Returns the mounts that are down, and that a reload may cure.
+    public static Stream<Assessed> curable(List<Assessed> mounts) {
+        return mounts.stream().filter(a -> a.down() && a.needsReload());
+    }
 
     /// Returns one reload that repairs all these mounts. Empty if they need different nodes, or the whole cluster.
     ///
     /// @param where selects the nodes to repair
-    static Optional<NextStep> of(
+    public static Optional<NextStep> of(
             Assessment now, List<Assessed> mounts, Predicate<PlannedNode> where) {
         List<List<PlannedNode>> nodes =
                 mounts.stream()
