@@ -1,6 +1,7 @@
 package dev.reseat.ui.state;
 
 import dev.reseat.session.Connection;
+import dev.reseat.session.Health;
 import dev.reseat.ui.text.BadgeText;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.NodeBadge;
@@ -36,10 +37,13 @@ public record OpenConnection(
         if (seen.isEmpty()) {
             return new BadgeText(Messages.text("shell.reading"), Tone.NEUTRAL, "");
         }
-        List<BadgeText> parts = new ArrayList<>(problems(seen.get()));
+        Health health = new Health(seen.get());
+        List<Health.Concern> concerns = health.concerns();
+        List<BadgeText> parts = new ArrayList<>(problems(health, concerns));
         if (parts.isEmpty()) {
             String mounts = Messages.text("shell.mounts", seen.get().reloadable());
-            parts.add(new BadgeText(mounts, paused ? Tone.NEUTRAL : Tone.SUCCESS, ""));
+            boolean well = !paused && concerns.isEmpty();
+            parts.add(new BadgeText(mounts, well ? Tone.SUCCESS : Tone.NEUTRAL, ""));
         }
         Tone worst = parts.getFirst().tone();
         if (paused) {
@@ -49,19 +53,26 @@ public record OpenConnection(
                 parts.stream().map(BadgeText::word).collect(Collectors.joining(" · ")), worst, "");
     }
 
-    private static List<BadgeText> problems(Assessment now) {
+    private static List<BadgeText> problems(Health health, List<Health.Concern> concerns) {
+        Assessment now = health.now();
         Part<List<Node>> nodes = now.snapshot().nodes();
         Instant readAt = nodes.whenRead().orElse(Instant.EPOCH);
         long unhealthy =
-                nodes.known().orElse(List.of()).stream()
-                        .filter(node -> NodeBadge.of(node, readAt).bad())
+                Stream.concat(
+                                health.nodesDown().stream(),
+                                nodes.known().orElse(List.of()).stream()
+                                        .filter(node -> NodeBadge.of(node, readAt).bad())
+                                        .map(Node::name))
+                        .distinct()
                         .count();
+        long unregistered = concerns.contains(Health.Concern.NOT_IN_CATALOG) ? 1 : 0;
         if (now.downEverywhere() > 0) {
             return problem("shell.down", now.downEverywhere(), Tone.DANGER).stream().toList();
         }
         return Stream.of(
                         problem("shell.unsaved", now.unsaved(), Tone.DANGER),
                         problem("shell.failed", now.failed(), Tone.DANGER),
+                        problem("shell.notInCatalog", unregistered, Tone.DANGER),
                         problem("shell.nodes.unhealthy", unhealthy, Tone.DANGER),
                         problem("shell.due", now.due(), Tone.ATTENTION),
                         problem("shell.unknown", now.unanswered().size(), Tone.NEUTRAL))
