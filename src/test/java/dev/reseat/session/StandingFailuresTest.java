@@ -503,7 +503,9 @@ class StandingFailuresTest {
     @Test
     void aFailedRunThatCannotBeReadIsNoHealthForADay() throws JournalException, SQLException {
         rig.failsToInitialize(BILLING);
-        try (var file = DriverManager.getConnection("jdbc:sqlite:" + folder.resolve("journal.db"));
+        // SQLite's default deletes the rollback journal, which Windows refuses while it is open.
+        String url = "jdbc:sqlite:" + folder.resolve("journal.db") + "?journal_mode=TRUNCATE";
+        try (var file = DriverManager.getConnection(url);
                 var sql = file.createStatement()) {
             sql.execute(
                     "INSERT INTO event SELECT run, max(number) + 1, '{}' FROM event GROUP BY run");

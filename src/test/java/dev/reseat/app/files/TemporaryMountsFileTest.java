@@ -40,14 +40,21 @@ class TemporaryMountsFileTest {
         TemporaryMount secret =
                 new TemporaryMount(
                         "two", ADDRESS, "vault-1", Namespace.ROOT, PluginType.SECRET, "", "v2");
-        file().add(auth);
-        file().add(secret);
-        file().remove(auth);
+        TemporaryMountsFile first = file();
+        first.add(auth);
+        first.add(secret);
+        first.remove(auth);
 
-        assertEquals(List.of(secret), file().all());
-        file().add(auth);
-        file().remove(secret);
+        TemporaryMountsFile next = file();
+        assertEquals(List.of(secret), next.all());
+        next.add(auth);
+        next.remove(secret);
         assertEquals(List.of(auth), file().all());
+
+        // This also releases both locks, without which Windows can't delete the folder.
+        first.remove(secret);
+        next.remove(auth);
+        assertEquals(List.of(), file().all());
     }
 
     @Test
