@@ -43,7 +43,8 @@ final class FailureQueries {
                   json_extract(m.value, '$.expectation.to.version'), json_extract(m.value, '$.expectation.build.version'), ''))
                 FROM json_each(plan, '$.mounts') AS m
                 WHERE m.type = 'object' AND json_type(m.value, '$.path') = 'text'),
-              json_array(s.namespace, verdict, sentence, json_extract(plan, '$.nodes'), json_extract(plan, '$.choice.scope'),
+              json_array(s.namespace, verdict, sentence, json_extract(plan, '$.nodes'),
+                coalesce(json_extract(plan, '$.choice.scope'), json_extract(plan, '$.move.scope')),
                 (SELECT json_group_array(json_extract(m.value, '$.before')) FROM json_each(plan, '$.mounts') AS m WHERE m.type = 'object'))
             FROM run JOIN summary AS s ON s.run = ordinal
             WHERE ordinal >= (

@@ -40,20 +40,22 @@ final class JournalFile implements AutoCloseable {
                 ORDER BY number DESC LIMIT 1) END
             """;
 
-    /// The note of a run, the distinct versions before and after, its place in Kubernetes and its scope, from its plan.
+    /// The note of a run, the distinct versions before and after, its place in Kubernetes and its scope, from its plan. [StoredJson]
+    /// keeps the choice of a move under `move`.
     private static final String PLANNED =
             """
             , json_extract(plan, '$.origin.note')
             , (SELECT group_concat(DISTINCT json_extract(m.value, '$.before.version')
                   || '>' || json_extract(m.value, '$.expectation.to.version'))
-                FROM json_each(plan, '$.mounts') AS m WHERE m.type = 'object')
+                FROM json_each(plan, '$.mounts') AS m WHERE m.type = 'object'
+                  AND json_extract(m.value, '$.before.version') || json_extract(m.value, '$.before.sha256') <> '')
             , json_extract(plan, '$.origin.kubernetes.context')
             , json_extract(plan, '$.origin.kubernetes.namespace')
             , json_extract(plan, '$.origin.kubernetes.pod')
             , json_extract(plan, '$.nodes[0].asked')
             , iif(json_array_length(plan, '$.mounts') > 0 OR json_extract(plan, '$.choice.target.kind') = 'plugin',
-                json_extract(plan, '$.choice.scope'), NULL)
-            , json_array_length(plan, '$.choice.nodes')
+                coalesce(json_extract(plan, '$.choice.scope'), json_extract(plan, '$.move.scope')), NULL)
+            , coalesce(json_array_length(plan, '$.choice.nodes'), json_array_length(plan, '$.move.nodes'))
             , json_extract(plan, '$.nodes[0].name')
             """;
 

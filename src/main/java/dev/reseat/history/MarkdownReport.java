@@ -159,7 +159,7 @@ final class MarkdownReport {
     private List<String> plugins() {
         Map<String, Integer> changes = new LinkedHashMap<>();
         for (PlannedMount m : plan.mounts()) {
-            String before = m.before() == null ? "" : m.before().label();
+            String before = m.ran().map(PluginBuild::label).orElse("");
             String after = m.expectation().label();
             String versions =
                     before.isEmpty() || before.equals(after) ? after : before + " → " + after;

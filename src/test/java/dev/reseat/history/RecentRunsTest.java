@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.fakes.SampleCluster;
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.Plans;
 import dev.reseat.fakes.RecordedCalls;
@@ -206,6 +207,29 @@ class RecentRunsTest {
         assertEquals("This node (bao-0)", scopeWith("'$.choice.scope', 'LOCAL'"));
         assertEquals("Node by node", scopeWith("'$.choice.nodes', json('[\"a\", \"b\"]')"));
         assertEquals("", scopeWith("'$.mounts', json('[]')"));
+    }
+
+    @Test
+    void aMoveNamesItsScopeToo() throws Exception {
+        ReloadPlan reload = Plans.ofAuths(Pace.CAREFUL, "corp", "corp-partners");
+        try (SqliteJournal journal = place.open()) {
+            journal.begin(
+                            Plans.of(
+                                    SampleCluster.reachable(),
+                                    Plans.moving(reload.choice(), "v0.9.2")))
+                    .close();
+            assertEquals("Global", journal.recent(1).getFirst().scope());
+        }
+    }
+
+    @Test
+    void aMountThatRanNothingIsNotCalledUnversioned() throws Exception {
+        try (SqliteJournal journal = place.open()) {
+            journal.begin(Samples.repair("")).close();
+            assertEquals("", journal.recent(1).getFirst().versions());
+            journal.begin(Samples.repair(Plans.OLD.sha256())).close();
+            assertEquals("unversioned → v2.0.0", journal.recent(1).getFirst().versions());
+        }
     }
 
     private String scopeWith(String change) throws Exception {

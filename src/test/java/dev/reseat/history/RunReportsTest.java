@@ -50,6 +50,12 @@ class RunReportsTest {
     }
 
     @Test
+    void aMountThatRanNothingIsNotCalledUnversioned() {
+        String page = render(new Journal.Stored(Samples.repair(""), List.of()), ReportFormat.MARKDOWN);
+        assertTrue(page.contains("- Plugin: docs v2.0.0, 1 mount"), page);
+    }
+
+    @Test
     void inKubernetesReportsNameContextAndNamespaceAndNoInventedAddress() {
         String context = "arn:aws:eks:eu-west-1:111122223333:cluster/prod";
         Journal.Stored run =

@@ -1,5 +1,7 @@
 package dev.reseat.history;
 
+import dev.reseat.vault.plugins.Mount;
+import dev.reseat.fakes.Example;
 import dev.reseat.fakes.Plans;
 import dev.reseat.reload.Check;
 import dev.reseat.reload.ConnectionResult;
@@ -398,5 +400,17 @@ final class Samples {
     /// The type of target that the plan doesn't have.
     static ReloadTarget plugin() {
         return new ReloadTarget.OfPlugin(PluginType.DATABASE, "hello");
+    }
+
+    /// Starts [Plans#NEW] for a mount that reports no version.
+    ///
+    /// @param sha256 empty if it runs nothing, as after a failed start
+    static ReloadPlan repair(String sha256) {
+        Mount mount = Example.mount("docs/", "docs", Plans.NEW.version(), new PluginBuild("", sha256));
+        return Plans.ofMounts(
+                Example.snapshot(Example.BAO_2_7, List.of(mount), Plans.ROWS),
+                ReloadScope.LOCAL,
+                Pace.CAREFUL,
+                List.of(mount));
     }
 }
