@@ -1,5 +1,9 @@
 package dev.reseat.session;
 
+import dev.reseat.vault.snapshot.FailedReloads;
+import dev.reseat.vault.snapshot.FailedReload;
+import java.util.stream.Stream;
+import java.time.Instant;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.rehearsal.RehearsalResult;
 import dev.reseat.reload.rehearsal.RehearsalResult.Trial;
@@ -12,6 +16,7 @@ import java.util.Optional;
 /// as plans want the same versions in the same place, also after signing in again. Thread-safe.
 final class KnownStarts {
     private Optional<RehearsedVersions> rehearsed = Optional.empty();
+    private Instant rehearsedAt = Instant.MIN;
     private Optional<Asked> asked = Optional.empty();
 
     /// @param shown the snapshot at that time
@@ -38,6 +43,7 @@ final class KnownStarts {
         KnownStarts copy = new KnownStarts();
         copy.asked = asked;
         copy.rehearsed = rehearsed;
+        copy.rehearsedAt = rehearsedAt;
         return copy;
     }
 
@@ -46,7 +52,27 @@ final class KnownStarts {
         return asked.filter(a -> a.subject().equals(subject));
     }
 
-    synchronized List<Trial> trials(ReloadPlan plan) {
+    /// Counts a good start as untried if that version has failed on the node since.
+    synchronized List<Trial> trials(ReloadPlan plan, FailedReloads failures) {
+        List<FailedReload> since =
+                Stream.of(failures.standing(), failures.old(), failures.past())
+                        .flatMap(List::stream)
+                        .filter(f -> f.sign() != FailedReload.Sign.UNANSWERED && f.at().isAfter(rehearsedAt))
+                        .toList();
+        return trials(plan).stream()
+                .map(t -> since.stream().anyMatch(f -> refutes(f, t)) ? new Trial(t.change(), t.node(), new RehearsalResult.Awaited()) : t)
+                .toList();
+    }
+
+    private static boolean refutes(FailedReload failure, Trial trial) {
+        return trial.outcome() instanceof RehearsalResult.Starts
+                && failure.mount().path().type() == trial.change().type()
+                && failure.plugin().equals(trial.change().plugin())
+                && failure.tried(trial.change().to())
+                && failure.node().is(trial.node().name(), trial.node().asked());
+    }
+
+    private List<Trial> trials(ReloadPlan plan) {
         return TrialText.known(
                 plan,
                 rehearsed
@@ -70,7 +96,7 @@ final class KnownStarts {
     /// Notes that a rehearsal begins. It reads the rows itself, so older answers no longer count.
     ///
     /// @return the earlier trials for this plan; empty if another rehearsal still runs
-    synchronized Optional<List<Trial>> begin(ReloadPlan plan) {
+    synchronized Optional<List<Trial>> begin(ReloadPlan plan, Instant now) {
         if (rehearsing()) {
             return Optional.empty();
         }
@@ -81,6 +107,7 @@ final class KnownStarts {
                         .orElse(List.of());
         asked = Optional.empty();
         rehearsed = Optional.of(RehearsedVersions.begun(plan));
+        rehearsedAt = now;
         return Optional.of(before);
     }
 

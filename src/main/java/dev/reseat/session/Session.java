@@ -204,7 +204,7 @@ public final class Session {
                 new Planner(
                         shared.clock(),
                         mount -> shared.testReads().of(connection, mount),
-                        plan -> TrialText.evidence(plan, known.trials(plan)));
+                        plan -> TrialText.evidence(plan, known.trials(plan, failures.known())));
         ReloadPlan plan =
                 planner.plan(
                         now.with(failures.known()),
@@ -250,7 +250,7 @@ public final class Session {
 
     /// Returns on which nodes the versions of a plan are known to start or to fail.
     public List<Trial> trials(ReloadPlan plan) {
-        return shared.starts().trials(plan);
+        return shared.starts().trials(plan, failures.known());
     }
 
     /// Returns true if the plan has something to rehearse here, and the token may do it.
@@ -412,7 +412,7 @@ public final class Session {
             return refusal;
         }
         KnownStarts starts = shared.starts();
-        Optional<List<Trial>> before = starts.begin(plan);
+        Optional<List<Trial>> before = starts.begin(plan, shared.clock().instant());
         if (before.isEmpty()) {
             return refusal(Refusal.Code.REHEARSAL_RUNS, "Wait for the rehearsal to finish.");
         }

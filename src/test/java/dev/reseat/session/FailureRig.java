@@ -116,18 +116,23 @@ final class FailureRig implements AutoCloseable {
     }
 
     Session session(JournaledRuns.Opening opening) {
-        Connection on =
-                new Connection(
-                        cluster,
-                        "prod",
-                        Environment.STAGING,
-                        address,
-                        "",
-                        Set.of(),
-                        new ClusterIdentity(clusterId, ""),
-                        "");
-        Runs runs = new JournaledRuns(opening, clock, Runnable::run, new MemoryTemporaryMounts());
-        return Session.open(on, runs, clock::now, (_, _) -> Optional.empty());
+        return session(runs(opening));
+    }
+
+    Session session(Runs runs) {
+        return Session.open(connection(), runs, clock::now, (_, _) -> Optional.empty());
+    }
+
+    RecordedFailures recorded() throws JournalException {
+        return runs(() -> journal).failures(connection());
+    }
+
+    private Runs runs(JournaledRuns.Opening opening) {
+        return new JournaledRuns(opening, clock, Runnable::run, new MemoryTemporaryMounts());
+    }
+
+    private Connection connection() {
+        return new Connection(cluster, "prod", Environment.STAGING, address, "", Set.of(), new ClusterIdentity(clusterId, ""), "");
     }
 
     ReloadChoice choice(Pace pace, String... paths) {

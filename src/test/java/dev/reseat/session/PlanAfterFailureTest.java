@@ -6,6 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.fakes.FakeRuns;
+import dev.reseat.reload.rehearsal.RehearsalResult;
+import dev.reseat.fakes.Trials;
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.Plans;
 import dev.reseat.reload.Check;
@@ -166,5 +169,27 @@ class PlanAfterFailureTest {
         assertEquals(
                 Optional.empty(),
                 session.objection(approval.despite(Set.of(HistoryCheck.Code.LEFT_SET))));
+    }
+
+    @Test
+    void aRehearsalCountsOnlyIfItIsNewerThanTheFailure() throws JournalException {
+        ReloadPlan plan = rig.plan("billing/");
+        FakeRuns runs = FakeRuns.willing().rehearsing(Trials.of(plan, _ -> new RehearsalResult.Starts()));
+        Session window = rig.session(runs.remembering(rig.recorded()));
+        window.read();
+        window.rehearse(Approval.of(plan), _ -> {});
+        assertTrue(saysThatItStarts(window.plan(plan.choice())));
+
+        rig.pass(Duration.ofMinutes(1));
+        rig.failsToInitialize("crm/");
+        runs.remembering(rig.recorded());
+        window.read();
+
+        assertFalse(saysThatItStarts(window.plan(plan.choice())));
+        assertEquals(new RehearsalResult.Awaited(), window.trials(plan).getFirst().outcome());
+    }
+
+    private static boolean saysThatItStarts(ReloadPlan plan) {
+        return plan.checks().stream().anyMatch(c -> c.text().startsWith("v2.0.0 starts on"));
     }
 }
