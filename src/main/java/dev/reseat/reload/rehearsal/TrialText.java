@@ -238,7 +238,7 @@ public final class TrialText {
                                 Optional.empty(),
                                 PluginErrorGuide.Request.REHEARSAL)
                         .map(PluginErrorGuide.Advice::sentences)
-                        .orElse("The server says: " + quoted)
+                        .orElse("The server says: " + quoted + (quoted.matches(".*[.!?…]") ? "" : "."))
                 + (aboutFile(words) ? "" : NO_ENVIRONMENT);
     }
 }

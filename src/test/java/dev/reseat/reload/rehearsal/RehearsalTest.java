@@ -244,6 +244,14 @@ class RehearsalTest {
         assertEquals(List.of(), sent());
     }
 
+    @Test
+    void aQuoteEndsBeforeTheNextSentence() {
+        for (String words : List.of("no license", "no license.")) {
+            String text = TrialText.explained(words, Product.OPENBAO, new NodeAddress("https://bao-0:8200"));
+            assertTrue(text.startsWith("The server says: no license. It was tried"), text);
+        }
+    }
+
     /// The catalog never returns them, so they may be what is missing.
     @Test
     void aFailureThatEnvironmentVariablesMayExplainSaysThatTheyWereLeftOut() {
