@@ -232,7 +232,10 @@ record NextCommands(
                     case HEAL -> "Remove the cause, then reload what is down";
                     case STEP_DOWN -> "Make another node active, so that the mounts can save again";
                     case RETRY -> "Remove the cause, then try again what failed";
-                    case CONTINUE -> "Continue with the rest";
+                    case CONTINUE ->
+                            steps.of(Kind.HEAL).isEmpty() && steps.of(Kind.RETRY).isEmpty()
+                                    ? "Continue with the rest"
+                                    : "Remove the cause, then continue with the rest";
                     case GO_BACK ->
                             choice.pinning() == ReloadChoice.Pinning.REMOVE
                                     ? "Remove the pin again"

@@ -3,6 +3,7 @@ package dev.reseat.cli;
 import dev.reseat.cli.Output.Tone;
 import dev.reseat.reload.RunId;
 import dev.reseat.reload.Verdict;
+import dev.reseat.reload.advice.RunFailures;
 import dev.reseat.reload.state.CellState;
 import dev.reseat.reload.state.ConnectionResults;
 import dev.reseat.reload.state.Damage;
@@ -73,6 +74,11 @@ final class RunText {
                     advice(run, catalog, message.getKey())
                             .ifPresent(advice -> out.say("    " + advice));
                 });
+        if (fresh) {
+            new RunFailures(run, Damage.atEnd(run))
+                    .writeWarning()
+                    .ifPresent(warning -> out.say(Tone.WARNING, warning));
+        }
     }
 
     /// Returns the advice that [#print] gives.

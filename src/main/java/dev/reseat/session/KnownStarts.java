@@ -1,16 +1,16 @@
 package dev.reseat.session;
 
-import dev.reseat.vault.snapshot.FailedReloads;
-import dev.reseat.vault.snapshot.FailedReload;
-import java.util.stream.Stream;
-import java.time.Instant;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.rehearsal.RehearsalResult;
 import dev.reseat.reload.rehearsal.RehearsalResult.Trial;
 import dev.reseat.reload.rehearsal.TrialText;
 import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.FailedReload;
+import dev.reseat.vault.snapshot.FailedReloads;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Remembers on which nodes plugin versions start: from the nodes' catalog rows, and from the newest rehearsal. Both count as long
 /// as plans want the same versions in the same place, also after signing in again. Thread-safe.
@@ -57,10 +57,15 @@ final class KnownStarts {
         List<FailedReload> since =
                 Stream.of(failures.standing(), failures.old(), failures.past())
                         .flatMap(List::stream)
-                        .filter(f -> f.sign() != FailedReload.Sign.UNANSWERED && f.at().isAfter(rehearsedAt))
+                        .filter(f ->
+                                f.sign() != FailedReload.Sign.UNANSWERED
+                                        && f.at().isAfter(rehearsedAt))
                         .toList();
         return trials(plan).stream()
-                .map(t -> since.stream().anyMatch(f -> refutes(f, t)) ? new Trial(t.change(), t.node(), new RehearsalResult.Awaited()) : t)
+                .map(t ->
+                        since.stream().anyMatch(f -> refutes(f, t))
+                                ? new Trial(t.change(), t.node(), new RehearsalResult.Awaited())
+                                : t)
                 .toList();
     }
 

@@ -122,6 +122,15 @@ class CommandRunsTest {
     }
 
     @Test
+    void afterAFailureOnAStandbyItWarnsOfWritesAndOfContinuing() {
+        at(SimulatedServer.OPENBAO_2_7_2, BadDay.ONE_NODE_FAILING)
+                .run("reload --due --yes --accept FAILS_ON_NODE")
+                .ends(3)
+                .says("Don’t write to a mount that is down. That can crash bao-3.")
+                .says("Or: Remove the cause, then continue with the rest:");
+    }
+
+    @Test
     void aRepairWhoseFileIsStillMissingLeadsToTheWayBack() {
         CommandUser user = at(SimulatedServer.OPENBAO_2_7_2, BadDay.ONE_NODE_FAILING);
         Result failed = user.json("reload --due --yes --accept FAILS_ON_NODE").ends(3);

@@ -51,7 +51,8 @@ class RunReportsTest {
 
     @Test
     void aMountThatRanNothingIsNotCalledUnversioned() {
-        String page = render(new Journal.Stored(Samples.repair(""), List.of()), ReportFormat.MARKDOWN);
+        String page =
+                render(new Journal.Stored(Samples.repair(""), List.of()), ReportFormat.MARKDOWN);
         assertTrue(page.contains("- Plugin: docs v2.0.0, 1 mount"), page);
     }
 

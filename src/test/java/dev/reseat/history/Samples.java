@@ -1,6 +1,5 @@
 package dev.reseat.history;
 
-import dev.reseat.vault.plugins.Mount;
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.Plans;
 import dev.reseat.reload.Check;
@@ -29,6 +28,7 @@ import dev.reseat.vault.answer.PlannedRequest;
 import dev.reseat.vault.answer.Probe;
 import dev.reseat.vault.answer.ReloadStatus;
 import dev.reseat.vault.answer.TestResult;
+import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.PluginBuild;
@@ -406,7 +406,8 @@ final class Samples {
     ///
     /// @param sha256 empty if it runs nothing, as after a failed start
     static ReloadPlan repair(String sha256) {
-        Mount mount = Example.mount("docs/", "docs", Plans.NEW.version(), new PluginBuild("", sha256));
+        Mount mount =
+                Example.mount("docs/", "docs", Plans.NEW.version(), new PluginBuild("", sha256));
         return Plans.ofMounts(
                 Example.snapshot(Example.BAO_2_7, List.of(mount), Plans.ROWS),
                 ReloadScope.LOCAL,

@@ -132,7 +132,15 @@ final class FailureRig implements AutoCloseable {
     }
 
     private Connection connection() {
-        return new Connection(cluster, "prod", Environment.STAGING, address, "", Set.of(), new ClusterIdentity(clusterId, ""), "");
+        return new Connection(
+                cluster,
+                "prod",
+                Environment.STAGING,
+                address,
+                "",
+                Set.of(),
+                new ClusterIdentity(clusterId, ""),
+                "");
     }
 
     ReloadChoice choice(Pace pace, String... paths) {

@@ -6,11 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.reseat.fakes.FakeRuns;
-import dev.reseat.reload.rehearsal.RehearsalResult;
-import dev.reseat.fakes.Trials;
 import dev.reseat.fakes.Example;
+import dev.reseat.fakes.FakeRuns;
 import dev.reseat.fakes.Plans;
+import dev.reseat.fakes.Trials;
 import dev.reseat.reload.Check;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadChoice;
@@ -19,6 +18,7 @@ import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.Step;
 import dev.reseat.reload.journal.JournalException;
+import dev.reseat.reload.rehearsal.RehearsalResult;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.PluginType;
 import java.nio.file.Path;
@@ -174,7 +174,8 @@ class PlanAfterFailureTest {
     @Test
     void aRehearsalCountsOnlyIfItIsNewerThanTheFailure() throws JournalException {
         ReloadPlan plan = rig.plan("billing/");
-        FakeRuns runs = FakeRuns.willing().rehearsing(Trials.of(plan, _ -> new RehearsalResult.Starts()));
+        FakeRuns runs =
+                FakeRuns.willing().rehearsing(Trials.of(plan, _ -> new RehearsalResult.Starts()));
         Session window = rig.session(runs.remembering(rig.recorded()));
         window.read();
         window.rehearse(Approval.of(plan), _ -> {});

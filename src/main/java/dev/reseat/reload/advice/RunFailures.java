@@ -7,6 +7,7 @@ import dev.reseat.reload.state.CellState;
 import dev.reseat.reload.state.Damage;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.reload.state.StepState;
+import dev.reseat.text.Plurals;
 import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.answer.Probe;
 import dev.reseat.vault.plugins.MountPath;
@@ -63,8 +64,16 @@ public record RunFailures(ReloadRun run, Damage damage) {
                                         && run.cells().at(p).probeBefore() instanceof Probe.Down));
     }
 
-    /// Returns the standbys that a write to a mount which is down there can crash (OpenBao 2.7).
-    public List<String> endangered() {
+    /// Warns that a write to a mount which is down on a standby can crash that node (OpenBao 2.7).
+    public Optional<String> writeWarning() {
+        return Optional.of(endangered())
+                .filter(standbys -> !standbys.isEmpty())
+                .map(standbys ->
+                        "Don’t write to a mount that is down. That can crash %s."
+                                .formatted(Plurals.some(standbys)));
+    }
+
+    private List<String> endangered() {
         if (!run.plan().traits().hazards().failureRestartsNode() || hangs()) {
             return List.of();
         }

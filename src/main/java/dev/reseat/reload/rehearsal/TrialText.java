@@ -238,7 +238,10 @@ public final class TrialText {
                                 Optional.empty(),
                                 PluginErrorGuide.Request.REHEARSAL)
                         .map(PluginErrorGuide.Advice::sentences)
-                        .orElse("The server says: " + quoted + (quoted.matches(".*[.!?…]") ? "" : "."))
+                        .orElse(
+                                "The server says: "
+                                        + quoted
+                                        + (quoted.matches(".*[.!?…]") ? "" : "."))
                 + (aboutFile(words) ? "" : NO_ENVIRONMENT);
     }
 }

@@ -177,16 +177,13 @@ public final class ReloadRun {
         return steps;
     }
 
-    /// Returns the newest step that was sent, or the next one once its mounts have their results.
+    /// Returns the newest step that was sent, or the first. A later one may never follow, so it isn't announced.
     public int currentStep() {
         int newest = 0;
         while (newest + 1 < steps.size() && !(steps.get(newest + 1) instanceof StepState.Pending)) {
             newest++;
         }
-        boolean more = newest + 1 < steps.size() && stopped().isEmpty();
-        boolean ended =
-                steps.get(newest) instanceof StepState.Ended && cells().counts().reloading() == 0;
-        return more && ended ? newest + 1 : newest;
+        return newest;
     }
 
     /// Number of the step that reloads a mount at a node.

@@ -247,7 +247,9 @@ class RehearsalTest {
     @Test
     void aQuoteEndsBeforeTheNextSentence() {
         for (String words : List.of("no license", "no license.")) {
-            String text = TrialText.explained(words, Product.OPENBAO, new NodeAddress("https://bao-0:8200"));
+            String text =
+                    TrialText.explained(
+                            words, Product.OPENBAO, new NodeAddress("https://bao-0:8200"));
             assertTrue(text.startsWith("The server says: no license. It was tried"), text);
         }
     }

@@ -28,6 +28,8 @@ public record TextLine(Mark mark, String text, String beside, List<Action> actio
     }
 
     public TextLine {
+        // Servers indent lists of errors with tabs, and JavaFX wraps such a line beyond its box.
+        text = text.replace('\t', ' ');
         actions = List.copyOf(actions);
     }
 

@@ -123,7 +123,7 @@ final class NextStepCards {
                         ? Optional.empty()
                         : actions.copying().apply(manual.lacking());
         if (!manual.command().isEmpty()) {
-            String label = Messages.text("run.pods.check");
+            String label = Messages.text("reload.check.copy");
             action = Optional.of(Action.copyButton("run-copy-check", label, manual.command()));
         } else if (action.isEmpty()) {
             action = manual.program().map(NextStepCards::copyChecksum);

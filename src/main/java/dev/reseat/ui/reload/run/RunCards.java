@@ -359,11 +359,10 @@ final class RunCards {
 
     /// Names what is left set. Warns of writes to a mount that is down.
     private Card warnings() {
-        List<String> standbys = now.known() ? trouble.endangered() : List.of();
-        String words = Messages.text("run.noWrites", RunSummary.named(standbys));
+        String writes = trouble.writeWarning().filter(_ -> now.known()).orElse("");
         return focusableCard("run-warning")
                 .with(
-                        new TextLine(TextLine.Mark.WARNING, standbys.isEmpty() ? "" : words),
+                        new TextLine(TextLine.Mark.WARNING, writes),
                         new TextLine(TextLine.Mark.WARNING, leftovers));
     }
 }

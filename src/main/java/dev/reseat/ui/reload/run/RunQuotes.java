@@ -64,7 +64,7 @@ final class RunQuotes {
         boolean verified = run.verdict().filter(v -> v.word() == Verdict.Word.VERIFIED).isPresent();
         return new TextLine[] {
             TextLine.plain(cause.isEmpty() || hangs ? inferred : ""),
-            new TextLine(TextLine.Mark.QUOTE, shortened(quote)),
+            new TextLine(TextLine.Mark.QUOTE, shortened(quote.strip().replaceAll("\\s+", " "))),
             TextLine.muted(verified ? "" : String.join(" ", run.logs().gaps()))
         };
     }

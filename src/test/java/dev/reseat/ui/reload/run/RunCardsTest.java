@@ -22,9 +22,11 @@ import dev.reseat.reload.advice.NextStep;
 import dev.reseat.reload.advice.RunSeries;
 import dev.reseat.reload.journal.Journal;
 import dev.reseat.reload.state.Progress;
+import dev.reseat.session.ManualStep;
 import dev.reseat.session.NextSteps;
 import dev.reseat.ui.kit.card.Action;
 import dev.reseat.ui.kit.card.Card;
+import dev.reseat.ui.kit.card.TextLine;
 import dev.reseat.ui.reload.model.RunSituation;
 import dev.reseat.ui.reload.model.RunSummary;
 import dev.reseat.ui.state.RunView;
@@ -575,5 +577,51 @@ public class RunCardsTest {
         runs.down(runs.run().plan().steps().getFirst().mounts().getFirst(), 3);
         assertEquals("auth/corp/ is down on bao-3", cards().getFirst().title());
         assertEquals(List.of(), blue(cards()), "nothing can be planned during a reload");
+    }
+
+    @Test
+    void afterAFailedCanaryNoFurtherRequestIsAnnounced() {
+        begin(three()).sent(0).done(0);
+        int canary = runs.run().plan().steps().getFirst().mounts().getFirst();
+        IntStream.range(0, 5).forEach(node -> runs.down(canary, node));
+
+        assertEquals("Checking auth/corp/ on 5 nodes", RunSummary.currentStep(runs.run()));
+        assertEquals("Request 1 of 2", RunSummary.stepNumber(runs.run()));
+    }
+
+    /// A text with tabs is wrapped too late, and runs out of its box.
+    @Test
+    void aListOfErrorsIsQuotedWithoutTabs() {
+        String words = "2 errors occurred:\n\t* no license\n\t* no key\n\n";
+        begin(three())
+                .sent(0)
+                .answered(
+                        0,
+                        new Answer.Failed(
+                                500, words, List.of(new Answer.Item("auth/corp/", words))))
+                .closed();
+        RunCards page =
+                new RunCards(situation(view(), false, true, true), ZoneOffset.UTC, recorded);
+
+        assertTrue(
+                text(cards()).contains("2 errors occurred: * no license * no key"), text(cards()));
+        String whole = text(page.details(0, 5));
+        assertTrue(whole.contains("occurred:\n * no license"), whole);
+    }
+
+    @Test
+    void commandsThatCopyFilesAreNotCalledACheck() {
+        begin(three()).verified().closed();
+        ManualStep copy =
+                new ManualStep(
+                        ManualStep.Kind.CHECK_FILES,
+                        "Check first.",
+                        List.of(),
+                        Optional.empty(),
+                        "scp");
+        TextLine line =
+                new NextStepCards(situation(view(), false, true, true), recorded).line(copy);
+
+        assertEquals("Copy commands", line.actions().getFirst().text());
     }
 }
