@@ -144,7 +144,7 @@ public record Preconditions(Cluster cluster, RateLimit limit, ReloadPlan plan) {
                         .filter(n ->
                                 !plan.followsActive()
                                         && n.unseen() == null
-                                        && nodes.stream().anyMatch(now -> isLost(n, now)))
+                                        && isLost(n, nodes))
                         .map(PlannedNode::name);
         Stream<String> reached =
                 nodes.stream()
@@ -157,11 +157,13 @@ public record Preconditions(Cluster cluster, RateLimit limit, ReloadPlan plan) {
         return Stream.concat(planned, reached).distinct().toList();
     }
 
-    /// Returns true if a listed node shows that a planned one no longer answers at its address.
-    private static boolean isLost(PlannedNode planned, Node now) {
-        return now.asked().equals(planned.asked())
-                ? now.failure().isPresent() || now.seal().closed() || !planned.is(now)
-                : planned.is(now);
+    /// Returns true if the listed nodes show that a planned one no longer answers at its address. The active node shares that
+    /// address with a standby that passes its requests on.
+    private static boolean isLost(PlannedNode planned, List<Node> nodes) {
+        List<Node> there = nodes.stream().filter(n -> n.asked().equals(planned.asked())).toList();
+        return there.stream().anyMatch(planned::is)
+                ? there.stream().anyMatch(n -> n.failure().isPresent() || n.seal().closed())
+                : !there.isEmpty() || nodes.stream().anyMatch(planned::is);
     }
 
     /// A node that joined or returned after the review would be reloaded too, and it has no cells.

@@ -40,6 +40,8 @@ import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.DatabaseConnection;
 import dev.reseat.vault.snapshot.Databases;
 import dev.reseat.vault.snapshot.NamespaceTree;
+import dev.reseat.vault.snapshot.Node;
+import dev.reseat.vault.snapshot.NodeRole;
 import java.time.InstantSource;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -99,6 +101,19 @@ class CatalogFinalCheckTest {
                         false);
         return new AllNamespaces(
                 known(tree), List.of(new NamespaceMounts(TEAM, secrets, known(List.of()))), true);
+    }
+
+    @Test
+    void aVersionIsRegisteredThroughTheStandbyThatPassesRequestsOn() throws Exception {
+        Node standby = Example.node("vault-1", NodeRole.STANDBY);
+        Node active =
+                Example.node("vault-0", NodeRole.ACTIVE)
+                        .routed(standby.asked(), Node.Way.PASSED_ON);
+        ClusterSnapshot then = vault(catalog()).withNodes(known(List.of(standby, active)));
+        ReloadPlan plan = plan(then, REGISTER);
+
+        assertTrue(sent(plan, cluster(plan).lists(then).nodes(then::nodes)));
+        assertEquals(List.of("vault-0"), Preconditions.left(plan, List.of(standby)));
     }
 
     @Test
