@@ -9,38 +9,41 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /// Finds mounts and nodes in a plan. Identifies a node by name, because its address depends on where it was read. Uses the
-/// address if two nodes have the same name.
-public record PlanPlaces(Map<MountPath, Integer> mounts, Map<String, Integer> nodes) {
+/// address only if a name is missing or ambiguous, because a standby shares its address with the node to which it passes requests on.
+public record PlanPlaces(Map<MountPath, Integer> mounts, List<PlannedNode> nodes) {
     public static PlanPlaces of(ReloadPlan plan) {
         Map<MountPath, Integer> mounts = HashMap.newHashMap(plan.mounts().size());
         for (int m = 0; m < plan.mounts().size(); m++) {
             mounts.put(plan.mounts().get(m).path(), m);
         }
-        return new PlanPlaces(mounts, places(plan.nodes()));
+        return new PlanPlaces(mounts, plan.nodes());
     }
 
     /// Returns the places of a run, whose active node can change.
     PlanPlaces in(ReloadRun run) {
-        return run.activeChanged() ? new PlanPlaces(mounts, places(run.nodes())) : this;
-    }
-
-    private static Map<String, Integer> places(List<PlannedNode> planned) {
-        Map<String, Integer> nodes = new HashMap<>();
-        for (int n = 0; n < planned.size(); n++) {
-            String name = planned.get(n).name();
-            nodes.put(planned.get(n).asked().value(), n);
-            if (planned.stream().filter(p -> p.name().equals(name)).count() == 1) {
-                nodes.put(name, n);
-            }
-        }
-        return nodes;
+        return run.activeChanged() ? new PlanPlaces(mounts, run.nodes()) : this;
     }
 
     /// Returns the number of a node, if it is part of the reload.
     public Optional<Integer> node(String name, NodeAddress address) {
-        return Optional.ofNullable(nodes.get(name))
-                .or(() -> Optional.ofNullable(nodes.get(address.value())));
+        boolean unnamed = name.equals(address.value());
+        return find(n -> n.name().equals(name) && hasOwnName(n))
+                .or(() -> find(n -> n.asked().equals(address) && (unnamed || !hasOwnName(n))));
+    }
+
+    private boolean hasOwnName(PlannedNode node) {
+        return !node.name().equals(node.asked().value())
+                && nodes.stream().filter(n -> n.name().equals(node.name())).count() == 1;
+    }
+
+    private Optional<Integer> find(Predicate<PlannedNode> wanted) {
+        return IntStream.range(0, nodes.size())
+                .filter(n -> wanted.test(nodes.get(n)))
+                .boxed()
+                .findFirst();
     }
 }
