@@ -192,12 +192,14 @@ final class ManualSteps {
                             .flatMap(w -> PluginErrorGuide.program(w).stream())
                             .findFirst()
                             .orElse("PLUGIN_DIRECTORY/" + file.orElse("FILE"));
+            String lacking =
+                    programs.size() == 1
+                            ? "program of " + names + file.map(f -> " (" + f + ")").orElse("")
+                            : "programs of " + names;
+            String guess = "%s may lack the %s.".formatted(named(nodes), lacking);
             return new ManualStep(
                     Kind.REMOVE_CAUSE,
-                    advice.map(Advice::cause)
-                                    .orElse("%s didn’t start on %s.".formatted(names, named(nodes)))
-                            + " "
-                            + PluginErrorGuide.IN_PODS,
+                    advice.map(Advice::cause).orElse(guess) + " " + PluginErrorGuide.IN_PODS,
                     pods.get()
                             .checksum(
                                     run.nodes().stream().map(PlannedNode::asked).toList(),

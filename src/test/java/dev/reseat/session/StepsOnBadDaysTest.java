@@ -11,10 +11,15 @@ import dev.reseat.fakes.Plans;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadEvent;
+import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.advice.NextStep.Kind;
 import dev.reseat.reload.advice.RunSeries;
+import dev.reseat.reload.plan.Planner;
+import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.address.Tunnel;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.answer.Probe;
 import dev.reseat.vault.plugins.Catalog;
@@ -24,6 +29,7 @@ import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.ExternalMounts;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -56,20 +62,30 @@ class StepsOnBadDaysTest {
     }
 
     private static NextSteps after(String words, String oldFile, String newFile) {
+        return after(failed(Plans.of(running(OLD, oldFile, newFile), MOVE), words), oldFile, newFile);
+    }
+
+    private static ReloadRun failed(ReloadPlan plan, String words) {
         FakeRuns runs = FakeRuns.willing();
-        runs.start(Plans.of(running(OLD, oldFile, newFile), MOVE), _ -> {});
-        runs.sent(0).done(0).sent(1).done(1);
+        runs.start(plan, _ -> {});
+        for (int step = 0; step < plan.steps().size(); step++) {
+            runs.sent(step).done(step);
+        }
         for (int node = 0; node < 3; node++) {
             ReloadEvent.CellRef cell = new ReloadEvent.CellRef(0, node);
             runs.then(i ->
                     new ReloadEvent.Probed(i, Example.START, cell, new Probe.Down(404, words), 4));
         }
         runs.closed();
+        return runs.run();
+    }
+
+    private static NextSteps after(ReloadRun run, String oldFile, String newFile) {
         ClusterSnapshot now =
                 running(NEW, oldFile, newFile)
                         .withExternal(new Part.Known<>(ExternalMounts.NONE, Instant.MAX));
         return NextSteps.of(
-                RunSeries.of(runs.run()),
+                RunSeries.of(run),
                 true,
                 Assessment.of(now),
                 choice -> Plans.of(now, choice));
@@ -94,6 +110,38 @@ class StepsOnBadDaysTest {
 
         assertEquals(List.of(), after(words, "a", "a").of(Kind.GO_BACK));
         assertEquals(Kind.GO_BACK, after(words, "a", "b").recommended().orElseThrow().kind());
+    }
+
+    @Test
+    void theStepForPodsNamesTheFileThatTheyMayLack() {
+        NodeAddress service = new NodeAddress("https://bao.vault.svc:8200");
+        Tunnel.Kubernetes pods = new Tunnel.Kubernetes("prod", "vault", "bao-0");
+        ReloadPlan plan =
+                Plans.planner(InstantSource.fixed(Example.START))
+                        .plan(
+                                Assessment.of(running(OLD, "docs-1", "docs-2")),
+                                MOVE,
+                                new Planner.Destination("prod", service, false, service, pods, ""));
+
+        NextSteps next = after(failed(plan, CRASHED), "docs-1", "docs-2");
+
+        String text = next.of(Kind.HEAL).getFirst().before().getFirst().text();
+        assertTrue(
+                text.contains("may lack the program of docs " + NEW.version() + " (docs-2). In K"),
+                text);
+    }
+
+    @Test
+    void aMoveFromAVersionThatAnotherToolHasSetMeanwhileBeginsANewSeries() {
+        PluginBuild third = new PluginBuild("v0.1.0", "c".repeat(64));
+        ReloadRun first = failed(Plans.of(running(OLD, "a", "b"), MOVE), CRASHED);
+        ReloadRun repeated = failed(Plans.of(running(OLD, "a", "b"), MOVE), CRASHED);
+        ReloadRun arrived = failed(Plans.of(running(NEW, "a", "b"), MOVE), CRASHED);
+        ReloadRun fromThird = failed(Plans.of(running(third, "a", "b"), MOVE), CRASHED);
+
+        assertEquals(List.of(first), RunSeries.of(List.of(first), repeated).earlier());
+        assertEquals(List.of(first), RunSeries.of(List.of(first), arrived).earlier());
+        assertEquals(List.of(), RunSeries.of(List.of(first), fromThird).earlier());
     }
 
     @Test

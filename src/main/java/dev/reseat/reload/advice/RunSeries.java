@@ -16,11 +16,13 @@ import dev.reseat.reload.verdict.AttentionNeeded;
 import dev.reseat.vault.answer.Probe;
 import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.ExternalMounts;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -89,14 +91,30 @@ public record RunSeries(List<ReloadRun> runs) {
         return paths;
     }
 
-    /// A move to another version begins a new series. So does any run after one that has left nothing to do.
+    /// A move to or from another version begins a new series. So does any run after one that has left nothing to do.
     private boolean continuesWith(ReloadRun next) {
         ReloadChoice choice = next.plan().choice();
         boolean otherMove =
                 choice.changesVersions()
                         && !WayBack.goesBack(choice)
-                        && current().stream().noneMatch(r -> setsTheSame(r, next));
+                        && (current().stream().noneMatch(r -> setsTheSame(r, next))
+                                || startsFromAnotherVersion(next));
         return !otherMove && (AttentionNeeded.after(last()) || !last().finished() || leftWork());
+    }
+
+    /// Returns true if somebody else has brought a moved mount to a third version. The way back then leads to that one.
+    private boolean startsFromAnotherVersion(ReloadRun next) {
+        Map<MountPath, Set<String>> own = new HashMap<>();
+        for (PlannedMount then : WayBack.moved(this)) {
+            own.put(
+                    then.path(),
+                    Stream.concat(then.ran().stream(), then.expected().stream())
+                            .map(PluginBuild::version)
+                            .collect(Collectors.toSet()));
+        }
+        return next.plan().mounts().stream()
+                .filter(m -> own.containsKey(m.path()))
+                .anyMatch(m -> m.ran().filter(b -> !own.getOrDefault(m.path(), Set.of()).contains(b.version())).isPresent());
     }
 
     private boolean leftWork() {
