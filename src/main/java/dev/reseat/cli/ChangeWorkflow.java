@@ -393,7 +393,7 @@ final class ChangeWorkflow {
             all.addAll(after.check());
             after.run()
                     .checkedAgain()
-                    .ifPresent(check -> out.say(EventText.checkedAgain(check, run.plan())));
+                    .ifPresent(check -> out.say(EventText.of(check, after.run()) + "."));
             NextCommands.of(call, where, options, session, after)
                     .asking(rehearse, askedPace)
                     .print(done);

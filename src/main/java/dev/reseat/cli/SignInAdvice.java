@@ -20,9 +20,7 @@ final class SignInAdvice {
                     case VaultFailure.NamespaceIgnored _ -> "Add: --namespace /";
                     default -> why.advice();
                 };
-        return why.what()
-                + " "
-                + advice
+        return (why.what() + " " + advice).strip()
                 + (why.words().isEmpty() ? "" : " Message: " + why.words());
     }
 

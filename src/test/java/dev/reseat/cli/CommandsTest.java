@@ -223,6 +223,13 @@ class CommandsTest {
         user().json(line).refused(2, code).says(sentence);
     }
 
+    @Test
+    void theCheckAfterALostAnswerSaysThatItIsOne() {
+        user().json("reload --due --practice --bad-day answer-lost --yes")
+                .ends(3)
+                .says("Checked again: everything answers.");
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {

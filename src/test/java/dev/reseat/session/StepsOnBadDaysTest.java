@@ -62,7 +62,8 @@ class StepsOnBadDaysTest {
     }
 
     private static NextSteps after(String words, String oldFile, String newFile) {
-        return after(failed(Plans.of(running(OLD, oldFile, newFile), MOVE), words), oldFile, newFile);
+        return after(
+                failed(Plans.of(running(OLD, oldFile, newFile), MOVE), words), oldFile, newFile);
     }
 
     private static ReloadRun failed(ReloadPlan plan, String words) {
@@ -85,10 +86,7 @@ class StepsOnBadDaysTest {
                 running(NEW, oldFile, newFile)
                         .withExternal(new Part.Known<>(ExternalMounts.NONE, Instant.MAX));
         return NextSteps.of(
-                RunSeries.of(run),
-                true,
-                Assessment.of(now),
-                choice -> Plans.of(now, choice));
+                RunSeries.of(run), true, Assessment.of(now), choice -> Plans.of(now, choice));
     }
 
     private static List<ManualStep.Kind> kinds(List<ManualStep> acts) {

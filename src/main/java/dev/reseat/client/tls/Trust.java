@@ -1,5 +1,6 @@
 package dev.reseat.client.tls;
 
+import dev.reseat.text.Plurals;
 import dev.reseat.vault.address.TlsSettings;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -60,7 +61,9 @@ public final class Trust {
             throws IOException {
         handshakes.trusted(
                 tls.pinned().isEmpty()
-                        ? authorities.certificates().size() + " of " + authorities.place()
+                        ? Plurals.of(authorities.certificates().size(), "certificate")
+                                + " from "
+                                + authorities.place()
                         : tls.pinned());
         try {
             ServerCheck check =

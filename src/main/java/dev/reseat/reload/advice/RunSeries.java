@@ -114,7 +114,11 @@ public record RunSeries(List<ReloadRun> runs) {
         }
         return next.plan().mounts().stream()
                 .filter(m -> own.containsKey(m.path()))
-                .anyMatch(m -> m.ran().filter(b -> !own.getOrDefault(m.path(), Set.of()).contains(b.version())).isPresent());
+                .anyMatch(m ->
+                        m.ran()
+                                .filter(b ->
+                                        !own.getOrDefault(m.path(), Set.of()).contains(b.version()))
+                                .isPresent());
     }
 
     private boolean leftWork() {

@@ -142,9 +142,7 @@ public record Preconditions(Cluster cluster, RateLimit limit, ReloadPlan plan) {
         Stream<String> planned =
                 plan.nodes().stream()
                         .filter(n ->
-                                !plan.followsActive()
-                                        && n.unseen() == null
-                                        && isLost(n, nodes))
+                                !plan.followsActive() && n.unseen() == null && isLost(n, nodes))
                         .map(PlannedNode::name);
         Stream<String> reached =
                 nodes.stream()

@@ -92,7 +92,7 @@ class DeferredTlsTest {
 
         VaultFailure why = refused(other.sign("node", Days.VALID, "127.0.0.1"));
 
-        assertEquals("checked against 1 of a test", why.words());
+        assertEquals("checked against 1 certificate from a test", why.words());
     }
 
     @Test

@@ -79,7 +79,7 @@ class TrustTest {
     void trustsWhomTheComputerTrustsAsItIsNow() throws IOException {
         VaultFailure why = notMet(greet(null));
         assertInstanceOf(VaultFailure.Untrusted.class, why);
-        assertEquals("checked against 1 of a test", why.words());
+        assertEquals("checked against 1 certificate from a test", why.words());
 
         system = new Authorities(ours.chain(), "a test");
         met(greet(null));

@@ -34,7 +34,7 @@ class TrustPicturesTest {
                         "is self-signed",
                         "Select it as CA certificate, or trust exactly this one.",
                         SHOWN,
-                        "checked against 142 of /etc/ssl/certs/ca-certificates.crt",
+                        "checked against 142 certificates from /etc/ssl/certs/ca-certificates.crt",
                         TlsCause.OTHER));
     }
 
