@@ -30,7 +30,7 @@ public final class VerdictBadge {
         return new BadgeText(Messages.text("verdict.none"), Tone.UNKNOWN, "");
     }
 
-    /// Says how the mounts of an ended run are now, without a period: what is down, or that everything responds again, or else
+    /// Says how the mounts of an ended run are now, without a period: what is down, or that they respond again, or else
     /// the verdict's first sentence.
     public static String now(ReloadRun run, Damage damage) {
         if (!damage.none()) {

@@ -39,6 +39,6 @@ class StageCardTest {
         RunView view = RunView.of(new Progress(runs.run(), ""), List.of());
         StageCard line = new StageCard(Boards.of(SampleCluster.reachable()), () -> {}, () -> {});
 
-        assertEquals("Everything responds now.", line.of(view).title());
+        assertEquals("The mounts of this reload respond now.", line.of(view).title());
     }
 }

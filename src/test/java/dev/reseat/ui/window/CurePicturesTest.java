@@ -44,7 +44,7 @@ class CurePicturesTest {
                             ReloadPicturesTest.partial(w.begin(SampleWindow.THREE).runs);
                             w.press("#reload-check-again");
                         },
-                        "Everything responds now"),
+                        "The mounts of this reload respond now"),
                 small("cure-step-down", CurePicturesTest::stepDown, "Step down bao-0?"),
                 small(
                         "cure-stepped-down",
