@@ -4,6 +4,8 @@ import static dev.reseat.fakes.Plans.NEW;
 import static dev.reseat.fakes.Plans.OLD;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.FakeRuns;
 import dev.reseat.fakes.Plans;
@@ -72,5 +74,53 @@ class RestAfterGoingBackTest {
 
         assertEquals(NextStep.Kind.CONTINUE, best.kind());
         assertEquals(List.of(OTHER_PLUGIN.path()), ((NextStep) best.step()).mounts());
+    }
+
+    private static ReloadChoice of(Mount... mounts) {
+        return new ReloadChoice(
+                new ReloadTarget.OfMounts(Stream.of(mounts).map(Mount::path).toList()),
+                ReloadScope.LOCAL,
+                Pace.CAREFUL);
+    }
+
+    /// @param byHand true if the user has chosen the old version in the plan, instead of the way back
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aLaterReloadOfAnUntouchedMountDoesNotResumeTheMove(boolean byHand) {
+        Mount canary = Example.mount("a/", "docs", OLD);
+        Mount rest = Example.mount("b/", "docs", OLD);
+        ClusterSnapshot old = Example.snapshot(Example.VAULT_1_20, List.of(canary, rest), Plans.ROWS);
+        FakeRuns failed = FakeRuns.willing();
+        failed.start(Plans.of(old, Plans.moving(of(canary, rest), NEW.version())), _ -> {});
+        failed.sent(0).done(0).sent(1).done(1).down(0, 0).closed();
+        FakeRuns back = FakeRuns.willing();
+        back.start(
+                Plans.of(
+                        Example.snapshot(
+                                Example.VAULT_1_20,
+                                List.of(Example.mount("a/", "docs", NEW), rest),
+                                Plans.ROWS),
+                        byHand
+                                ? Plans.moving(of(canary), OLD.version())
+                                : new ReloadChoice(
+                                        of(canary).target(),
+                                        ReloadScope.LOCAL,
+                                        Pace.CAREFUL,
+                                        List.of(),
+                                        OLD.version())),
+                _ -> {});
+        back.sent(0).done(0).sent(1).done(1).seen(0, 0, OLD).closed();
+        FakeRuns later = FakeRuns.willing();
+        later.start(Plans.of(old, of(rest)), _ -> {});
+        later.sent(0).done(0).seen(0, 0, OLD).closed();
+
+        NextSteps next =
+                NextSteps.of(
+                        RunSeries.of(List.of(failed.run(), back.run()), later.run()),
+                        true,
+                        Assessment.of(old),
+                        choice -> Plans.of(old, choice));
+
+        assertEquals(List.of(), next.offers().stream().map(NextSteps.Offer::kind).toList());
     }
 }

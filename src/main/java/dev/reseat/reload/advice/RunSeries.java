@@ -1,5 +1,7 @@
 package dev.reseat.reload.advice;
 
+import java.util.function.Predicate;
+import dev.reseat.reload.RunId;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.ReloadChoice;
@@ -50,8 +52,31 @@ public record RunSeries(List<ReloadRun> runs) {
     ///
     /// @param before earlier runs of the same cluster and namespace, the oldest first
     public static RunSeries of(List<ReloadRun> before, ReloadRun last) {
+        return ending(ending(related(before, last)).withOtherVersions(before));
+    }
+
+    /// Adds the runs that have set another version on mounts of this series since it began. The way back of a canary gives up
+    /// its move, although it may share no mount with the last run.
+    private List<ReloadRun> withOtherVersions(List<ReloadRun> before) {
+        Set<RunId> own = runs.stream().map(r -> r.plan().id()).collect(Collectors.toSet());
+        Set<MountPath> mounts =
+                runs.stream().flatMap(r -> concerned(r).stream()).collect(Collectors.toSet());
+        Predicate<ReloadRun> isOwn = r -> own.contains(r.plan().id());
+        Predicate<ReloadRun> setsAnother =
+                r -> r.verdict().isPresent()
+                        && r.plan().choice().changesVersions()
+                        && runs.stream().noneMatch(ours -> setsTheSame(ours, r))
+                        && !Collections.disjoint(concerned(r), mounts);
+        return Stream.concat(
+                        before.stream().dropWhile(isOwn.negate()).filter(isOwn.or(setsAnother)),
+                        Stream.of(last()))
+                .toList();
+    }
+
+    /// Returns the series with which a list of runs ends.
+    private static RunSeries ending(List<ReloadRun> runs) {
         List<ReloadRun> series = new ArrayList<>();
-        for (ReloadRun run : related(before, last)) {
+        for (ReloadRun run : runs) {
             if (!series.isEmpty() && !new RunSeries(series).continuesWith(run)) {
                 series.clear();
             }
