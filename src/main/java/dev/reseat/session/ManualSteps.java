@@ -207,9 +207,12 @@ final class ManualSteps {
                                     wanted.map(PluginBuild::sha256).orElse("")));
         }
         String copy =
-                "Copy the %s %s to the plugin directory of %s."
-                        .formatted(
-                                names, programs.size() == 1 ? "program" : "programs", named(nodes));
+                programs.size() == 1
+                        ? "Copy the %s program to the plugin directory of %s%s."
+                                .formatted(
+                                        names, named(nodes), file.map(f -> " as " + f).orElse(""))
+                        : "Copy the %s programs to the plugin directory of %s."
+                                .formatted(names, named(nodes));
         return new ManualStep(
                 Kind.REMOVE_CAUSE,
                 advice.map(Advice::sentences).orElse(copy),

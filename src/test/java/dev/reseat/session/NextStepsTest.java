@@ -117,6 +117,18 @@ class NextStepsTest {
     }
 
     @Test
+    void theActNamesTheFileBecauseAnArchiveCallsItsProgramOtherwise() {
+        assertEquals(
+                "Copy the docs v2.0.0 program to the plugin directory of bao-2 as docs-2.",
+                next("docs-2", moved("docs-2", 2))
+                        .recommended()
+                        .orElseThrow()
+                        .before()
+                        .getFirst()
+                        .text());
+    }
+
+    @Test
     void theWayBackIsRecommendedOnceItHasFailedAgainWithTheSameWords() {
         NextSteps next = next("docs-2", moved("docs-2", 2), moved("docs-2", 2));
 

@@ -4,8 +4,6 @@ import static dev.reseat.fakes.Plans.NEW;
 import static dev.reseat.fakes.Plans.OLD;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.FakeRuns;
 import dev.reseat.fakes.Plans;
@@ -21,6 +19,8 @@ import dev.reseat.vault.snapshot.ClusterSnapshot;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// A reload of three mounts has stopped at `docs/`, and the user has gone back there.
 class RestAfterGoingBackTest {
@@ -89,7 +89,8 @@ class RestAfterGoingBackTest {
     void aLaterReloadOfAnUntouchedMountDoesNotResumeTheMove(boolean byHand) {
         Mount canary = Example.mount("a/", "docs", OLD);
         Mount rest = Example.mount("b/", "docs", OLD);
-        ClusterSnapshot old = Example.snapshot(Example.VAULT_1_20, List.of(canary, rest), Plans.ROWS);
+        ClusterSnapshot old =
+                Example.snapshot(Example.VAULT_1_20, List.of(canary, rest), Plans.ROWS);
         FakeRuns failed = FakeRuns.willing();
         failed.start(Plans.of(old, Plans.moving(of(canary, rest), NEW.version())), _ -> {});
         failed.sent(0).done(0).sent(1).done(1).down(0, 0).closed();

@@ -1,7 +1,5 @@
 package dev.reseat.reload.advice;
 
-import java.util.function.Predicate;
-import dev.reseat.reload.RunId;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.ReloadChoice;
@@ -9,6 +7,7 @@ import dev.reseat.reload.ReloadEvent.CellRef;
 import dev.reseat.reload.ReloadEvent.DownMount;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadTarget;
+import dev.reseat.reload.RunId;
 import dev.reseat.reload.Verdict;
 import dev.reseat.reload.state.CellState;
 import dev.reseat.reload.state.Damage;
@@ -32,6 +31,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -63,10 +63,11 @@ public record RunSeries(List<ReloadRun> runs) {
                 runs.stream().flatMap(r -> concerned(r).stream()).collect(Collectors.toSet());
         Predicate<ReloadRun> isOwn = r -> own.contains(r.plan().id());
         Predicate<ReloadRun> setsAnother =
-                r -> r.verdict().isPresent()
-                        && r.plan().choice().changesVersions()
-                        && runs.stream().noneMatch(ours -> setsTheSame(ours, r))
-                        && !Collections.disjoint(concerned(r), mounts);
+                r ->
+                        r.verdict().isPresent()
+                                && r.plan().choice().changesVersions()
+                                && runs.stream().noneMatch(ours -> setsTheSame(ours, r))
+                                && !Collections.disjoint(concerned(r), mounts);
         return Stream.concat(
                         before.stream().dropWhile(isOwn.negate()).filter(isOwn.or(setsAnother)),
                         Stream.of(last()))
