@@ -42,6 +42,7 @@ import java.util.concurrent.atomic.AtomicReference;
 public final class RunExecution {
     private static final System.Logger LOG = System.getLogger(RunExecution.class.getName());
     private static final Duration FOLLOW_STATUS = Duration.ofMinutes(5);
+    private static final Duration BETWEEN_LISTINGS = Duration.ofMillis(250);
     private static final int NOBODY = -1;
     private static final String NOT_WRITTEN =
             "The reload history can’t be written, so nothing more is sent.";
@@ -280,19 +281,33 @@ public final class RunExecution {
     }
 
     /// Reads what the catalog has now. The server can have stored another version than the request names, if the program reports
-    /// its own.
+    /// its own. A standby may lag behind, so its answer counts only once it shows the change.
     private void list(Step step, ReloadTarget.CatalogEntry entry) {
+        Optional<String> listed = listedSum(step, entry);
+        if (plan().traits().othersRunPlugins() && plan().nodes().getFirst().unseen() != null) {
+            Optional<String> wanted = Optional.of(entry.removes() ? "" : entry.build().sha256());
+            Duration end = clock.elapsed().plus(WaitTimes.AFTER_TROUBLE);
+            while (watching && !listed.equals(wanted) && clock.elapsed().compareTo(end) < 0) {
+                clock.pause(BETWEEN_LISTINGS);
+                listed = listedSum(step, entry);
+            }
+            listed = listed.equals(wanted) ? listed : Optional.empty();
+        }
+        listed.ifPresent(
+                sha256 -> recorder.record((n, at) -> new ReloadEvent.Listed(n, at, sha256)));
+    }
+
+    /// Returns the entry's sha256, or an empty text if the catalog has no such entry. Empty if that is unknown.
+    private Optional<String> listedSum(Step step, ReloadTarget.CatalogEntry entry) {
         Part<PluginProgram> row =
                 cluster.readProgram(
                         step.asked(), entry.type(), entry.name(), entry.build().version());
         boolean none = row instanceof Part.Unreadable<PluginProgram>(VaultFailure.NotFound _);
-        row.known()
+        return row.known()
                 .map(PluginProgram::sha256)
                 // The event can't tell an entry without a sum from none.
                 .filter(sha256 -> !sha256.isEmpty())
-                .or(() -> none ? Optional.of("") : Optional.empty())
-                .ifPresent(sha256 ->
-                        recorder.record((n, at) -> new ReloadEvent.Listed(n, at, sha256)));
+                .or(() -> none ? Optional.of("") : Optional.empty());
     }
 
     private void reload(Step step, AtomicReference<Duration> answered) {

@@ -26,8 +26,10 @@ import dev.reseat.reload.SimulatedRun;
 import dev.reseat.reload.Verdict;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.plugins.Catalog;
 import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.plugins.Plugin;
@@ -44,6 +46,7 @@ import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.snapshot.NodeRole;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 /// A change of the catalog is checked against a new reading, and claims only what a reading shows.
@@ -114,6 +117,48 @@ class CatalogFinalCheckTest {
 
         assertTrue(sent(plan, cluster(plan).lists(then).nodes(then::nodes)));
         assertEquals(List.of("vault-0"), Preconditions.left(plan, List.of(standby)));
+    }
+
+    /// Registers through a standby of OpenBao that has the entry only after some reads.
+    private Verdict.Word registeredAtStandby(int staleReads) throws Exception {
+        Node standby = Example.node("bao-1", NodeRole.STANDBY);
+        NodeAddress closed = Example.address("bao-0");
+        Node active =
+                new Node(
+                        "bao-0",
+                        closed,
+                        closed,
+                        NodeRole.ACTIVE,
+                        standby.seal(),
+                        "",
+                        null,
+                        new VaultFailure.NotAccepted(Example.tried()),
+                        "",
+                        Node.Way.NONE);
+        ClusterSnapshot then =
+                Example.snapshot(BAO_2_7, List.of(), List.of())
+                        .withNodes(known(List.of(active, standby)));
+        ReloadPlan plan = plan(then, REGISTER);
+        AtomicInteger reads = new AtomicInteger();
+        ScriptedCluster cluster =
+                cluster(plan)
+                        .nodes(then::nodes)
+                        .programs((_, _) ->
+                                reads.incrementAndGet() > staleReads
+                                        ? known(Example.program("docs-2", List.of(), NEW.sha256()))
+                                        : new Part.Unreadable<>(
+                                                new VaultFailure.NotFound(Example.tried(), "")));
+        return SimulatedRun.word(stage.run(cluster, plan));
+    }
+
+    @Test
+    void aStandbyGetsTimeToLearnOfARegistration() throws Exception {
+        assertEquals(Verdict.Word.VERIFIED, registeredAtStandby(3));
+    }
+
+    @Test
+    void aStandbyThatStaysBehindProvesNoFailure() throws Exception {
+        assertEquals(Verdict.Word.ACCEPTED, registeredAtStandby(Integer.MAX_VALUE));
     }
 
     @Test
