@@ -206,12 +206,13 @@ final class ManualSteps {
                                     path,
                                     wanted.map(PluginBuild::sha256).orElse("")));
         }
+        // No message names a cause, so a missing file is only the likeliest one.
         String copy =
                 programs.size() == 1
-                        ? "Copy the %s program to the plugin directory of %s%s."
+                        ? "Copy the %s program to the plugin directory of %s%s. If it is there, read the server log."
                                 .formatted(
                                         names, named(nodes), file.map(f -> " as " + f).orElse(""))
-                        : "Copy the %s programs to the plugin directory of %s."
+                        : "Copy the %s programs to the plugin directory of %s. If they are there, read the server log."
                                 .formatted(names, named(nodes));
         return new ManualStep(
                 Kind.REMOVE_CAUSE,

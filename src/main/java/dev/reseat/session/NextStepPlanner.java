@@ -169,8 +169,8 @@ final class NextStepPlanner {
         String nodes = unseen.nodes().isEmpty() ? "all nodes" : Plurals.some(unseen.nodes());
         return new ManualStep(
                 ManualStep.Kind.REACH_NODES,
-                "Make %s reachable for Reseat, or accept that the result there stays unseen (%s)."
-                        .formatted(nodes, unseen.code()));
+                "Make %s reachable for Reseat, or accept that the result there stays unseen."
+                        .formatted(nodes));
     }
 
     /// @param neighbors empty if none of them was read

@@ -151,7 +151,7 @@ class CommandsTest {
             assertEquals(
                     List.of(Health.Concern.UNREAD), new Health(Assessment.of(locked)).concerns());
             List<String> denied =
-                    List.of("namespaces below root: the token lacks list on sys/namespaces");
+                    List.of("child namespaces of root: the token lacks list on sys/namespaces");
             ClusterSnapshot confined =
                     read.withExternal(
                             read.everywhere()

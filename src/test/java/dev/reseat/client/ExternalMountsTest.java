@@ -139,7 +139,7 @@ class ExternalMountsTest {
 
         assertEquals(List.of("one team1/own/ v1", "two team1/own/ v1"), rows(found));
         assertEquals(
-                List.of("namespaces below root: the token lacks list on sys/namespaces"),
+                List.of("child namespaces of root: the token lacks list on sys/namespaces"),
                 found.gaps());
     }
 

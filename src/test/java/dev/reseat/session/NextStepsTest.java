@@ -34,7 +34,9 @@ import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.ExternalMounts;
+import dev.reseat.vault.snapshot.Node;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -119,13 +121,35 @@ class NextStepsTest {
     @Test
     void theActNamesTheFileBecauseAnArchiveCallsItsProgramOtherwise() {
         assertEquals(
-                "Copy the docs v2.0.0 program to the plugin directory of bao-2 as docs-2.",
+                "Copy the docs v2.0.0 program to the plugin directory of bao-2 as docs-2. If it is there, read the server log.",
                 next("docs-2", moved("docs-2", 2))
                         .recommended()
                         .orElseThrow()
                         .before()
                         .getFirst()
                         .text());
+    }
+
+    @Test
+    void aStepThatReachesAnUnseenNodeSaysSoFirst() {
+        List<Node> nodes = new ArrayList<>(Example.threeNodes());
+        nodes.set(1, nodes.get(1).failed(new VaultFailure.NotAccepted(Example.tried())));
+        ClusterSnapshot now = running(NEW, "docs-2").withNodes(Example.known(nodes));
+
+        NextSteps next =
+                NextSteps.of(
+                        RunSeries.of(moved("docs-2", 2)),
+                        true,
+                        Assessment.of(now),
+                        choice -> Plans.of(now, choice));
+
+        assertEquals(
+                List.of(
+                        "Make bao-1 reachable for Reseat, or accept that the result there stays unseen."),
+                next.of(Kind.GO_BACK).getFirst().before().stream()
+                        .filter(act -> act.kind() == ManualStep.Kind.REACH_NODES)
+                        .map(ManualStep::text)
+                        .toList());
     }
 
     @Test
@@ -187,7 +211,7 @@ class NextStepsTest {
 
     static Stream<Part<ExternalMounts>> unreadNeighbors() {
         return Stream.of(
-                readLater(Map.of(), "namespaces below root: permission denied"),
+                readLater(Map.of(), "child namespaces of root: permission denied"),
                 readLater(Map.of("bao-2: timed out", "bao-2"), "bao-2: timed out"),
                 new Part.Awaited<>(),
                 new Part.Known<>(ExternalMounts.NONE, Instant.EPOCH));

@@ -49,7 +49,7 @@ record NamespacesInReach(HttpConnection connection, Set<String> gaps, Set<String
     }
 
     private void unlisted(Namespace parent, VaultFailure why) {
-        String gap = "namespaces below " + parent.label() + ": " + why.brief();
+        String gap = "child namespaces of " + parent.label() + ": " + why.brief();
         gaps.add(gap);
         if (why instanceof VaultFailure.Denied || why instanceof VaultFailure.TokenRefused) {
             forbidden.add(gap);
