@@ -75,7 +75,8 @@ public final class TableBenchmark {
         TableBenchmark bench = Toolkit.on(() -> new TableBenchmark(model, turns));
         Stage stage = Toolkit.on(() -> window(model, turns));
         Toolkit.run(() -> model.connect().signIn());
-        await(() -> bench.table.data().all().size() >= snapshot.mounts().size());
+        long reloadable = snapshot.mounts().stream().filter(m -> !m.singleton()).count();
+        await(() -> bench.table.data().all().size() >= reloadable);
         // a connection opens the board
         Toolkit.run(() -> model.go(Screen.MOUNTS));
         bench.measure(snapshot);
