@@ -69,6 +69,7 @@ class MoveInPracticeTest {
             if (!copy.isEmpty()) {
                 stage.press(copy);
                 stage.press("reload-rehearse");
+                stage.await("the rehearsal has ended", () -> rehearsed(app));
                 stage.await(
                         "it starts everywhere",
                         () ->
@@ -92,6 +93,15 @@ class MoveInPracticeTest {
             assertEquals(Verdict.Word.VERIFIED, verdict.word(), verdict::sentence);
             Toolkit.run(() -> window.hide());
         }
+    }
+
+    private static boolean rehearsed(App app) {
+        return app.reload()
+                .rehearsal()
+                .newestProperty()
+                .get()
+                .filter(r -> !r.running())
+                .isPresent();
     }
 
     private static boolean moves(ReloadState state) {
