@@ -94,7 +94,11 @@ public final class HttpCluster implements Cluster {
     private volatile Caches caches;
 
     /// @param traits the traits known before sign-in
-    HttpCluster(HttpConnection connection, ServerTraits traits, InstantSource clock) {
+    HttpCluster(
+            HttpConnection connection,
+            ServerTraits traits,
+            InstantSource clock,
+            LogStreams.Shared openLogs) {
         this.connection = connection;
         this.clock = clock;
         this.traits = new AtomicReference<>(traits);
@@ -106,7 +110,8 @@ public final class HttpCluster implements Cluster {
                         connection.clusterName(),
                         this::standbysForward);
         this.revived = new RevivedMounts(connection.client(), this.traits::get);
-        this.logs = new LogStreams(connection.client(), connection.http(), LogStream.LONGEST);
+        this.logs =
+                new LogStreams(connection.client(), connection.http(), LogStream.LONGEST, openLogs);
         this.leases = new ConnectionLeases(connection::close);
         this.caches = new Caches(clock);
     }
@@ -375,7 +380,7 @@ public final class HttpCluster implements Cluster {
     @Override
     public Answer send(NodeAddress node, PlannedRequest request) {
         if (request.path().endsWith("sys/step-down")) {
-            LogStreams.beforeStepDown();
+            logs.beforeStepDown();
         }
         return connection.readOnly()
                 ? new Answer.Refused(0, "this connection is read-only", "nothing was sent")

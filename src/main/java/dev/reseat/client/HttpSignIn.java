@@ -16,6 +16,7 @@ import dev.reseat.client.login.AddressFallback;
 import dev.reseat.client.login.AuthMounts;
 import dev.reseat.client.login.LoginClient;
 import dev.reseat.client.login.TokenRenewal;
+import dev.reseat.client.logs.LogStreams;
 import dev.reseat.client.read.HttpConnection;
 import dev.reseat.client.tls.Authorities;
 import dev.reseat.client.tls.ClientIdentity;
@@ -80,6 +81,7 @@ public final class HttpSignIn implements SignIn {
     private final ReadLimits limits = ReadLimits.of(System.getenv());
     private final Supplier<Tunnels> tunnels;
     private final Prompts prompts;
+    private final LogStreams.Shared openLogs;
     private @Nullable OkHttpClient base;
 
     /// @param environment reads the token that the user's environment has now
@@ -93,7 +95,14 @@ public final class HttpSignIn implements SignIn {
             Supplier<Optional<Token>> environment,
             Supplier<Authorities> system,
             EnvironmentProxies proxies) {
-        this(clock, environment, system, proxies, Tunnels::ofUser, Prompts.NONE);
+        this(
+                clock,
+                environment,
+                system,
+                proxies,
+                Tunnels::ofUser,
+                Prompts.NONE,
+                new LogStreams.Shared());
     }
 
     private HttpSignIn(
@@ -102,7 +111,9 @@ public final class HttpSignIn implements SignIn {
             Supplier<Authorities> system,
             EnvironmentProxies proxies,
             Supplier<Tunnels> tunnels,
-            Prompts prompts) {
+            Prompts prompts,
+            LogStreams.Shared openLogs) {
+        this.openLogs = openLogs;
         this.tunnels = tunnels;
         this.prompts = prompts;
         this.clock = clock;
@@ -115,7 +126,8 @@ public final class HttpSignIn implements SignIn {
     ///
     /// @param asking answers their questions for as long as a connection lasts
     public HttpSignIn through(Tunnels programs, Prompts asking) {
-        return new HttpSignIn(clock, environment, system, proxies, () -> programs, asking);
+        return new HttpSignIn(
+                clock, environment, system, proxies, () -> programs, asking, openLogs);
     }
 
     @Override
@@ -240,7 +252,7 @@ public final class HttpSignIn implements SignIn {
             throw new RequestFailedException(explained(u.why(), login));
         }
         return new Outcome.SignedIn(
-                new HttpCluster(connection, met.traits(), clock), met.clusterId());
+                new HttpCluster(connection, met.traits(), clock, openLogs), met.clusterId());
     }
 
     /// Adds what the login tells about a token that the server doesn't accept. Vault has an internal error for a JWT.

@@ -2,6 +2,7 @@ package dev.reseat.client;
 
 import dev.reseat.client.http.TrustedAddresses;
 import dev.reseat.client.login.TokenRenewal;
+import dev.reseat.client.logs.LogStreams;
 import dev.reseat.client.read.HttpConnection;
 import dev.reseat.client.read.NamespaceReader;
 import dev.reseat.vault.address.Namespace;
@@ -153,7 +154,8 @@ public final class NamespaceServer extends Dispatcher implements AutoCloseable {
         return new HttpCluster(
                 connection(),
                 TraitsTable.of(product, ServerVersion.of(version)),
-                InstantSource.system());
+                InstantSource.system(),
+                new LogStreams.Shared());
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.reseat.client;
 import dev.reseat.client.http.HttpClients;
 import dev.reseat.client.http.TrustedAddresses;
 import dev.reseat.client.login.TokenRenewal;
+import dev.reseat.client.logs.LogStreams;
 import dev.reseat.client.read.HttpConnection;
 import dev.reseat.exchanges.Recording;
 import dev.reseat.vault.address.Namespace;
@@ -147,7 +148,7 @@ public final class PlayedCluster implements AutoCloseable {
                         "c",
                         false,
                         new TokenRenewal(clock, false, Optional::empty));
-        return new HttpCluster(connection, traits, clock);
+        return new HttpCluster(connection, traits, clock, new LogStreams.Shared());
     }
 
     /// Answers a GET below `/v1/`.

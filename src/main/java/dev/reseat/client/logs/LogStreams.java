@@ -39,16 +39,20 @@ public final class LogStreams {
     /// Longer lines are skipped, in bytes.
     private static final int LONGEST_LINE = 64 * 1024;
 
-    /// The streams of all windows, because a step-down in one window would wait for those of another.
-    private static final Set<Stream> OPEN = ConcurrentHashMap.newKeySet();
+    /// The open streams of all windows, because a step-down in one window would wait for those of another.
+    public static final class Shared {
+        private final Set<Stream> streams = ConcurrentHashMap.newKeySet();
+    }
 
+    private final Set<Stream> allOpen;
     private final ReadClient client;
     private final OkHttpClient http;
     private final NetworkSetup network;
     private volatile boolean allowed;
     private volatile boolean closed;
 
-    public LogStreams(ReadClient client, HttpClients clients, Duration longest) {
+    public LogStreams(ReadClient client, HttpClients clients, Duration longest, Shared shared) {
+        this.allOpen = shared.streams;
         this.client = client;
         this.network = clients.network();
         // With a connection of its own, closing ends the request also behind proxies and tunnels.
@@ -63,8 +67,8 @@ public final class LogStreams {
                         .build();
     }
 
-    public static void beforeStepDown() {
-        OPEN.forEach(s -> s.end("a step-down was sent"));
+    public void beforeStepDown() {
+        allOpen.forEach(s -> s.end("a step-down was sent"));
     }
 
     public void allow(boolean now) {
@@ -84,7 +88,7 @@ public final class LogStreams {
     }
 
     private void endAll(String why) {
-        OPEN.stream().filter(s -> s.belongsTo(this)).forEach(s -> s.end(why));
+        allOpen.stream().filter(s -> s.belongsTo(this)).forEach(s -> s.end(why));
     }
 
     /// Returns once the node has answered. Follows no redirect, because that would be another node's log.
@@ -96,7 +100,7 @@ public final class LogStreams {
         Request request = client.signed(question).header("Accept-Encoding", "identity").build();
         Stream stream = new Stream(http.newCall(request), question, listener);
         // Added before the check, so that a concurrent close of all streams can't miss this one.
-        OPEN.add(stream);
+        allOpen.add(stream);
         if (!allowed()) {
             stream.close();
             throw new RequestFailedException(
@@ -152,7 +156,7 @@ public final class LogStreams {
         void end(String why) {
             reason.compareAndSet(null, why);
             call.cancel();
-            OPEN.remove(this);
+            allOpen.remove(this);
         }
 
         void read() {

@@ -81,7 +81,8 @@ class LogStreamsTest implements LogStream.Listener {
                 new LogStreams(
                         new ReadClient(http, new TrustedAddresses(at), new Token(TOKEN)),
                         http,
-                        longest);
+                        longest,
+                        new LogStreams.Shared());
         streams.allow(true);
         return streams;
     }
@@ -221,7 +222,7 @@ class LogStreamsTest implements LogStream.Listener {
     @Test
     void aStepDownADisconnectAndTheSwitchEachCloseIt() throws Exception {
         List<Consumer<LogStreams>> reasons =
-                List.of(_ -> LogStreams.beforeStepDown(), LogStreams::close, s -> s.allow(false));
+                List.of(LogStreams::beforeStepDown, LogStreams::close, s -> s.allow(false));
         try (RawServer server = saying(HEAD)) {
             for (Consumer<LogStreams> reason : reasons) {
                 LogStreams streams = streams(server);
