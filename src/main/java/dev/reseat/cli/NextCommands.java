@@ -151,9 +151,11 @@ record NextCommands(
         }
     }
 
-    /// Prints the command for the rest of a move whose token has ended. It has no plan yet, so it lacks `--yes`.
+    /// Prints the command for the rest of a move that can't be sent now, so that the advice doesn't end at the check. It has no
+    /// plan yet, so it lacks `--yes`.
     private void printRest(Output out) {
-        if (steps.beforeCheck().stream().anyMatch(a -> a.kind() == ManualStep.Kind.SIGN_IN)
+        if (steps.best() instanceof Recommendation.Check
+                && steps.of(Kind.CONTINUE).isEmpty()
                 && after.possible().stream().anyMatch(s -> s.kind() == Kind.CONTINUE)) {
             ShellCommand rest =
                     call.withTarget(
