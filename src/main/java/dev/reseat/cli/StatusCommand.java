@@ -55,6 +55,7 @@ final class StatusCommand extends Subcommand {
         }
         new FailureReport(call, where, session.connection(), now).print();
         health.gaps().forEach(out::note);
+        health.writeWarning().ifPresent(warning -> out.say(Tone.WARNING, warning));
         List<Health.Concern> concerns = health.concerns();
         out.say(concerns.isEmpty() ? Tone.GOOD : Tone.WARNING, summary(now, concerns));
         return out.end(

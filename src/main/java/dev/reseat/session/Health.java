@@ -1,11 +1,13 @@
 package dev.reseat.session;
 
+import dev.reseat.reload.advice.RunFailures;
 import dev.reseat.reload.plan.ExpectedNodes;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.MountState;
 import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.snapshot.Raft;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Sums up whether a cluster needs attention, and what couldn't be read. Pure.
@@ -83,6 +85,18 @@ public record Health(Assessment now) {
     /// Names the nodes that are sealed or stopped, also those that only the storage still knows.
     public List<String> nodesDown() {
         return ExpectedNodes.absent(now.snapshot());
+    }
+
+    /// Warns of writes if a mount is down on a standby that they can crash.
+    public Optional<String> writeWarning() {
+        if (!now.snapshot().traits().hazards().failureRestartsNode()) {
+            return Optional.empty();
+        }
+        return RunFailures.writeWarning(
+                now.snapshot().nodes().known().orElse(List.of()).stream()
+                        .filter(node -> !node.active() && !now.at(node).down().isEmpty())
+                        .map(Node::name)
+                        .toList());
     }
 
     public NodeState of(Node node) {

@@ -123,11 +123,16 @@ class CommandRunsTest {
 
     @Test
     void afterAFailureOnAStandbyItWarnsOfWritesAndOfContinuing() {
-        at(SimulatedServer.OPENBAO_2_7_2, BadDay.ONE_NODE_FAILING)
-                .run("reload --due --yes --accept FAILS_ON_NODE")
+        CommandUser user = at(SimulatedServer.OPENBAO_2_7_2, BadDay.ONE_NODE_FAILING);
+        String warning = "Don’t write to a mount that is down. That can crash bao-3.";
+        assertFalse(user.run("status").out().contains("Don’t write"));
+
+        user.run("reload --due --yes --accept FAILS_ON_NODE")
                 .ends(3)
-                .says("Don’t write to a mount that is down. That can crash bao-3.")
+                .says(warning)
                 .says("Or: Remove the cause, then continue with the rest:");
+
+        user.run("status").says(warning);
     }
 
     @Test

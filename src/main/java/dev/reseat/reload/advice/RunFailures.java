@@ -66,9 +66,14 @@ public record RunFailures(ReloadRun run, Damage damage) {
 
     /// Warns that a write to a mount which is down on a standby can crash that node (OpenBao 2.7).
     public Optional<String> writeWarning() {
-        return Optional.of(endangered())
-                .filter(standbys -> !standbys.isEmpty())
-                .map(standbys ->
+        return writeWarning(endangered());
+    }
+
+    /// Returns that warning for these standbys. Empty if there is none.
+    public static Optional<String> writeWarning(List<String> standbys) {
+        return standbys.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
                         "Don’t write to a mount that is down. That can crash %s."
                                 .formatted(Plurals.some(standbys)));
     }
