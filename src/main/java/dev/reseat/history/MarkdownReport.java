@@ -133,6 +133,7 @@ final class MarkdownReport {
             out.item("Kubernetes namespace: " + words(pods.namespace()));
             out.item("StatefulSet: " + words(pods.cluster()));
         }
+        fact("SSH bastion", words(origin.bastion()));
         fact("Cluster", words(origin.cluster()));
         out.item("Server: " + words(origin.traits().label()));
         out.item("Namespace: " + words(origin.namespace().label()));

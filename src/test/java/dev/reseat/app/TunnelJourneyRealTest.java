@@ -68,7 +68,7 @@ class TunnelJourneyRealTest {
             person.click("#connect-environment-staging");
             person.enter(pods.raft().rootToken());
             person.click("#connect-trust");
-            person.send();
+            person.send("#reload-confirm-kubernetes");
             person.seeVerified();
         }
     }
@@ -93,7 +93,7 @@ class TunnelJourneyRealTest {
                 person.click("#connect-environment-staging");
                 person.enter("same-token");
                 person.click("#connect-trust");
-                person.send();
+                person.send("#reload-confirm-kubernetes");
                 person.seeVerified();
             }
             reloadByCommandAtAPodThatIsGone(pods);
@@ -143,7 +143,7 @@ class TunnelJourneyRealTest {
             person.click("#shell-addresses-use");
             // The reload's own ssh has to ask, while the window is connected.
             bastion.useKeyWith("open sesame");
-            person.send();
+            person.send("#reload-confirm-bastion");
             until(() -> Shown.look("#ssh-answer").orElseThrow().isFocused());
             person.enter("open sesame");
             person.seeVerified();
@@ -208,13 +208,15 @@ class TunnelJourneyRealTest {
             robot.type(KeyCode.ENTER);
         }
 
-        void send() {
+        /// @param route selects the fact with which the confirmation names the way to the cluster
+        void send(String route) {
             until(() ->
                     OpenProgram.hasRead(app.model())
                             && nodes().stream().filter(node -> !node.withheld()).count() == 3);
             click("#board-choose");
             click("#board-choose-due");
             click("#reload-review");
+            until(() -> Shown.look(route).isPresent());
             click("#reload-confirm-send");
         }
 

@@ -33,6 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /// Content of the reports.
 class RunReportsTest {
@@ -74,6 +75,17 @@ class RunReportsTest {
                 rows.getFirst()
                         .endsWith("\"why\",\"kubernetes context\",\"kubernetes namespace\""));
         assertTrue(rows.getLast().endsWith("\"" + context + "\",\"secrets\""));
+    }
+
+    @Test
+    void aReportNamesTheBastionBecauseTheAddressMayBeItsOwnLoopback() {
+        ObjectNode json = StoredJson.tree(Samples.plan());
+        json.withObject("origin").put("bastion", "jump:2222");
+        Journal.Stored through = new Journal.Stored(StoredJson.plan(json.toString()), List.of());
+        Journal.Stored direct = new Journal.Stored(Samples.plan(), List.of());
+
+        assertTrue(render(through, ReportFormat.MARKDOWN).contains("- SSH bastion: jump:2222\n"));
+        assertFalse(render(direct, ReportFormat.MARKDOWN).contains("bastion"));
     }
 
     @Test

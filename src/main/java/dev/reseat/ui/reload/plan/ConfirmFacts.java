@@ -25,6 +25,7 @@ final class ConfirmFacts extends GridPane {
         fact(
                 "reload.confirm.kubernetes",
                 connection.flatMap(Connection::kubernetes).map(ConfirmFacts::place).orElse(""));
+        fact("reload.confirm.bastion", plan.origin().bastion());
         fact("reload.confirm.namespace", plan.origin().namespace().label());
     }
 
