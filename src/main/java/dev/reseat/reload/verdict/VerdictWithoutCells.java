@@ -107,9 +107,13 @@ final class VerdictWithoutCells {
             request = PluginErrorGuide.Request.REGISTRATION;
         }
         NodeAddress asked = plan.nodes().getFirst().asked();
+        String where =
+                request == PluginErrorGuide.Request.REGISTRATION
+                        ? "The active node checks a registration. "
+                        : "";
         return PluginErrorGuide.explain(
                         failed.words(), plan.traits().product(), asked, file, request)
-                .map(PluginErrorGuide.Advice::sentences)
+                .map(advice -> where + advice.sentences())
                 .orElse("");
     }
 

@@ -127,6 +127,7 @@ class CatalogChangeTest {
         Verdict verdict = run(plan, cluster);
 
         assertEquals("docs v2.0.0 wasn’t registered: " + words + ".", verdict.sentence());
+        assertTrue(verdict.beside().startsWith("The active node checks"), verdict.beside());
         assertTrue(verdict.beside().endsWith("so that /p/docs-2 exists."), verdict.beside());
     }
 
