@@ -62,14 +62,20 @@ public final class TourStage extends ModelThread {
         }
     }
 
+    /// Waits until a button is enabled, and presses it. It may be disabled again before its turn, and then the wait goes on.
     public void press(String id) throws Stuck {
-        await("#" + id + " can be pressed", () -> button(id) != null);
-        run(() -> {
-            ButtonBase button = button(id);
-            if (button != null) {
-                button.fire();
-            }
-        });
+        boolean pressed = false;
+        while (!pressed) {
+            await("#" + id + " can be pressed", () -> button(id) != null);
+            pressed =
+                    call(() -> {
+                        ButtonBase button = button(id);
+                        if (button != null) {
+                            button.fire();
+                        }
+                        return button != null;
+                    });
+        }
     }
 
     private @Nullable ButtonBase button(String id) {
