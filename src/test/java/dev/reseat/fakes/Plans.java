@@ -10,8 +10,10 @@ import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.StartEvidence;
 import dev.reseat.reload.Step;
 import dev.reseat.reload.advice.NextStep;
+import dev.reseat.reload.advice.RunSeries;
 import dev.reseat.reload.plan.Planner;
 import dev.reseat.session.ChoiceBuilder;
+import dev.reseat.session.NextSteps;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.plugins.MountLocation;
@@ -56,6 +58,11 @@ public final class Plans {
     public static ReloadPlan of(ClusterSnapshot snapshot, ReloadChoice choice) {
         return planner(InstantSource.fixed(Example.START))
                 .plan(Assessment.of(snapshot), choice, CONNECTION);
+    }
+
+    /// Plans the steps that follow a series, in a cluster that was read since.
+    public static NextSteps after(RunSeries series, ClusterSnapshot now) {
+        return NextSteps.of(series, true, Assessment.of(now), choice -> of(now, choice));
     }
 
     /// What the window plans if the user also chooses a version, or what to do with a pin.

@@ -31,7 +31,6 @@ import dev.reseat.vault.plugins.Catalog;
 import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.PluginBuild;
-import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.ExternalMounts;
 import dev.reseat.vault.snapshot.Node;
@@ -92,11 +91,7 @@ class NextStepsTest {
     private static NextSteps next(String newFile, ReloadRun... runs) {
         ClusterSnapshot now = running(NEW, newFile);
         List<ReloadRun> all = List.of(runs);
-        return NextSteps.of(
-                RunSeries.of(all.subList(0, all.size() - 1), all.getLast()),
-                true,
-                Assessment.of(now),
-                choice -> Plans.of(now, choice));
+        return Plans.after(RunSeries.of(all.subList(0, all.size() - 1), all.getLast()), now);
     }
 
     private static List<Kind> kinds(NextSteps next) {
@@ -136,12 +131,7 @@ class NextStepsTest {
         nodes.set(1, nodes.get(1).failed(new VaultFailure.NotAccepted(Example.tried())));
         ClusterSnapshot now = running(NEW, "docs-2").withNodes(Example.known(nodes));
 
-        NextSteps next =
-                NextSteps.of(
-                        RunSeries.of(moved("docs-2", 2)),
-                        true,
-                        Assessment.of(now),
-                        choice -> Plans.of(now, choice));
+        NextSteps next = Plans.after(RunSeries.of(moved("docs-2", 2)), now);
 
         assertEquals(
                 List.of(
@@ -172,8 +162,7 @@ class NextStepsTest {
                                                 Example.running("bao-2", "", "docs/", failed)
                                                         .withDown("no answer"),
                                                 Example.running("bao-2", "team", "near/", NEW))));
-        return NextSteps.of(
-                RunSeries.of(run), true, Assessment.of(now), choice -> Plans.of(now, choice));
+        return Plans.after(RunSeries.of(run), now);
     }
 
     @Test
@@ -200,8 +189,7 @@ class NextStepsTest {
 
     private static NextSteps after(ReloadRun run, Part<ExternalMounts> everywhere) {
         ClusterSnapshot now = running(NEW, "docs-2").withExternal(everywhere);
-        return NextSteps.of(
-                RunSeries.of(run), true, Assessment.of(now), choice -> Plans.of(now, choice));
+        return Plans.after(RunSeries.of(run), now);
     }
 
     private static Part<ExternalMounts> readLater(Map<String, String> nodeByGap, String... gaps) {
@@ -271,13 +259,7 @@ class NextStepsTest {
                         Plans.ROWS);
 
         NextSteps.Offer best =
-                NextSteps.of(
-                                RunSeries.of(runs.run()),
-                                true,
-                                Assessment.of(now),
-                                choice -> Plans.of(now, choice))
-                        .recommended()
-                        .orElseThrow();
+                Plans.after(RunSeries.of(runs.run()), now).recommended().orElseThrow();
 
         assertEquals(List.of(near.path()), ((NextStep) best.step()).mounts());
         assertEquals(
@@ -293,12 +275,7 @@ class NextStepsTest {
                         .withSecrets(new Part.Unreadable<>(ended))
                         .withAuths(new Part.Unreadable<>(ended));
 
-        NextSteps next =
-                NextSteps.of(
-                        RunSeries.of(moved("docs-2", 2)),
-                        true,
-                        Assessment.of(now),
-                        choice -> Plans.of(now, choice));
+        NextSteps next = Plans.after(RunSeries.of(moved("docs-2", 2)), now);
 
         assertEquals(
                 List.of(ManualStep.Kind.SIGN_IN),

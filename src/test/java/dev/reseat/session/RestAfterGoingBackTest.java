@@ -14,7 +14,6 @@ import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.advice.NextStep;
 import dev.reseat.reload.advice.RunSeries;
 import dev.reseat.vault.plugins.Mount;
-import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import java.util.List;
 import java.util.stream.Stream;
@@ -64,11 +63,7 @@ class RestAfterGoingBackTest {
         ClusterSnapshot now = with(Example.mount("docs/", "docs", OLD));
 
         NextSteps.Offer best =
-                NextSteps.of(
-                                RunSeries.of(List.of(failed.run()), back.run()),
-                                true,
-                                Assessment.of(now),
-                                choice -> Plans.of(now, choice))
+                Plans.after(RunSeries.of(List.of(failed.run()), back.run()), now)
                         .recommended()
                         .orElseThrow();
 
@@ -116,11 +111,7 @@ class RestAfterGoingBackTest {
         later.sent(0).done(0).seen(0, 0, OLD).closed();
 
         NextSteps next =
-                NextSteps.of(
-                        RunSeries.of(List.of(failed.run(), back.run()), later.run()),
-                        true,
-                        Assessment.of(old),
-                        choice -> Plans.of(old, choice));
+                Plans.after(RunSeries.of(List.of(failed.run(), back.run()), later.run()), old);
 
         assertEquals(List.of(), next.offers().stream().map(NextSteps.Offer::kind).toList());
     }

@@ -85,8 +85,7 @@ class StepsOnBadDaysTest {
         ClusterSnapshot now =
                 running(NEW, oldFile, newFile)
                         .withExternal(new Part.Known<>(ExternalMounts.NONE, Instant.MAX));
-        return NextSteps.of(
-                RunSeries.of(run), true, Assessment.of(now), choice -> Plans.of(now, choice));
+        return Plans.after(RunSeries.of(run), now);
     }
 
     private static List<ManualStep.Kind> kinds(List<ManualStep> acts) {
