@@ -16,6 +16,7 @@ import dev.reseat.vault.answer.MountReading;
 import dev.reseat.vault.answer.Probe;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.snapshot.NodeRole;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -171,8 +172,11 @@ public final class NodeWatcher {
                     case MountReading.Own own
                             when !own.configuredVersion().equals(plan.versionAt(step, m)) ->
                             " is now set to " + named(own.configuredVersion());
+                    // A plan only assumes the build of a standby whose list it lacks. So would
+                    // the next one, and no repair could be sent.
                     case MountReading.Own own
                             when node == 0
+                                    && plan.nodes().getFirst().role() != NodeRole.STANDBY
                                     && m.before() != null
                                     && !own.running().equals(m.before()) ->
                             " now runs " + own.running().label();

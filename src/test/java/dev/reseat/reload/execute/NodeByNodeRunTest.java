@@ -21,6 +21,7 @@ import dev.reseat.reload.state.PendingVersions;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.reload.verdict.Verdicts;
 import dev.reseat.vault.answer.MountReading;
+import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.snapshot.NodeRole;
 import java.util.List;
 import java.util.Objects;
@@ -75,6 +76,41 @@ class NodeByNodeRunTest {
                         .map(c -> c.substring("reload ".length()))
                         .toList());
         assertEquals(List.of(), next(run));
+    }
+
+    /// The plan has the build of the active node, because the standby's list was unread. Every new plan would have that too.
+    @Test
+    void aStandbyWhoseMountsRunNothingIsRepairedWhateverThePlanAssumed() throws Exception {
+        ScriptedCluster cluster =
+                stage.cluster(plan)
+                        .reads((node, _, since) ->
+                                ScriptedCluster.own(
+                                        since != null
+                                                ? Plans.NEW
+                                                : node.equals("bao-1")
+                                                        ? new PluginBuild("", "")
+                                                        : Plans.OLD))
+                        .probes((node, _, since) ->
+                                node.equals("bao-1") && since == null ? DOWN : SERVES);
+
+        ReloadRun run = stage.run(cluster, plan);
+
+        assertEquals("VERIFIED: 2 mounts now run v2.0.0 on 3 nodes. ", verdict(run));
+    }
+
+    @Test
+    void aStandbyThatSomebodyElseHasReloadedSinceThePlanIsNotVerified() throws Exception {
+        ScriptedCluster cluster =
+                stage.cluster(plan)
+                        .reads((node, _, since) ->
+                                ScriptedCluster.own(
+                                        since != null || node.equals("bao-1")
+                                                ? Plans.NEW
+                                                : Plans.OLD));
+
+        ReloadRun run = stage.run(cluster, plan);
+
+        assertEquals(2, run.cells().countsOf(0).unverified(), verdict(run));
     }
 
     /// The nodes after the one that fails are spared.
