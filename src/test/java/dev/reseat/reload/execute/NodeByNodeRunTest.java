@@ -47,6 +47,15 @@ class NodeByNodeRunTest {
                 plan);
     }
 
+    private ScriptedCluster whereTheFirstStandbyRuns(PluginBuild before) {
+        return stage.cluster(plan)
+                .reads((node, _, since) ->
+                        ScriptedCluster.own(
+                                since != null
+                                        ? Plans.NEW
+                                        : node.equals("bao-1") ? before : Plans.OLD));
+    }
+
     private static String verdict(ReloadRun run) {
         Verdict v = run.verdict().orElseThrow();
         return v.word() + ": " + v.sentence() + " " + v.beside();
@@ -82,14 +91,7 @@ class NodeByNodeRunTest {
     @Test
     void aStandbyWhoseMountsRunNothingIsRepairedWhateverThePlanAssumed() throws Exception {
         ScriptedCluster cluster =
-                stage.cluster(plan)
-                        .reads((node, _, since) ->
-                                ScriptedCluster.own(
-                                        since != null
-                                                ? Plans.NEW
-                                                : node.equals("bao-1")
-                                                        ? new PluginBuild("", "")
-                                                        : Plans.OLD))
+                whereTheFirstStandbyRuns(new PluginBuild("", ""))
                         .probes((node, _, since) ->
                                 node.equals("bao-1") && since == null ? DOWN : SERVES);
 
@@ -100,15 +102,7 @@ class NodeByNodeRunTest {
 
     @Test
     void aStandbyThatSomebodyElseHasReloadedSinceThePlanIsNotVerified() throws Exception {
-        ScriptedCluster cluster =
-                stage.cluster(plan)
-                        .reads((node, _, since) ->
-                                ScriptedCluster.own(
-                                        since != null || node.equals("bao-1")
-                                                ? Plans.NEW
-                                                : Plans.OLD));
-
-        ReloadRun run = stage.run(cluster, plan);
+        ReloadRun run = stage.run(whereTheFirstStandbyRuns(Plans.NEW), plan);
 
         assertEquals(2, run.cells().countsOf(0).unverified(), verdict(run));
     }
