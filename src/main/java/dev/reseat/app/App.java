@@ -194,6 +194,7 @@ final class App implements AutoCloseable {
         made.whenPainted(
                 "ready",
                 () -> {
+                    made.centerIfOffScreen();
                     first.model().connect().previewServer();
                     threads.background()
                             .execute(() -> {

@@ -72,21 +72,32 @@ final class Window {
                 WindowEvent.WINDOW_HIDDEN, _ -> Screen.getScreens().removeListener(changed));
     }
 
-    private void fit() {
+    /// Centers the window again if it has left its screen. On X11, the first window's frame can arrive late and push the title
+    /// bar above the screen. The shortest way back wouldn't do: Openbox ignores a move to where the content already is.
+    void centerIfOffScreen() {
+        if (fit()) {
+            stage.centerOnScreen();
+        }
+    }
+
+    /// Moves and shrinks the window until all of it is on its screen. Returns true if that was needed.
+    private boolean fit() {
         ScreenBounds room = ScreenBounds.of(stage);
         limitLeastSize(room);
         if (stage.isMaximized() || stage.isFullScreen() || stage.isIconified()) {
-            return;
+            return false;
         }
         Rectangle2D now =
                 new Rectangle2D(stage.getX(), stage.getY(), stage.getWidth(), stage.getHeight());
         Rectangle2D fitted = room.fit(now);
-        if (!fitted.equals(now)) {
-            stage.setX(fitted.getMinX());
-            stage.setY(fitted.getMinY());
-            stage.setWidth(fitted.getWidth());
-            stage.setHeight(fitted.getHeight());
+        if (fitted.equals(now)) {
+            return false;
         }
+        stage.setX(fitted.getMinX());
+        stage.setY(fitted.getMinY());
+        stage.setWidth(fitted.getWidth());
+        stage.setHeight(fitted.getHeight());
+        return true;
     }
 
     /// Adds the content, then passes on keys that the user typed before it had the focus.
