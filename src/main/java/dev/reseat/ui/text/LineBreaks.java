@@ -4,7 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToIntFunction;
 
-/// Breaks a long path or version into lines, after a separator if there is one in the second half of a line. Pure.
+/// Breaks a text into lines between its words. A word that is longer than a line, such as a path, breaks after a separator if
+/// there is one in the second half of a line. Pure.
 public final class LineBreaks {
     private static final String ENDS = " /-_.,:·+@";
 
@@ -18,11 +19,9 @@ public final class LineBreaks {
         String rest = text;
         int end = fitting.applyAsInt(rest);
         while (end < rest.length()) {
-            int separator = end;
-            while (separator > end / 2 && !ends(rest, separator)) {
-                separator--;
-            }
-            int cut = separator > end / 2 ? separator : end;
+            int word = rest.lastIndexOf(' ', end) + 1;
+            boolean first = rest.substring(0, word).isBlank();
+            int cut = !first && fitsAlone(rest.substring(word), fitting) ? word : cut(rest, end);
             // what separates two lines needs no room
             while (cut < rest.length() && " ·".indexOf(rest.charAt(cut)) >= 0) {
                 cut++;
@@ -35,6 +34,21 @@ public final class LineBreaks {
             lines.add(rest);
         }
         return lines;
+    }
+
+    /// Returns true if the first word of a text needs no more than one line.
+    private static boolean fitsAlone(String text, ToIntFunction<String> fitting) {
+        String word = text.split(" ", 2)[0];
+        return word.isEmpty() || fitting.applyAsInt(word) >= word.length();
+    }
+
+    /// Returns where to break a long word in a line with room for `end` letters.
+    private static int cut(String text, int end) {
+        int separator = end;
+        while (separator > end / 2 && !ends(text, separator)) {
+            separator--;
+        }
+        return separator > end / 2 ? separator : end;
     }
 
     /// A dot before a digit is part of a version.

@@ -68,6 +68,21 @@ class CardLinesTest {
         assertEquals(List.of("OpenBao", "2.7.2"), fit(11, line("OpenBao 2.7.2")));
     }
 
+    /// Nodes that share a host name have such names.
+    @Test
+    void anAddressGetsALineOfItsOwnBeforeItIsBroken() {
+        for (int width = 14; width < 20; width++) {
+            assertEquals(
+                    List.of("vm at", "127.0.0.1:8200"), fit(width, line("vm at 127.0.0.1:8200")));
+        }
+    }
+
+    @Test
+    void aWordThatIsBrokenAnywayBeginsWhereItStands() {
+        assertEquals(List.of("sum 012345", "6789ab"), fit(10, line("sum 0123456789ab")));
+        assertEquals(List.of("01234567", "89"), fit(10, line("  0123456789")));
+    }
+
     @Test
     void wordsBetweenDotsNeedNoDotAtTheEndOfALine() {
         for (int width = 8; width < 18; width++) {
