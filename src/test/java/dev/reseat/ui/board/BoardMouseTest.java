@@ -19,6 +19,7 @@ import javafx.geometry.Point2D;
 import javafx.scene.image.Image;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @OnScreen
@@ -106,6 +107,7 @@ class BoardMouseTest {
     }
 
     @Test
+    @Tag("layout")
     void theScrollBarIsDraggedToTheEnd() {
         board = new ShownBoard(LargeCluster.of(56));
         Point2D thumb = Hands.middle(board.shown().node("#board-scroll .thumb"));

@@ -25,6 +25,7 @@ import javafx.scene.control.MenuButton;
 import javafx.scene.image.Image;
 import javafx.scene.input.Clipboard;
 import javafx.scene.layout.Region;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Headless
@@ -71,6 +72,7 @@ class PictureMenuTest {
     }
 
     @Test
+    @Tag("layout")
     void whatIsVisibleIsCopiedAsItLooks() {
         Toolkit.run(() -> {
             BoardView view = shown();

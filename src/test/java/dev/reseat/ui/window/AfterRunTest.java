@@ -14,6 +14,7 @@ import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.control.ListView;
 import javafx.scene.control.TableView;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The window's content and actions once a run has its verdict.
@@ -93,6 +94,7 @@ class AfterRunTest {
     }
 
     @Test
+    @Tag("layout")
     void inLargeTextTheResultsStillShowWholePaths() {
         double width =
                 Toolkit.on(() -> {

@@ -29,6 +29,7 @@ import javafx.scene.control.ListView;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.input.KeyCode;
 import javafx.scene.text.Text;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -78,6 +79,7 @@ class CalmPlanTest {
 
     @ParameterizedTest
     @MethodSource("servers")
+    @Tag("layout")
     void theUsualPlanNeedsNoScrolling(ServerTraits traits) {
         Toolkit.run(() -> {
             SampleWindow window = usual(traits);
@@ -94,6 +96,7 @@ class CalmPlanTest {
     }
 
     @Test
+    @Tag("layout")
     void theRowsHaveOneHeightAndOneLeftEdge() {
         Toolkit.run(() -> {
             SampleWindow window = usual(Example.BAO_2_7);
@@ -185,6 +188,7 @@ class CalmPlanTest {
     }
 
     @Test
+    @Tag("layout")
     void aLongNameOfTheChosenNodeIsShownInFull() {
         Toolkit.run(() -> {
             SampleWindow window = plan(PlanSample.window(Example.BAO_2_7), PlanSample.MOUNTS);

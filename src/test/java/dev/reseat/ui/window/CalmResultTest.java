@@ -24,6 +24,7 @@ import javafx.scene.control.ScrollPane;
 import javafx.scene.input.KeyCode;
 import javafx.scene.text.Text;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -71,6 +72,7 @@ class CalmResultTest {
 
     @ParameterizedTest
     @MethodSource("ends")
+    @Tag("layout")
     void theNodesStayInSightAndInPlaceInASmallWindow(Consumer<FakeRuns> end) {
         for (String names : List.of(HELM, EC2)) {
             Toolkit.run(() -> {
@@ -94,6 +96,7 @@ class CalmResultTest {
 
     @ParameterizedTest
     @MethodSource("failures")
+    @Tag("layout")
     void theBlueButtonIsInSightBelowTheNodesInASmallWindow(Consumer<FakeRuns> end) {
         for (String names : List.of(HELM, EC2)) {
             Toolkit.run(() -> {
@@ -107,6 +110,7 @@ class CalmResultTest {
     }
 
     @Test
+    @Tag("layout")
     void theBlueButtonReturnsToItsPlaceWhenTheUserScrollsThere() {
         Toolkit.run(() -> {
             SampleWindow window = window(EC2, 960, 500);
@@ -131,6 +135,7 @@ class CalmResultTest {
     }
 
     @Test
+    @Tag("layout")
     void aLongPathBreaksAfterASeparator() {
         Toolkit.run(() -> {
             SampleWindow window = window(HELM, 1280, 800);
@@ -185,6 +190,7 @@ class CalmResultTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
+    @Tag("layout")
     void theUsualResultNeedsNoScrolling(boolean everyMountChanges) {
         Toolkit.run(() -> {
             SampleWindow window = window(HELM, 1280, 800);
@@ -197,6 +203,7 @@ class CalmResultTest {
     }
 
     @Test
+    @Tag("layout")
     void theCauseIsQuotedOnceAboveTheBlueButtonAndBothAreInSight() {
         Toolkit.run(() -> {
             SampleWindow window = window(HELM, 1280, 800);

@@ -26,6 +26,7 @@ import javafx.scene.Node;
 import javafx.scene.control.TextArea;
 import javafx.scene.input.Clipboard;
 import javafx.scene.input.KeyCode;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Using the details, in the real window with real threads.
@@ -141,6 +142,7 @@ class DetailsJourneyTest {
     }
 
     @Test
+    @Tag("layout")
     void inANarrowWindowTheDetailsLieOverTheTableAndLeaveWithEscape() {
         WindowModel model = open(900);
         Node details = robot.lookup("#details").query();

@@ -18,6 +18,7 @@ import javafx.scene.image.WritableImage;
 import javafx.scene.input.KeyCode;
 import javafx.scene.paint.Color;
 import javafx.stage.Stage;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -47,6 +48,7 @@ class FirstFrameTest {
         "DARK, 900, 640, 100",
         "LIGHT, 1000, 780, 150"
     })
+    @Tag("layout")
     void nothingJumpsOrFlashesWhenConnectTakesItsPlace(
             Theme theme, int width, int height, int percent) {
         Toolkit.run(() -> {

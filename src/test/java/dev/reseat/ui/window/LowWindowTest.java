@@ -12,6 +12,7 @@ import dev.reseat.vault.plugins.EntrySource;
 import dev.reseat.vault.plugins.PluginType;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class LowWindowTest {
     @ParameterizedTest
     @CsvSource({"960, 500", "900, 420"})
+    @Tag("layout")
     void noControlLeavesTheWindow(int width, int height) {
         Toolkit.run(() -> {
             SampleWindow w = SampleWindow.connected();

@@ -28,6 +28,7 @@ import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.text.Text;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -65,6 +66,7 @@ class PlanPanelTest {
 
     @ParameterizedTest
     @ValueSource(ints = {100, 200})
+    @Tag("layout")
     void theSmallestWindowShowsItWhole(int percent) {
         Toolkit.run(() -> {
             Scene scene = plan(percent);
@@ -111,6 +113,7 @@ class PlanPanelTest {
     }
 
     @Test
+    @Tag("layout")
     void theLowestWindowShowsScopeVersionAndTheNumberOfRisks() {
         Toolkit.run(() -> {
             SampleWindow window =
@@ -147,6 +150,7 @@ class PlanPanelTest {
     }
 
     @Test
+    @Tag("layout")
     void anotherPlanOpensAtItsTop() {
         Toolkit.run(() -> {
             SampleWindow window = SampleWindow.staging(SampleCluster.full());

@@ -20,6 +20,7 @@ import javafx.scene.input.KeyCode;
 import javafx.scene.text.Text;
 import javafx.stage.Window;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Using a table by keyboard only.
@@ -45,6 +46,7 @@ class TableJourneyTest {
     }
 
     @Test
+    @Tag("layout")
     void namesOfNodesAreNotCut() {
         Toolkit.run(() -> {
             ClusterSnapshot sample = SampleCluster.full();

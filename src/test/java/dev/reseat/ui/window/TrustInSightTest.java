@@ -13,6 +13,7 @@ import java.time.Instant;
 import javafx.geometry.Bounds;
 import javafx.scene.Node;
 import javafx.scene.Scene;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -35,6 +36,7 @@ class TrustInSightTest {
 
     @ParameterizedTest
     @CsvSource({"1280, 700, false", "1280, 600, true", "960, 500, true"})
+    @Tag("layout")
     void theButtonIsInSight(int width, int height, boolean signsIn) {
         Bounds button =
                 Toolkit.on(() -> {

@@ -6,12 +6,14 @@ import dev.reseat.ui.window.Headless;
 import dev.reseat.ui.window.Toolkit;
 import javafx.scene.canvas.Canvas;
 import javafx.scene.paint.Color;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Headless
 class BoardCanvasTest {
     /// The colors of texts have just enough contrast, so fading them would make them unreadable.
     @Test
+    @Tag("layout")
     void aTextOnAFadedCardIsMutedButNotFaded() {
         Color drawn =
                 Toolkit.on(() -> {

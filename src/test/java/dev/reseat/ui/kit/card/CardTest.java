@@ -24,6 +24,7 @@ import javafx.scene.control.Label;
 import javafx.scene.layout.VBox;
 import javafx.scene.text.Text;
 import javafx.stage.Stage;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Headless
@@ -173,6 +174,7 @@ class CardTest {
     }
 
     @Test
+    @Tag("layout")
     void aLongPathBreaksBetweenItsWords() {
         Label path = PanelWidgets.words("auth/department-of-payments/region-europe-west/", "code");
         Scene scene = new Scene(new VBox(path), 200, 200);
@@ -185,6 +187,7 @@ class CardTest {
     }
 
     @Test
+    @Tag("layout")
     void textsThatDontFitBesideEachOtherTakeTwoLines() {
         Label path = new Label("auth/corp/");
         Label version = new Label("v0.9.1 → v0.9.2");
@@ -197,6 +200,7 @@ class CardTest {
     }
 
     @Test
+    @Tag("layout")
     void aLongValueTakesMoreLinesAndAStateIsNotCopied() {
         String sha = "25e5".repeat(16);
         Action node = Action.link("open-bao-3", "bao-3", () -> done.add("bao-3"));

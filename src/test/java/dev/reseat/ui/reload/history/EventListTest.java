@@ -16,12 +16,14 @@ import javafx.geometry.Bounds;
 import javafx.scene.Scene;
 import javafx.scene.control.ListCell;
 import javafx.scene.layout.VBox;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Headless
 class EventListTest {
     /// The last event is the verdict.
     @Test
+    @Tag("layout")
     void theNewestEventIsWhollyInSight() {
         Toolkit.run(() -> {
             Journal.Stored stored = PastRun.partial();

@@ -26,10 +26,12 @@ import javafx.scene.Scene;
 import javafx.scene.control.ScrollBar;
 import javafx.scene.control.TableColumn;
 import javafx.scene.control.TableView;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The last column takes the remaining space and stays readable.
 @Headless
+@Tag("layout")
 class LastColumnTest {
     private static RowTable<Stone> shown(int width) {
         TableModel<Stone> model = Stones.table(FakeServices.preferences());

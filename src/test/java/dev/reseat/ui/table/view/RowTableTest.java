@@ -31,6 +31,7 @@ import javafx.scene.input.KeyCode;
 import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseEvent;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Texts of the visible rows after the data was replaced.
@@ -139,6 +140,7 @@ class RowTableTest {
     }
 
     @Test
+    @Tag("layout")
     void aRefreshKeepsTheScrolledPlaceAndTheSelectedRow() {
         Toolkit.run(() -> {
             Scene scene = shown();
@@ -168,6 +170,7 @@ class RowTableTest {
     }
 
     @Test
+    @Tag("layout")
     void aShortenedTextIsWholeInItsTooltip() {
         Toolkit.run(() -> {
             String path = "payments/".repeat(40);
