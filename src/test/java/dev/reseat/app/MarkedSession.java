@@ -171,7 +171,7 @@ final class MarkedSession {
                                     .toList());
         });
         stage.press("reload-details");
-        stage.press("plan-logs-switch");
+        stage.press("plan-logs");
         stage.press("reload-review");
         stage.await(
                 "the request is shown",

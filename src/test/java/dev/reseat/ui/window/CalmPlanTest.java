@@ -23,6 +23,7 @@ import javafx.geometry.Bounds;
 import javafx.scene.AccessibleAttribute;
 import javafx.scene.Node;
 import javafx.scene.Parent;
+import javafx.scene.control.CheckBox;
 import javafx.scene.control.ChoiceBox;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.control.ListView;
@@ -135,12 +136,32 @@ class CalmPlanTest {
     }
 
     @Test
-    void theRiskOfLogsIsToldWhenTheyAreTurnedOn() {
+    void theRiskOfLogsStandsBesideTheirCheckBoxBeforeItIsOn() {
         Toolkit.run(() -> {
             SampleWindow window = usual(Example.BAO_2_7).press("#reload-details");
-            assertFalse(drawn(window, "#reload-panel").contains("stall"));
+            assertFalse(((CheckBox) node(window, "#plan-logs")).isSelected());
+            assertFalse(window.cluster.logsAllowed());
+            assertSays(drawn(window, "#reload-panel"), "stall the cluster");
+        });
+    }
+
+    @Test
+    void planAndConfirmationSayThatLogsAreReadOnlyWhileTheyAre() {
+        Toolkit.run(() -> {
+            SampleWindow window = usual(Example.BAO_2_7);
+            window.press("#reload-details").press("#plan-logs").press("#reload-details");
+            assertTrue(window.cluster.logsAllowed());
+            assertSays(drawn(window, "#reload-panel"), "reads the nodes’ logs");
             assertSays(
-                    drawn(window.press("#plan-logs-switch"), "#reload-panel"), "stall the cluster");
+                    drawn(window.press("#reload-review"), "#reload-confirm"),
+                    "reads the nodes’ logs",
+                    "stall the cluster");
+
+            window.press("#reload-confirm-cancel");
+            window.press("#reload-details").press("#plan-logs").press("#reload-details");
+            assertFalse(window.cluster.logsAllowed());
+            assertFalse(drawn(window, "#reload-panel").contains("logs"));
+            assertFalse(drawn(window.press("#reload-review"), "#reload-confirm").contains("logs"));
         });
     }
 

@@ -58,15 +58,26 @@ class LogPicturesTest {
     @TestFactory
     Stream<DynamicTest> logs() {
         return Stream.of(
-                picture("logs-plan", w -> w.choose(SAME).press("#reload-details"), "Read logs"),
+                picture(
+                        "logs-plan",
+                        w -> w.choose(SAME).press("#reload-details"),
+                        "a failover can stall"),
                 picture(
                         "logs-plan-on",
                         w -> {
-                            w.choose(SAME).press("#reload-details").press("#plan-logs-switch");
+                            w.choose(SAME).press("#reload-details").press("#plan-logs");
                             assertTrue(w.cluster.logsAllowed());
                         },
-                        "a failover can stall",
-                        "Turn off"),
+                        "Reseat reads the nodes’ logs"),
+                picture(
+                        "logs-confirm",
+                        w ->
+                                w.choose(SAME)
+                                        .press("#reload-details")
+                                        .press("#plan-logs")
+                                        .press("#reload-details")
+                                        .press("#reload-review"),
+                        "a failover can stall"),
                 picture("logs-offer", LogPicturesTest::unverified, "Read logs"),
                 small(
                         "logs-offer-taken",

@@ -137,7 +137,7 @@ public final class ConfirmView extends Overlay {
         rows.show(all.stream().limit(ROWS).toList());
         Visibility.show(rows, !all.isEmpty());
         more.setText(all.size() > ROWS ? Messages.text("reload.more", all.size() - ROWS) : "");
-        risks.show(PlanCards.confirmation(plan));
+        risks.show(PlanCards.confirmation(plan, model.logsProperty().get()));
         unseen.setText(PlanSummary.unseen(plan));
         Visibility.show(unseen, !plan.unseenNodeChecks().isEmpty());
         guard.askFor(connection.filter(_ -> model.needsName(plan)));

@@ -1,8 +1,6 @@
 package dev.reseat.ui.reload.plan;
 
 import dev.reseat.reload.ReloadEvent;
-import dev.reseat.reload.ReloadPlan;
-import dev.reseat.reload.Step;
 import dev.reseat.reload.Verdict;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.ui.kit.card.Action;
@@ -15,13 +13,6 @@ import java.util.function.Consumer;
 /// The switch for the nodes' logs. Pure.
 public final class LogCards {
     private LogCards() {}
-
-    /// @param turn receives the new position of the switch
-    static Card inPlan(ReloadPlan plan, boolean on, Consumer<Boolean> turn) {
-        Card card = Card.section("plan-logs", Messages.text("logs.plan"));
-        boolean reloads = plan.steps().stream().anyMatch(Step.Reload.class::isInstance);
-        return reloads ? card.with(toggle("plan", Messages.text("logs.on"), on, turn)) : card;
-    }
 
     /// Offers the logs beside a verdict that they could have verified.
     ///

@@ -188,7 +188,9 @@ public final class PlanCards {
     }
 
     /// Returns the risks for the confirmation, and in gray what else the user agrees to.
-    static List<Card> confirmation(ReloadPlan plan) {
+    ///
+    /// @param logs true if reloads read the nodes' logs
+    static List<Card> confirmation(ReloadPlan plan, boolean logs) {
         List<Check> standing =
                 plan.checks().stream()
                         .filter(c -> !c.risk() && (c.lasts() || c.level() == Check.Level.WARNING))
@@ -199,6 +201,12 @@ public final class PlanCards {
                         .with(
                                 TextLine.muted(
                                         plan.mounts().isEmpty() ? "" : PlanSummary.clients(plan)));
+        if (logs && LogsBox.appliesTo(plan)) {
+            notes =
+                    notes.with(
+                            TextLine.muted(
+                                    Messages.text("logs.on") + " " + Messages.text("logs.risk")));
+        }
         return Stream.concat(
                         risks("reload-confirm-risks", plan, List.of()).stream(), Stream.of(notes))
                 .filter(c -> !c.empty())

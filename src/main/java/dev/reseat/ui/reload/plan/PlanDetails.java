@@ -7,6 +7,7 @@ import dev.reseat.ui.kit.Visibility;
 import dev.reseat.ui.kit.card.Card;
 import dev.reseat.ui.kit.card.CardStack;
 import dev.reseat.ui.reload.model.PanelHost;
+import dev.reseat.ui.reload.model.ReloadModel;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.vault.plugins.MountPath;
 import java.util.List;
@@ -22,21 +23,24 @@ final class PlanDetails extends VBox {
     private final CardStack cards = new CardStack("reload-parts", this::requestFocus);
     private final CardStack steps = new CardStack("reload-parts", this::requestFocus);
     private final ObjectProperty<MountPath> tested = new SimpleObjectProperty<>();
+    private final LogsBox logs;
     private final Node test;
     private final RequestView request = new RequestView("reload-request");
     private final Button practice =
             PanelWidgets.button("reload-practise", Messages.text("copy.open"), () -> {});
 
-    PlanDetails(PanelHost host) {
+    PlanDetails(ReloadModel model, PanelHost host) {
         this.host = host;
+        this.logs = new LogsBox(model);
         this.test = host.testRead(tested);
         getStyleClass().add("reload-parts");
         practice.setMaxWidth(Double.MAX_VALUE);
-        getChildren().setAll(cards, test, steps, request, practice);
+        getChildren().setAll(cards, logs, test, steps, request, practice);
     }
 
     void show(ReloadPlan plan, List<Card> first) {
         cards.show(first.stream().filter(c -> !c.empty()).toList());
+        logs.show(plan);
         List<PlannedMount> all = plan.mounts();
         // One test read serves all mounts only if they have one plugin.
         boolean testable =

@@ -43,7 +43,7 @@ public final class PlanSummary {
                 : Messages.text("reload.action.move", mounts, version, nodes);
     }
 
-    /// Names the plan: `Reload 3 mounts of ledger`.
+    /// Names the plan: `Reload 3 mounts of ledger`, or `Move 3 mounts of ledger`.
     public static String title(ReloadPlan plan) {
         if (plan.choice().target() instanceof ReloadTarget.CatalogEntry e) {
             return Messages.text("reload.title.remove", e.label());
@@ -55,7 +55,9 @@ public final class PlanSummary {
         return plugins.isEmpty()
                 ? Messages.text("reload.title")
                 : Messages.text(
-                        "reload.panel.title",
+                        plan.choice().version() == null
+                                ? "reload.panel.title"
+                                : "reload.panel.title.move",
                         plan.mounts().size(),
                         plugins.size(),
                         plugins.getFirst());

@@ -42,6 +42,7 @@ public final class PlanView extends VBox {
     private final CardStack risks = new CardStack("reload-part", this::focusButton);
     private final IntegerProperty riskCount = new SimpleIntegerProperty();
     private final ObservableStringValue hiddenRisks;
+    private final Label logs = PlanOptionsView.note("reload-logs");
     private final Lazy<PlanDetails> details;
     private final Fold fold;
     private final ScrollPane scroll;
@@ -60,9 +61,9 @@ public final class PlanView extends VBox {
         this.send = PanelWidgets.primary("reload-review", "", model::review);
         this.options =
                 new PlanOptionsView(model, new VersionOptionsView(model.options(), host::register));
-        this.details = new Lazy<>(() -> new PlanDetails(host));
+        this.details = new Lazy<>(() -> new PlanDetails(model, host));
         this.fold = Fold.details("reload-details", details::get);
-        VBox body = PanelWidgets.column("reload-body", first, mounts, options, risks, fold);
+        VBox body = PanelWidgets.column("reload-body", first, mounts, options, risks, logs, fold);
         this.scroll = PanelWidgets.scroll(body);
         VBox footer = PanelWidgets.column("reload-footer", reason, rehearse, send);
         model.rehearsal().newestProperty().addListener((_, _, _) -> onRehearsal.run());
@@ -142,13 +143,13 @@ public final class PlanView extends VBox {
         riskCount.set(risky.map(c -> c.lines().size()).orElse(0));
         Card passed = PlanCards.passed(plan, said);
         fold.summary(PlanCards.summary(plan, passed));
-        fold.fill(() -> {
-            Card logs = LogCards.inPlan(plan, model.logsProperty().get(), model::readLogs);
-            details.get()
-                    .show(
-                            plan,
-                            List.of(rehearsal.messages(), PlanCards.skipped(plan), passed, logs));
-        });
+        fold.fill(() ->
+                details.get()
+                        .show(
+                                plan,
+                                List.of(rehearsal.messages(), PlanCards.skipped(plan), passed)));
+        boolean readsLogs = model.logsProperty().get() && LogsBox.appliesTo(plan);
+        logs.setText(readsLogs ? Messages.text("logs.on") : "");
         Visibility.show(fold, !plan.steps().isEmpty());
         Optional<Action> button = busy ? Optional.of(cancel()) : rehearsal.button();
         if (button.isEmpty()

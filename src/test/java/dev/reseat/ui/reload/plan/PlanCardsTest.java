@@ -120,11 +120,11 @@ class PlanCardsTest {
         assertTrue(
                 texts.contains("1 mount you didn’t select may restart too: neighbor/."),
                 texts::toString);
-        assertEquals(texts, texts(PlanCards.confirmation(plan).getFirst()));
+        assertEquals(texts, texts(PlanCards.confirmation(plan, false).getFirst()));
         String standing = "Nodes run different versions: 2.7.2, 2.7.1.";
         assertFalse(texts.contains(standing), "true of every plan here");
         assertTrue(texts(PlanCards.passed(plan, List.of())).contains(standing));
-        assertTrue(texts(PlanCards.confirmation(plan).getLast()).contains(standing));
+        assertTrue(texts(PlanCards.confirmation(plan, false).getLast()).contains(standing));
     }
 
     @Test
