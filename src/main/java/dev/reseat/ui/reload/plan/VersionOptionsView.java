@@ -10,8 +10,6 @@ import dev.reseat.ui.kit.SteadyChoice;
 import dev.reseat.ui.kit.Visibility;
 import dev.reseat.ui.reload.model.PlanOptions;
 import dev.reseat.ui.text.Messages;
-import dev.reseat.vault.plugins.PluginBuild;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -71,46 +69,25 @@ final class VersionOptionsView extends VBox {
         note.setText(
                 PlanSummary.pins(plan) ? PlanSummary.settings(plan) : now.isEmpty() ? whyNot : "");
         if (now.isEmpty()) {
-            offer(List.of(Wanted.AS_SET), Wanted.AS_SET);
+            choice.show(
+                    List.of(
+                            new SteadyChoice.Item<>(
+                                    Wanted.AS_SET, Messages.text("reload.version.asSet"))),
+                    Wanted.AS_SET);
             Visibility.show(pin, false);
         }
         now.ifPresent(o -> {
             Wanted wanted = VersionOptions.possible(now, options.versionProperty().get());
-            List<Wanted> all = new ArrayList<>(List.of(Wanted.AS_SET));
-            o.versions().forEach(v -> all.add(new Wanted(o.plugin(), v, true, Pinning.KEEP)));
-            if (!o.pinned().isEmpty()) {
-                all.add(new Wanted(o.plugin(), null, true, Pinning.REMOVE));
-            }
-            offer(all, wanted);
-            boolean mayPin = o.pins() && o.pinned().isEmpty() && wanted.version() != null;
-            Visibility.show(pin, mayPin);
+            VersionList list = new VersionList(o);
+            Wanted selected = list.itemFor(wanted);
+            choice.show(list.items(), selected);
+            boolean moves =
+                    selected != null
+                            && selected.version() != null
+                            && selected.pinning() == Pinning.KEEP;
+            Visibility.show(pin, moves && list.mayPin());
             pin.setSelected(wanted.pinning() == Pinning.SET);
             pin.setText(Messages.text("reload.version.pin", o.plugin().name()));
         });
-    }
-
-    private void offer(List<Wanted> all, Wanted wanted) {
-        choice.show(
-                all.stream().map(each -> new SteadyChoice.Item<>(each, text(each))).toList(),
-                all.stream().filter(wanted::isLike).findFirst().orElse(null));
-    }
-
-    private String text(Wanted wanted) {
-        if (wanted.version() != null) {
-            String version = wanted.version();
-            return new PluginBuild(version, "").builtin()
-                    ? Messages.text("reload.version.builtin", version)
-                    : version;
-        }
-        String pinned = offered.map(VersionOptions::pinned).orElse("");
-        if (wanted.pinning() == Pinning.REMOVE) {
-            return Messages.text("reload.version.unpin", pinned);
-        }
-        if (!pinned.isEmpty()) {
-            return Messages.text("reload.version.pinned", pinned);
-        }
-        return offered.filter(o -> o.set().size() == 1 && !o.set().contains(""))
-                .map(o -> Messages.text("reload.version.set", o.set().iterator().next()))
-                .orElse(Messages.text("reload.version.asSet"));
     }
 }
