@@ -21,6 +21,7 @@ import dev.reseat.session.ChoiceBuilder;
 import dev.reseat.session.Connection;
 import dev.reseat.session.ExitCode;
 import dev.reseat.session.Health;
+import dev.reseat.session.HistoryCheck;
 import dev.reseat.session.Refusal;
 import dev.reseat.session.RehearsedVersions;
 import dev.reseat.session.Session;
@@ -176,7 +177,12 @@ final class ChangeWorkflow {
             offerWayBack(plan);
         }
         review(plan);
-        boolean rehearses = rehearse ? rehearsable(plan) : session.rehearsesFirst(plan);
+        boolean rehearses = rehearse ? rehearsable(plan) : session.wantsRehearsal(plan);
+        Optional<HistoryCheck> unclear = session.rehearsalCannotBegin(plan);
+        if (rehearses && unclear.isPresent()) {
+            skipRehearsal(unclear.get());
+            rehearses = false;
+        }
         if (options.dryRun) {
             out.say("Dry run: nothing was sent.");
             return out.end(PLAN, covers(plan) ? ExitCode.DONE : ExitCode.ATTENTION);
@@ -299,7 +305,7 @@ final class ChangeWorkflow {
             out.note("No mount gets a new binary, so there is nothing to rehearse.");
             return false;
         }
-        if (!session.mayRehearse(plan)) {
+        if (!session.mayRehearse(plan) && session.rehearsalCannotBegin(plan).isEmpty()) {
             String why =
                     plan.checks().stream()
                             .filter(c -> c.code() == Check.Code.NO_REHEARSAL)
@@ -311,6 +317,23 @@ final class ChangeWorkflow {
                     CommandFailure.Code.NO_REHEARSAL, why + " Nothing was reloaded.");
         }
         return true;
+    }
+
+    /// Goes on without a rehearsal that would try nothing, if the options accept that. A dry run only names the option.
+    private void skipRehearsal(HistoryCheck unclear) throws CommandFailure {
+        // The next commands would be refused for the same reason.
+        rehearse = false;
+        String code = unclear.code().name();
+        if (options.accepted.contains(code)) {
+            return;
+        }
+        out.document().putArray("accept").add(code);
+        if (!options.dryRun) {
+            throw risksNotAccepted(
+                    new Refusal(Refusal.Code.RISK_NOT_ACCEPTED, unclear.text()),
+                    Map.of(code, unclear.text()));
+        }
+        out.note("Without a rehearsal, this plan needs: --accept " + code);
     }
 
     /// Returns the connection's name as the user gave it. May be empty.

@@ -105,6 +105,8 @@ public record Check(
         FAILS_ON_NODE,
         START_UNKNOWN,
         NO_REHEARSAL,
+        /// Server and catalog allow a rehearsal, but no build runs that its temporary mount could begin with.
+        REHEARSAL_CANNOT_BEGIN,
 
         // The history
         /// A version that the plan starts has failed before. The user needn't accept that.

@@ -54,6 +54,10 @@ final class KnownStarts {
 
     /// Counts a good start as untried if that version has failed on the node since.
     synchronized List<Trial> trials(ReloadPlan plan, FailedReloads failures) {
+        return withoutRefuted(trials(plan), failures);
+    }
+
+    private List<Trial> withoutRefuted(List<Trial> trials, FailedReloads failures) {
         List<FailedReload> since =
                 Stream.of(failures.standing(), failures.old(), failures.past())
                         .flatMap(List::stream)
@@ -61,7 +65,7 @@ final class KnownStarts {
                                 f.sign() != FailedReload.Sign.UNANSWERED
                                         && f.at().isAfter(rehearsedAt))
                         .toList();
-        return trials(plan).stream()
+        return trials.stream()
                 .map(t ->
                         since.stream().anyMatch(f -> refutes(f, t))
                                 ? new Trial(t.change(), t.node(), new RehearsalResult.Awaited())
@@ -100,15 +104,15 @@ final class KnownStarts {
 
     /// Notes that a rehearsal begins. It reads the rows itself, so older answers no longer count.
     ///
-    /// @return the earlier trials for this plan; empty if another rehearsal still runs
-    synchronized Optional<List<Trial>> begin(ReloadPlan plan, Instant now) {
+    /// @return the earlier trials that still count for this plan; empty if another rehearsal still runs
+    synchronized Optional<List<Trial>> begin(ReloadPlan plan, FailedReloads failures, Instant now) {
         if (rehearsing()) {
             return Optional.empty();
         }
         List<Trial> before =
                 rehearsed
                         .filter(r -> r.countsFor(plan))
-                        .map(r -> r.result().trials())
+                        .map(r -> withoutRefuted(r.result().trials(), failures))
                         .orElse(List.of());
         asked = Optional.empty();
         rehearsed = Optional.of(RehearsedVersions.begun(plan));

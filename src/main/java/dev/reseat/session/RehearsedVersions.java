@@ -61,7 +61,7 @@ public record RehearsedVersions(Subject subject, RehearsalResult result, boolean
     public Optional<HistoryCheck> historyCheck() {
         List<String> nodes =
                 result.trials().stream()
-                        .filter(t -> !t.fails() && !(t.outcome() instanceof RehearsalResult.Starts))
+                        .filter(t -> !t.decided())
                         .map(t -> t.node().name())
                         .distinct()
                         .toList();

@@ -255,19 +255,38 @@ public final class Session {
 
     /// Returns true if the plan has something to rehearse here, and the token may do it.
     public boolean mayRehearse(ReloadPlan plan) {
+        return rehearsalAllowed(plan) && !plan.says(Check.Code.REHEARSAL_CANNOT_BEGIN);
+    }
+
+    /// Returns why a rehearsal that server and token allow would try nothing. A command that wants one has to accept that.
+    public Optional<HistoryCheck> rehearsalCannotBegin(ReloadPlan plan) {
+        if (!rehearsalAllowed(plan)) {
+            return Optional.empty();
+        }
+        return plan.checks().stream()
+                .filter(c -> c.code() == Check.Code.REHEARSAL_CANNOT_BEGIN)
+                .findFirst()
+                .map(c -> new HistoryCheck(HistoryCheck.Code.REHEARSAL_UNCLEAR, c.text()));
+    }
+
+    private boolean rehearsalAllowed(ReloadPlan plan) {
         List<PluginChange> changes = PluginChange.of(plan);
         return plan.sendable()
                 && !changes.isEmpty()
                 && Rehearsal.objection(plan.traits()).isEmpty()
-                && plan.checks().stream().noneMatch(c -> c.code() == Check.Code.NO_REHEARSAL)
+                && !plan.says(Check.Code.NO_REHEARSAL)
                 && Optional.ofNullable(newest)
                         .flatMap(now -> now.snapshot().rights().known())
                         .filter(r -> changes.stream().allMatch(c -> r.mayRehearse(c.type())))
                         .isPresent();
     }
 
-    /// Returns true if an approval of this plan has to carry the connection's name.
+    /// Returns true if an approval of this plan has to carry the connection's name. An earlier name never covers a known failure.
     public boolean needsName(ReloadPlan plan) {
+        return needsNameToRehearse(plan) || (connection.production() && plan.alarming());
+    }
+
+    public boolean needsNameToRehearse(ReloadPlan plan) {
         return connection.production() && !nameConfirmation.includes(plan);
     }
 
@@ -294,6 +313,10 @@ public final class Session {
 
     /// Returns why a rehearsal would be refused, as far as that is known without asking a server.
     public Optional<Refusal> objectionToRehearsal(Approval approval) {
+        return objectionToChange(approval, needsNameToRehearse(approval.plan()));
+    }
+
+    private Optional<Refusal> objectionToChange(Approval approval, boolean needsName) {
         ReloadPlan plan = approval.plan();
         if (left) {
             return Optional.of(Refusal.ENDED);
@@ -318,7 +341,7 @@ public final class Session {
         }
         // A connection without a name is never approved, because an empty text would match it.
         String name = connection.name().strip();
-        return needsName(plan) && (name.isEmpty() || !approval.name().strip().equals(name))
+        return needsName && (name.isEmpty() || !approval.name().strip().equals(name))
                 ? refusal(
                         Refusal.Code.NAME_MISSING,
                         "This is a production connection. Confirm with its name, " + name + ".")
@@ -336,7 +359,7 @@ public final class Session {
                                         .filter(d -> !approval.historyChecks().contains(d.code()))
                                         .map(HistoryCheck::text))
                         .toList();
-        return objectionToRehearsal(approval)
+        return objectionToChange(approval, needsName(approval.plan()))
                 .or(() ->
                         open.isEmpty()
                                 ? Optional.empty()
@@ -412,7 +435,8 @@ public final class Session {
             return refusal;
         }
         KnownStarts starts = shared.starts();
-        Optional<List<Trial>> before = starts.begin(plan, shared.clock().instant());
+        Optional<List<Trial>> before =
+                starts.begin(plan, failures.known(), shared.clock().instant());
         if (before.isEmpty()) {
             return refusal(Refusal.Code.REHEARSAL_RUNS, "Wait for the rehearsal to finish.");
         }
@@ -426,13 +450,7 @@ public final class Session {
                                     plan,
                                     now -> publish.accept(starts.show(now, true)));
         } finally {
-            // Failures that were found before stay if nothing was tried.
-            publish.accept(
-                    starts.show(
-                            end.trials().isEmpty()
-                                    ? new RehearsalResult(before.get(), end.left())
-                                    : end,
-                            false));
+            publish.accept(starts.show(end.keeping(before.get()), false));
         }
         return Optional.empty();
     }
@@ -475,9 +493,10 @@ public final class Session {
                 });
     }
 
-    /// Returns true if a plan returns to a version whose file was overwritten, and a rehearsal can tell whether it is restored.
-    public boolean rehearsesFirst(ReloadPlan plan) {
-        return mayRehearse(plan) && SharedFiles.risksWorkingMount(newest(), plan);
+    /// Returns true if a plan returns to a version whose file was overwritten, and a rehearsal is allowed. Only that can tell
+    /// whether the file is restored.
+    public boolean wantsRehearsal(ReloadPlan plan) {
+        return rehearsalAllowed(plan) && SharedFiles.risksWorkingMount(newest(), plan);
     }
 
     /// Checks an ended run again. Changes nothing. Blocks.

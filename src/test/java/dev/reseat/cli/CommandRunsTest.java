@@ -146,6 +146,23 @@ class CommandRunsTest {
     }
 
     @Test
+    void aRehearsalThatCannotBeginIsNotTriedButHasToBeAccepted() {
+        CommandUser user = at(SimulatedServer.OPENBAO_2_7_2, BadDay.ONE_NODE_FAILING);
+        Result failed = user.json("reload --due --yes --accept FAILS_ON_NODE").ends(3);
+        started.getLast().copyPrograms("bao-3");
+        String repair =
+                "reload --mount %s --node bao-3 --rehearse --yes"
+                        .formatted(failed.text("/plan/mounts/0/path"));
+
+        Result dry = user.json(repair + " --dry-run").ends(0);
+        assertEquals(List.of("REHEARSAL_UNCLEAR"), dry.texts("/accept"));
+        Result refused = user.json(repair).refused(3, "RISK_NOT_ACCEPTED").says("is down on bao-3");
+        assertEquals(List.of("REHEARSAL_UNCLEAR"), refused.texts("/accept"));
+        assertFalse(refused.err().contains("Rehearsing"));
+        user.json(repair + " --accept REHEARSAL_UNCLEAR").ends(0);
+    }
+
+    @Test
     void aFailedRunThatCannotBeReadIsStillADoubt() throws SQLException {
         CommandUser user = at(SimulatedServer.OPENBAO_2_7_2, BadDay.ONE_NODE_FAILING);
         Result failed =

@@ -128,6 +128,19 @@ class PlanAfterFailureTest {
     }
 
     @Test
+    void theListOfVersionsMarksItUntilItHasWorked() throws JournalException {
+        assertEquals(Set.of(NEW.version()), failedVersions());
+        rig.succeeds(rig.plan("payroll/"), NEW);
+        assertEquals(Set.of(), failedVersions());
+    }
+
+    private Set<String> failedVersions() {
+        return VersionOptions.of(rig.session().read(), Set.of(new MountPath("crm/")))
+                .orElseThrow()
+                .failed();
+    }
+
+    @Test
     void aGoodReloadOfThatVersionEndsTheWarning() throws JournalException {
         rig.succeeds(rig.plan("payroll/"), NEW);
         assertEquals(List.of(), rig.plan(ALL).failedBefore());
@@ -188,6 +201,11 @@ class PlanAfterFailureTest {
 
         assertFalse(saysThatItStarts(window.plan(plan.choice())));
         assertEquals(new RehearsalResult.Awaited(), window.trials(plan).getFirst().outcome());
+
+        rig.pass(Duration.ofMinutes(1));
+        runs.rehearsing(new RehearsalResult(List.of(), "Nothing was tried."));
+        window.rehearse(Approval.of(plan), _ -> {});
+        assertFalse(saysThatItStarts(window.plan(plan.choice())), "it must not come back");
     }
 
     private static boolean saysThatItStarts(ReloadPlan plan) {

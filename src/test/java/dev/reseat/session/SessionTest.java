@@ -19,6 +19,7 @@ import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.SecretValues;
 import dev.reseat.reload.rehearsal.RehearsalResult;
+import dev.reseat.reload.rehearsal.RehearsalResult.CannotTell;
 import dev.reseat.reload.rehearsal.RehearsalResult.Missing;
 import dev.reseat.reload.rehearsal.RehearsalResult.Starts;
 import dev.reseat.session.Refusal.Code;
@@ -165,6 +166,50 @@ class SessionTest {
         session.rehearse(approval, _ -> {});
 
         assertTrue(session.next(production).draft(Assessment.of(snapshot), RELOAD).fails());
+    }
+
+    @Test
+    void aRehearsalThatTriesNothingLeavesAGoodResult() {
+        Approval approval = named(RELOAD);
+        runs.rehearsing(Trials.of(approval.plan(), _ -> new Starts()));
+        session.rehearse(approval, _ -> {});
+        runs.rehearsing(Trials.of(approval.plan(), _ -> new CannotTell("the server is busy")));
+        List<RehearsedVersions> shown = new ArrayList<>();
+        session.rehearse(approval, shown::add);
+
+        assertTrue(session.plan(RELOAD).says(Check.Code.STARTS_ON_NODES));
+        assertFalse(session.plan(RELOAD).says(Check.Code.START_UNKNOWN));
+        assertEquals(
+                "The last rehearsal couldn’t try v0.9.2, so the earlier result stands: the server is busy.",
+                shown.getLast().result().left());
+    }
+
+    @Test
+    void aRehearsalThatTriesSomeNodesReplacesTheResultOfAll() {
+        Approval approval = named(RELOAD);
+        runs.rehearsing(Trials.of(approval.plan(), _ -> new Starts()));
+        session.rehearse(approval, _ -> {});
+        runs.rehearsing(
+                Trials.of(
+                        approval.plan(), n -> n == 1 ? new CannotTell("no answer") : new Starts()));
+        session.rehearse(approval, _ -> {});
+
+        assertTrue(session.plan(RELOAD).says(Check.Code.START_UNKNOWN));
+    }
+
+    @Test
+    void theNameOfARehearsalCountsForTheNextOneButNotForReloadingAnyway() {
+        Approval approval = named(RELOAD);
+        runs.rehearsing(
+                Trials.of(approval.plan(), _ -> new RehearsalResult.WouldFail("exit status 1")));
+        session.rehearse(approval, _ -> {});
+        Approval anyway =
+                Approval.of(session.plan(RELOAD)).accepting(List.of(Check.Code.FAILS_ON_NODE));
+
+        assertEquals(Optional.empty(), session.objectionToRehearsal(anyway));
+        assertEquals(Code.NAME_MISSING, refused(anyway));
+        assertEquals(Code.NAME_MISSING, refused(anyway.unreviewed()));
+        assertInstanceOf(StartResult.Begun.class, apply(anyway.named(production.name())));
     }
 
     @Test

@@ -6,7 +6,6 @@ import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.RiskKind;
 import dev.reseat.text.Plurals;
-import dev.reseat.vault.plugins.Catalog;
 import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.snapshot.Assessment;
@@ -28,7 +27,11 @@ record EntryChecks(Assessment assessment, ReloadPlan plan, CheckList found) {
                 .known()
                 .ifPresent(catalog -> {
                     new LaunchChecks(assessment, catalog, found).move(plan);
-                    rehearsal(catalog);
+                    RehearsalLimits.check(
+                            plan,
+                            catalog,
+                            assessment.snapshot().nodes().known().orElse(List.of()),
+                            found);
                 });
     }
 
@@ -98,27 +101,6 @@ record EntryChecks(Assessment assessment, ReloadPlan plan, CheckList found) {
                     Code.UNNAMED_MOUNTS,
                     "%s may be reloaded too. The server doesn’t name the plugin of mounts from before Vault 1.0."
                             .formatted(Plurals.some(mounts)));
-        }
-    }
-
-    /// Says why nothing of the plan can be rehearsed on a server that could.
-    private void rehearsal(Catalog catalog) {
-        List<PluginChange> changes = PluginChange.of(plan);
-        List<String> reasons =
-                changes.stream()
-                        .flatMap(c -> RehearsalLimits.why(c, catalog, plan.traits()).stream())
-                        .toList();
-        if (plan.traits().rehearsable() && !changes.isEmpty()) {
-            RehearsalLimits.unreadableNodes(
-                            plan.traits(), assessment.snapshot().nodes().known().orElse(List.of()))
-                    .or(() ->
-                            reasons.stream()
-                                    .filter(_ -> reasons.size() == changes.size())
-                                    .findFirst())
-                    .ifPresent(why ->
-                            found.note(
-                                    Code.NO_REHEARSAL,
-                                    "You can’t rehearse this, because " + why + "."));
         }
     }
 }

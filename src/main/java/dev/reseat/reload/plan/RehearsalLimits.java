@@ -1,5 +1,7 @@
 package dev.reseat.reload.plan;
 
+import dev.reseat.reload.Check.Code;
+import dev.reseat.reload.ReloadPlan;
 import dev.reseat.text.Plurals;
 import dev.reseat.vault.plugins.Catalog;
 import dev.reseat.vault.plugins.EntrySource;
@@ -11,17 +13,82 @@ import dev.reseat.vault.traits.ServerTraits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
-/// Finds what rules out a rehearsal: nodes that Reseat can't see, and catalog entries that it can't copy.
+/// Finds what rules out a rehearsal: nodes that Reseat can't see, catalog entries that it can't copy, and no build to begin with.
 ///
 /// A rehearsal registers the program under another name, and the API refuses some
 /// programs that a configuration may declare (observed with OpenBao 2.7.2).
 public final class RehearsalLimits {
     private RehearsalLimits() {}
 
+    /// Says why nothing of a plan can be rehearsed on a server that could.
+    static void check(ReloadPlan plan, Catalog catalog, List<Node> nodes, CheckList found) {
+        List<PluginChange> changes = PluginChange.of(plan);
+        if (!plan.traits().rehearsable() || changes.isEmpty()) {
+            return;
+        }
+        Function<PluginChange, Optional<String>> uncopied = c -> why(c, catalog, plan.traits());
+        Optional<String> ruledOut =
+                unreadableNodes(plan.traits(), nodes).or(() -> ofAll(changes, uncopied));
+        if (ruledOut.isPresent()) {
+            found.note(Code.NO_REHEARSAL, sentence(ruledOut.get()));
+        } else {
+            ofAll(
+                            changes,
+                            c ->
+                                    uncopied.apply(c)
+                                            .or(() -> cannotBegin(c, plan))
+                                            .or(() -> replaced(c, catalog, plan.traits())))
+                    .ifPresent(why -> found.note(Code.REHEARSAL_CANNOT_BEGIN, sentence(why)));
+        }
+    }
+
+    /// Returns the first reason if every change has one.
+    private static Optional<String> ofAll(
+            List<PluginChange> changes, Function<PluginChange, Optional<String>> reason) {
+        List<String> reasons = changes.stream().flatMap(c -> reason.apply(c).stream()).toList();
+        return reasons.size() == changes.size()
+                ? Optional.of(reasons.getFirst())
+                : Optional.empty();
+    }
+
+    private static String sentence(String why) {
+        return "You can’t rehearse this, because " + why + ".";
+    }
+
+    /// Returns why the temporary mount can't begin with the build that runs now, as a clause. It must where standbys run plugins.
+    public static Optional<String> cannotBegin(PluginChange change, ReloadPlan plan) {
+        if (!plan.traits().othersRunPlugins()) {
+            return Optional.empty();
+        }
+        if (change.from().builtin()) {
+            return Optional.of("a rehearsal on this server can’t begin with a builtin");
+        }
+        if (!plan.traits().failed(change.from())) {
+            return Optional.empty();
+        }
+        return plan.mounts().stream()
+                .filter(m -> m.plugin().equals(change.plugin()) && change.from().equals(m.before()))
+                .findFirst()
+                .map(m -> m.path() + " is down on " + plan.nodes().getFirst().name());
+    }
+
+    private static Optional<String> replaced(
+            PluginChange change, Catalog catalog, ServerTraits traits) {
+        boolean registered =
+                catalog.row(change.type(), change.plugin(), change.from().version())
+                        .filter(row -> row.build().equals(change.from()))
+                        .isPresent();
+        return registered || !traits.othersRunPlugins()
+                ? Optional.empty()
+                : Optional.of(
+                        "a rehearsal begins with the binary that runs now, and no catalog entry has its sha256");
+    }
+
     /// Returns why a change can't be tried, as a clause. Empty if nothing that is known prevents it.
-    public static Optional<String> why(PluginChange change, Catalog catalog, ServerTraits traits) {
+    private static Optional<String> why(PluginChange change, Catalog catalog, ServerTraits traits) {
         Stream<PluginBuild> copied =
                 traits.othersRunPlugins()
                         ? Stream.of(change.to(), change.from())

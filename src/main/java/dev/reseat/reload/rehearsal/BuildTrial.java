@@ -59,10 +59,6 @@ final class BuildTrial {
     /// Looks for the programs on each node, which changes nothing there. Returns false if no trial is needed, or if one could
     /// do harm.
     boolean prepare() {
-        if (cluster.traits().failed(first)) {
-            endAll("a trial begins with the version that runs now, and the server reports none");
-            return false;
-        }
         for (PlannedNode node : List.copyOf(reached)) {
             if (waiting.isEmpty()) {
                 return false;

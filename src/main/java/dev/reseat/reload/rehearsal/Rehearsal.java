@@ -97,7 +97,10 @@ public final class Rehearsal {
                         publish.accept(result);
                     };
             BuildTrial trial = new BuildTrial(cluster, change, nodes, report);
-            if (trial.prepare()) {
+            Optional<String> cannotBegin = RehearsalLimits.cannotBegin(change, plan);
+            if (cannotBegin.isPresent()) {
+                trial.endAll(cannotBegin.get());
+            } else if (trial.prepare()) {
                 tryOn(plan, change, trial, nodes);
             }
         }

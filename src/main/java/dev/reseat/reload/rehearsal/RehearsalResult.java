@@ -5,6 +5,7 @@ import dev.reseat.reload.RunId;
 import dev.reseat.reload.plan.PluginChange;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// The results so far of starting new builds, by node.
@@ -24,6 +25,11 @@ public record RehearsalResult(List<Trial> trials, String left) {
 
         public boolean fails() {
             return outcome instanceof Fails;
+        }
+
+        /// Returns true if it tells whether the build starts.
+        public boolean decided() {
+            return fails() || outcome instanceof Starts;
         }
 
         /// Returns true if both are about the same build on the same node.
@@ -89,6 +95,32 @@ public record RehearsalResult(List<Trial> trials, String left) {
                 .filter(f -> f.isAbout(now.change(), now.node()))
                 .findFirst()
                 .orElse(now);
+    }
+
+    /// Returns a copy that keeps the earlier results of each build that no node could try now, and says so.
+    public RehearsalResult keeping(List<Trial> earlier) {
+        if (trials.isEmpty()) {
+            return new RehearsalResult(earlier, left);
+        }
+        List<PluginChange> tried =
+                trials.stream().filter(Trial::decided).map(Trial::change).toList();
+        RehearsalResult kept = this;
+        String note = "";
+        for (Trial now : trials) {
+            Optional<Trial> before =
+                    earlier.stream()
+                            .filter(t -> t.decided() && t.isAbout(now.change(), now.node()))
+                            .findFirst();
+            if (before.isPresent()
+                    && !now.change().isIn(tried)
+                    && now.outcome() instanceof CannotTell(String why)) {
+                kept = kept.with(before.get());
+                note =
+                        "The last rehearsal couldn’t try %s, so the earlier result stands: %s."
+                                .formatted(now.change().label(), why);
+            }
+        }
+        return kept.leaving((note + " " + left).strip());
     }
 
     RehearsalResult leaving(String why) {

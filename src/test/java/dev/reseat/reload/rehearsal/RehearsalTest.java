@@ -34,6 +34,7 @@ import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.answer.PlannedRequest;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.plugins.EntrySource;
+import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.plugins.Plugin;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.plugins.PluginProgram;
@@ -309,16 +310,24 @@ class RehearsalTest {
 
     @Test
     void aTrialNeedsAVersionThatRuns() {
-        List<Outcome> outcomes = new ArrayList<>();
-        PluginChange down =
-                new PluginChange(PluginType.SECRET, "docs", new PluginBuild("", ""), Plans.NEW);
+        List<Mount> down =
+                List.of(
+                        Example.mount(
+                                "docs/", "docs", Plans.NEW.version(), new PluginBuild("", "")));
+        ReloadPlan repair =
+                Plans.ofMounts(
+                        Example.snapshot(BAO_2_7, down, Plans.ROWS),
+                        ReloadScope.GLOBAL,
+                        Pace.CAREFUL,
+                        down);
 
-        assertFalse(
-                new BuildTrial(cluster, down, plan.nodes(), (_, outcome) -> outcomes.add(outcome))
-                        .prepare());
+        RehearsalResult result =
+                new Rehearsal(cluster, HERE, clock, kept, journal::begin)
+                        .run(repair, _ -> false, _ -> {});
 
-        assertEquals(plan.nodes().size(), outcomes.size());
-        assertTrue(outcomes.getFirst().toString().contains("reports none"), outcomes::toString);
+        assertEquals(
+                Set.of(new CannotTell("docs/ is down on bao-0")), Set.copyOf(outcomes(result)));
+        assertEquals(List.of(), sent());
     }
 
     /// Vault looks for the file only when the plugin is registered. Its catalog row is always there.

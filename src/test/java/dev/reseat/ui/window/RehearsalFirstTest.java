@@ -9,17 +9,23 @@ import dev.reseat.fakes.Trials;
 import dev.reseat.reload.rehearsal.RehearsalResult.Starts;
 import dev.reseat.vault.plugins.Catalog;
 import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import javafx.scene.Node;
+import javafx.scene.text.Text;
 import org.junit.jupiter.api.Test;
 
 /// A mount that works returns to a version whose file was overwritten only after a rehearsal, where the token may rehearse.
 @Headless
 class RehearsalFirstTest {
     private static ClusterSnapshot setBack(String newFile) {
+        return setBack(newFile, Plans.NEW);
+    }
+
+    private static ClusterSnapshot setBack(String newFile, PluginBuild running) {
         Catalog catalog =
                 new Catalog(Plans.ROWS, List.of())
                         .with(
@@ -31,7 +37,7 @@ class RehearsalFirstTest {
                                 Set.of());
         return Example.snapshot(
                         Example.BAO_2_7,
-                        List.of(Example.mount("docs/", "docs", Plans.OLD.version(), Plans.NEW)),
+                        List.of(Example.mount("docs/", "docs", Plans.OLD.version(), running)),
                         Plans.ROWS)
                 .withCatalog(Example.known(catalog));
     }
@@ -61,6 +67,27 @@ class RehearsalFirstTest {
             assertTrue(blue(window, "#reload-review"));
             assertFalse(blue(window, "#reload-rehearse"));
         });
+    }
+
+    @Test
+    void aRehearsalThatCannotBeginIsNotOfferedAndTheFileIsStillARisk() {
+        Toolkit.run(() -> {
+            PluginBuild replaced = new PluginBuild(Plans.NEW.version(), "0f".repeat(32));
+            SampleWindow window =
+                    plan(setBack("docs", replaced).withRights(Example.known(Trials.all())));
+            assertFalse(window.laidOut().lookup("#reload-rehearse").isVisible());
+            assertTrue(says(window, "#reload-reason", "You can’t rehearse this, because"));
+            assertTrue(says(window, "#reload-risks", "use one file"));
+
+            window.press("#reload-review").arrange();
+            assertTrue(says(window, "#reload-confirm-risks", "use one file"));
+        });
+    }
+
+    private static boolean says(SampleWindow window, String id, String words) {
+        return Gallery.visible(window.laidOut().lookup(id))
+                .anyMatch(
+                        n -> n instanceof Text t && t.getText().replace("\n", "").contains(words));
     }
 
     @Test

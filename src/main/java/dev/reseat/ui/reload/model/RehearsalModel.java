@@ -5,6 +5,7 @@ import dev.reseat.reload.plan.PluginChange;
 import dev.reseat.reload.rehearsal.RehearsalResult;
 import dev.reseat.reload.rehearsal.RehearsalResult.Trial;
 import dev.reseat.session.Approval;
+import dev.reseat.session.HistoryCheck;
 import dev.reseat.session.Refusal;
 import dev.reseat.session.RehearsedVersions;
 import dev.reseat.session.Session;
@@ -74,7 +75,7 @@ public final class RehearsalModel {
                 .ifPresent(s -> {
                     if (!s.mayRehearse(plan)) {
                         askAgain(plan);
-                    } else if (s.needsName(plan)) {
+                    } else if (s.needsNameToRehearse(plan)) {
                         unconfirmed.set(Optional.of(plan));
                     } else {
                         start(s, Approval.of(plan));
@@ -138,7 +139,14 @@ public final class RehearsalModel {
 
     public boolean comesFirst(ReloadPlan plan) {
         return newest.get().filter(r -> r.isAbout(plan)).isEmpty()
-                && session.get().filter(s -> s.rehearsesFirst(plan)).isPresent();
+                && session.get()
+                        .filter(s -> s.mayRehearse(plan) && s.wantsRehearsal(plan))
+                        .isPresent();
+    }
+
+    /// Returns why a rehearsal isn't offered although server and token allow it, as a sentence.
+    public Optional<String> cannotBegin(ReloadPlan plan) {
+        return session.get().flatMap(s -> s.rehearsalCannotBegin(plan)).map(HistoryCheck::text);
     }
 
     boolean running() {

@@ -116,8 +116,12 @@ public final class PlanView extends VBox {
                 new RehearsalCards(plan, known, () -> model.rehearsal().check(plan), host::copying);
         List<Check> denied =
                 plan.checks().stream().filter(c -> plan.sendable() && c.denied()).toList();
+        List<Check> unbegun =
+                plan.checks().stream()
+                        .filter(c -> c.code() == Check.Code.REHEARSAL_CANNOT_BEGIN)
+                        .toList();
         List<Check> said =
-                Stream.of(denied, rehearsal.results(), plan.failedBefore())
+                Stream.of(denied, rehearsal.results(), plan.failedBefore(), unbegun)
                         .flatMap(List::stream)
                         .toList();
         List<Card> notices = new ArrayList<>();
@@ -169,10 +173,17 @@ public final class PlanView extends VBox {
         PanelWidgets.emphasize(send, plan.alarming() ? "danger-button" : look);
         send.setText(busy ? Messages.text("reload.starting") : action(plan));
         send.setDisable(busy || known.busy() || refused || !plan.sendable());
-        reason.setText(
-                refused
-                        ? Messages.text("reload.signIn")
-                        : known.busy() ? Messages.text("reload.rehearse.wait") : "");
+        reason.setText(reason(plan, refused, known.busy()));
+    }
+
+    /// Says why a button is disabled or missing. Empty if none is.
+    private String reason(ReloadPlan plan, boolean refused, boolean rehearsing) {
+        if (refused) {
+            return Messages.text("reload.signIn");
+        }
+        return rehearsing
+                ? Messages.text("reload.rehearse.wait")
+                : model.rehearsal().cannotBegin(plan).orElse("");
     }
 
     private static String action(ReloadPlan plan) {
