@@ -64,7 +64,7 @@ public final class RehearsalLimits {
             return Optional.empty();
         }
         if (change.from().builtin()) {
-            return Optional.of("a rehearsal on this server can’t begin with a builtin");
+            return Optional.of("the temporary mount would have to begin with a builtin");
         }
         if (!plan.traits().failed(change.from())) {
             return Optional.empty();

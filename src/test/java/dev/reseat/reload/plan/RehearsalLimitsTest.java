@@ -27,7 +27,7 @@ class RehearsalLimitsTest {
                 Arguments.of(new PluginBuild("", ""), "docs/ is down on bao-0"),
                 Arguments.of(
                         new PluginBuild("v2.7.2+builtin.bao", ""),
-                        "a rehearsal on this server can’t begin with a builtin"),
+                        "the temporary mount would have to begin with a builtin"),
                 Arguments.of(Example.build("v0.5.0"), unknown),
                 Arguments.of(new PluginBuild(OLD.version(), "0f".repeat(32)), unknown));
     }
