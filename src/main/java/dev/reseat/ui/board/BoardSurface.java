@@ -68,14 +68,7 @@ final class BoardSurface extends Region {
         model.selection().mountsProperty().addListener((_, _, _) -> changed());
         model.shownProperty().addListener((_, _, _) -> board.renew());
         model.changedProperty().addListener((_, _, _) -> changed());
-        model.runProperty()
-                .addListener((_, before, now) -> {
-                    if (before.isPresent() && now.filter(before.get()::isSameRun).isPresent()) {
-                        changed();
-                    } else {
-                        board.renew();
-                    }
-                });
+        model.runProperty().addListener((_, _, _) -> board.renew());
         model.settings().denseProperty().addListener((_, _, _) -> board.renew());
         model.settings().zoomProperty().addListener((_, _, _) -> zoomed());
         zoomed();

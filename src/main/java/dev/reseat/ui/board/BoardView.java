@@ -8,8 +8,11 @@ import dev.reseat.ui.kit.Icon;
 import dev.reseat.ui.kit.Page;
 import dev.reseat.ui.kit.PanelWidgets;
 import dev.reseat.ui.kit.card.CardStack;
+import dev.reseat.ui.state.RunView;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.MountFilter;
+import java.util.Optional;
+import javafx.beans.value.ObservableValue;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
@@ -23,10 +26,17 @@ public final class BoardView extends VBox implements Page {
     private final BoardKeyboard keyboard;
     private final BoardTools tools;
     private final StageCard stageCard;
+    private final ObservableValue<Boolean> panelInSight;
     private final CardStack stage = new CardStack("board-stage-line", this::focusContent);
     private final EmptyState empty = new EmptyState(Icon.BOARD);
 
-    public BoardView(BoardModel model, Runnable closeRun, Runnable openResults) {
+    /// @param panelInSight true while the side panel shows the run, so that the board needs no line about it
+    public BoardView(
+            BoardModel model,
+            Runnable closeRun,
+            Runnable openResults,
+            ObservableValue<Boolean> panelInSight) {
+        this.panelInSight = panelInSight;
         this.model = model;
         this.surface = new BoardSurface(model);
         this.filter = new FilterField("board-filter", model.filterProperty(), this::focusContent);
@@ -46,11 +56,13 @@ public final class BoardView extends VBox implements Page {
                 .setAll(PanelWidgets.heading(Messages.text("board.title"), tools), stage, middle);
         model.shownProperty().addListener((_, _, _) -> show());
         model.runProperty().subscribe(_ -> showStage());
+        panelInSight.subscribe(_ -> showStage());
         show();
     }
 
     private void showStage() {
-        stage.show(model.runProperty().get().map(stageCard::of).stream().toList());
+        Optional<RunView> run = model.runProperty().get().filter(_ -> !panelInSight.getValue());
+        stage.show(run.map(stageCard::of).stream().toList(), model.names());
     }
 
     private void show() {
@@ -81,7 +93,6 @@ public final class BoardView extends VBox implements Page {
         surface.state().tick();
         if (model.runProperty().get().filter(run -> !run.over()).isPresent()) {
             showStage();
-            surface.requestLayout();
         }
     }
 

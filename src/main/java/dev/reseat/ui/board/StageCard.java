@@ -15,7 +15,7 @@ import dev.reseat.vault.plugins.MountPath;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The line above the board during a reload: progress and mounts that are down, then the verdict until the user closes it.
+/// The line above the board while the side panel is closed: progress and mounts that are down, then the verdict until the user closes it.
 record StageCard(BoardState board, Runnable close, Runnable openResults) {
     Card of(RunView shown) {
         BadgeText now = shown.run().verdict().isPresent() ? verdict(shown) : progress(shown);
@@ -30,7 +30,7 @@ record StageCard(BoardState board, Runnable close, Runnable openResults) {
                 now.word().isEmpty()
                         ? now.why()
                         : Messages.text("board.stage.why", now.word(), now.why());
-        Tone tone = shown.damage().none() ? now.tone() : Tone.DANGER;
+        Tone tone = shown.damage().none() && !shown.worse() ? now.tone() : Tone.DANGER;
         return Card.banner("board-stage", tone, text).with(actions.toArray(Action[]::new));
     }
 

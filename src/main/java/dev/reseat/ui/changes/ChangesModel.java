@@ -10,6 +10,7 @@ import dev.reseat.ui.state.SnapshotAge;
 import dev.reseat.ui.state.Threads;
 import dev.reseat.ui.state.UiServices;
 import dev.reseat.ui.text.Messages;
+import dev.reseat.ui.text.NodeNames;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
@@ -38,6 +39,7 @@ public final class ChangesModel {
             DateTimeFormatter.ofPattern("d MMM HH:mm", Locale.ENGLISH);
 
     private final Clock clock;
+    private final CurrentSnapshot snapshots;
     private final RecentChanges changed;
     private final FxValue<Shown> shown;
     private final Threads threads;
@@ -52,6 +54,7 @@ public final class ChangesModel {
     /// @param services its clock sets when a list begins, and the time zone for display
     public ChangesModel(CurrentSnapshot snapshots, UiServices services) {
         this.clock = services.clock();
+        this.snapshots = snapshots;
         this.threads = services.threads();
         this.lastSeen = services.lastSeen();
         this.changed = snapshots.changed();
@@ -159,5 +162,9 @@ public final class ChangesModel {
         ZonedDateTime then = at.atZone(clock.getZone());
         boolean today = then.toLocalDate().equals(LocalDate.now(clock));
         return (today ? TIME : DAY).format(then);
+    }
+
+    NodeNames names() {
+        return snapshots.names();
     }
 }

@@ -5,6 +5,7 @@ import dev.reseat.ui.kit.PanelWidgets;
 import dev.reseat.ui.kit.popup.Popover;
 import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.ui.text.Messages;
+import dev.reseat.ui.text.NodeNames;
 import java.util.List;
 import java.util.function.Consumer;
 import javafx.beans.binding.Bindings;
@@ -33,8 +34,9 @@ public final class ChangesView extends Popover {
         this.jump = jump;
         setId("changes");
         getStyleClass().add("changes-ground");
-        list.setCellFactory(
-                _ -> new LineCell<>(ChangesView::line, ChangesView::accessibleText, this::go));
+        list.setCellFactory(_ ->
+                new LineCell<>(
+                        item -> line(item, model.names()), ChangesView::accessibleText, this::go));
         list.setOnKeyPressed(e -> {
             if (e.getCode() == KeyCode.ENTER) {
                 go(list.getSelectionModel().getSelectedItem());
@@ -94,11 +96,13 @@ public final class ChangesView extends Popover {
         }
     }
 
-    private static Node line(ChangeLine item) {
-        Label title = PanelWidgets.label(item.title(), "code");
+    private static Node line(ChangeLine item, NodeNames names) {
+        Label title = PanelWidgets.label("", "code");
+        PanelWidgets.shorten(title, item.title(), names);
         title.setMinWidth(150);
         title.setMaxWidth(300);
-        Label what = PanelWidgets.label(item.what(), "muted");
+        Label what = PanelWidgets.label("", "muted");
+        PanelWidgets.shorten(what, item.what(), names);
         what.setMinWidth(80);
         Label time = PanelWidgets.label(item.time(), "subtle");
         time.setMinWidth(USE_PREF_SIZE);

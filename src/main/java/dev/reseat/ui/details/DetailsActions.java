@@ -3,6 +3,7 @@ package dev.reseat.ui.details;
 import dev.reseat.reload.RunId;
 import dev.reseat.reload.advice.NextStep;
 import dev.reseat.ui.state.DetailsTarget;
+import dev.reseat.ui.text.NodeNames;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.snapshot.Assessment.Assessed;
 import dev.reseat.vault.snapshot.Node;
@@ -24,6 +25,8 @@ interface DetailsActions {
 
     /// Stops showing a node that is gone, until the cluster lists it again.
     void hide(Node node);
+
+    NodeNames names();
 
     void askNodes();
 

@@ -15,6 +15,7 @@ import dev.reseat.ui.state.Notifications;
 import dev.reseat.ui.state.Selection;
 import dev.reseat.ui.state.UiServices;
 import dev.reseat.ui.text.Messages;
+import dev.reseat.ui.text.NodeNames;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.snapshot.Assessment;
@@ -165,6 +166,11 @@ public final class DetailsModel implements DetailsActions {
 
     private ClusterSnapshot snapshot() {
         return assessment().orElseThrow().snapshot();
+    }
+
+    @Override
+    public NodeNames names() {
+        return snapshots.names();
     }
 
     @Override

@@ -95,7 +95,8 @@ public final class DetailsView extends VBox {
                         scroll.setVvalue(0);
                     }
                     title.setText(s.name());
-                    badge.show(content.badge().word(), content.badge().tone());
+                    badge.show(
+                            model.names().shorten(content.badge().word()), content.badge().tone());
                     setAccessibleText(
                             Messages.text("details.say", s.name(), content.badge().word()));
                     List<Card> all = model.cards();

@@ -61,11 +61,12 @@ record Panel(DetailsActions model, ZoneId zone, Predicate<String> open) {
         String nodes = step.nodes().stream().map(PlannedNode::name).collect(joining(", "));
         boolean reload = step.kind() == NextStep.Kind.HEAL;
         return new Action(
-                "details-heal",
-                Messages.text(reload ? "details.heal" : "reload.next.stepDown", nodes),
-                kind,
-                reload ? Messages.text("details.reload.why", step.mounts().size()) : "",
-                () -> model.host().follow(step));
+                        "details-heal",
+                        Messages.text(reload ? "details.heal" : "reload.next.stepDown", nodes),
+                        kind,
+                        reload ? Messages.text("details.reload.why", step.mounts().size()) : "",
+                        () -> model.host().follow(step))
+                .shortened(model.names());
     }
 
     /// Creates a button that returns a mount that is down to a version with which it worked. Empty if none is known, or if it can't.

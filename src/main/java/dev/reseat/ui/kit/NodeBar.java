@@ -3,7 +3,9 @@ package dev.reseat.ui.kit;
 import dev.reseat.ui.text.CellStatus;
 import dev.reseat.ui.text.NodeFact;
 import dev.reseat.ui.text.StatusCounts;
+import dev.reseat.ui.text.Tone;
 import java.util.List;
+import javafx.css.PseudoClass;
 import javafx.scene.AccessibleRole;
 import javafx.scene.layout.Pane;
 import javafx.scene.layout.Region;
@@ -15,10 +17,13 @@ public final class NodeBar extends Pane {
             List.of(
                     CellStatus.VERIFIED,
                     CellStatus.UNVERIFIED,
+                    CellStatus.UNCONFIRMED,
                     CellStatus.FAILED,
                     CellStatus.DOWN,
                     CellStatus.UNKNOWN,
                     CellStatus.RELOADING);
+
+    private static final PseudoClass GRAY = PseudoClass.getPseudoClass("gray");
 
     private final Rectangle outline = new Rectangle();
     private StatusCounts counts = new StatusCounts();
@@ -36,6 +41,7 @@ public final class NodeBar extends Pane {
 
     public void show(NodeFact fact) {
         counts = fact.counts();
+        pseudoClassStateChanged(GRAY, fact.tone() == Tone.NEUTRAL && counts.together().done());
         setAccessibleText(fact.name() + ": " + counts.sentence("board.stage.node"));
         requestLayout();
     }

@@ -74,6 +74,15 @@ public final class PairPane extends WrappingPane {
                                 p.right.prefWidth(-1) <= beside || (p.wraps && beside > width / 2));
     }
 
+    /// Returns how far the second text moves up, because it has room beside the last line of the first.
+    private double rise(double width) {
+        boolean room =
+                atRight
+                        && left instanceof WrappingLabel path
+                        && path.lastLineWidth(width) + GAP / 2 + right.prefWidth(-1) <= width;
+        return room ? snapSizeY(right.prefHeight(width)) : 0;
+    }
+
     private double inner(double width) {
         return width - snappedLeftInset() - snappedRightInset();
     }
@@ -92,7 +101,7 @@ public final class PairPane extends WrappingPane {
         double content =
                 fits(inner)
                         ? Math.max(left.prefHeight(-1), right.prefHeight(beside))
-                        : left.prefHeight(inner) + right.prefHeight(inner);
+                        : left.prefHeight(inner) + right.prefHeight(inner) - rise(inner);
         return snapSizeY(content) + snappedTopInset() + snappedBottomInset();
     }
 
@@ -114,7 +123,10 @@ public final class PairPane extends WrappingPane {
             left.resizeRelocate(x, y, inner, height);
             double width = Math.min(inner, snapSizeX(right.prefWidth(-1)));
             right.resizeRelocate(
-                    atRight ? x + inner - width : x, y + height, width, right.prefHeight(inner));
+                    atRight ? x + inner - width : x,
+                    y + height - rise(inner),
+                    width,
+                    right.prefHeight(inner));
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.reseat.ui.kit;
 
+import dev.reseat.ui.text.NodeNames;
 import dev.reseat.ui.text.Tone;
 import java.util.List;
 import java.util.function.Function;
@@ -103,6 +104,22 @@ public final class PanelWidgets {
         } else {
             tooltip.setText(about);
         }
+    }
+
+    /// Sets the tooltip of a pane, which can't keep one itself.
+    public static void explain(Node pane, Lazy<Tooltip> tooltip, String about) {
+        if (about.isEmpty()) {
+            tooltip.ifMade().ifPresent(made -> Tooltip.uninstall(pane, made));
+        } else {
+            tooltip.get().setText(about);
+            Tooltip.install(pane, tooltip.get());
+        }
+    }
+
+    /// Shows a text with short names of nodes. The tooltip has the whole ones.
+    public static void shorten(Labeled control, String text, NodeNames names) {
+        control.setText(names.shorten(text));
+        explain(control, names.wholeIn(text));
     }
 
     /// Shows the whole text in the tooltip wherever the control has no room for it.

@@ -5,6 +5,7 @@ import java.util.List;
 import javafx.beans.property.IntegerProperty;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.control.ToggleGroup;
+import javafx.scene.control.Tooltip;
 import javafx.scene.input.KeyCode;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
@@ -13,6 +14,7 @@ import javafx.scene.layout.Priority;
 public final class Segmented extends HBox {
     private final List<ToggleButton> buttons = new ArrayList<>();
     private final IntegerProperty selected;
+    private final Lazy<Tooltip> reason = new Lazy<>(Tooltip::new);
 
     /// @param idPrefix each node id is this prefix, a dash and one of `ids`
     /// @param ids short words, one per segment
@@ -65,6 +67,12 @@ public final class Segmented extends HBox {
             button.accessibleTextProperty().bind(button.textProperty().map(t -> name + ": " + t));
             setHgrow(button, Priority.ALWAYS);
         }
+    }
+
+    /// Says why a segment is disabled. The row has the tooltip, because a disabled button shows none.
+    public void explain(String why) {
+        buttons.forEach(button -> button.setAccessibleHelp(why));
+        PanelWidgets.explain(this, reason, why);
     }
 
     public void enable(int number, boolean enabled) {

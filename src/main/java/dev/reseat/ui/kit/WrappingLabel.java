@@ -36,6 +36,14 @@ final class WrappingLabel extends Label {
                         .toList();
     }
 
+    /// Returns the width of the last line of a monospaced text that wraps. Otherwise the given width.
+    double lastLineWidth(double width) {
+        List<String> lines = getGraphic() == null ? lines(width) : List.of();
+        return lines.isEmpty()
+                ? width
+                : prefWidth(-1) * lines.getLast().length() / getText().length();
+    }
+
     @Override
     public void requestLayout() {
         measuredWidth = Double.NaN;

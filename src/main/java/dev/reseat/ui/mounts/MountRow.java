@@ -6,6 +6,7 @@ import dev.reseat.ui.table.Row;
 import dev.reseat.ui.text.BadgeText;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.MountBadge;
+import dev.reseat.ui.text.NodeNames;
 import dev.reseat.ui.text.Tone;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.plugins.Catalog;
@@ -31,7 +32,8 @@ public record MountRow(
         @Nullable DatabaseConnection connection,
         String next,
         @Nullable BadgeText stateBadge,
-        String namespace)
+        String namespace,
+        NodeNames names)
         implements Row {
     /// Creates the row of a database connection. Its next build comes from the catalog. It never needs a reload itself, because
     /// only its engine can be reloaded.
@@ -66,17 +68,19 @@ public record MountRow(
                 connection,
                 next,
                 null,
-                namespace);
+                namespace,
+                names);
     }
 
     /// @param all true while the mounts of all namespaces are shown
-    static MountRow of(Assessed assessed, boolean all) {
+    static MountRow of(Assessed assessed, boolean all, NodeNames names) {
         return new MountRow(
                 assessed,
                 null,
                 next(assessed),
                 MountBadge.of(assessed.state()).orElse(null),
-                all ? assessed.namespace().label() : "");
+                all ? assessed.namespace().label() : "",
+                names);
     }
 
     private static String next(Assessed assessed) {
@@ -164,7 +168,8 @@ public record MountRow(
     }
 
     Optional<BadgeText> badge() {
-        return Optional.ofNullable(stateBadge);
+        return Optional.ofNullable(stateBadge)
+                .map(b -> new BadgeText(names.shorten(b.word()), b.tone(), b.why()));
     }
 
     /// The color of the next build, which warns if it differs from the running one.

@@ -11,6 +11,7 @@ import dev.reseat.ui.table.TableModel;
 import dev.reseat.ui.table.View;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.MountFilter;
+import dev.reseat.ui.text.NodeNames;
 import dev.reseat.ui.text.Notice;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.snapshot.Assessment;
@@ -145,12 +146,13 @@ public final class MountsModel {
         Map<MountPath, List<DatabaseConnection>> connections =
                 snapshot.databases().known().map(Databases::connections).orElse(List.of()).stream()
                         .collect(Collectors.groupingBy(DatabaseConnection::engine));
+        NodeNames names = NodeNames.of(Optional.of(assessment));
         List<MountRow> rows = new ArrayList<>();
         for (Assessed a : assessment.mounts()) {
             if (a.mount().singleton()) {
                 continue;
             }
-            MountRow row = MountRow.of(a, assessment.all().isPresent());
+            MountRow row = MountRow.of(a, assessment.all().isPresent(), names);
             rows.add(row);
             if (!a.elsewhere()) {
                 connections

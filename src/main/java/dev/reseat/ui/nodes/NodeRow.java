@@ -7,6 +7,7 @@ import dev.reseat.ui.text.CommonAddress;
 import dev.reseat.ui.text.Durations;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.NodeBadge;
+import dev.reseat.ui.text.NodeNames;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Node;
 import java.time.Instant;
@@ -15,15 +16,18 @@ import java.time.Instant;
 ///
 /// @param echo age of its last echo to the active node
 /// @param place its address without what all nodes have in common
-record NodeRow(Node node, String echo, BadgeText seen, Membership raft, String place)
+record NodeRow(
+        Node node, String echo, BadgeText seen, Membership raft, String place, String shortName)
         implements Row {
-    static NodeRow of(Node node, Assessment assessment, Instant now, CommonAddress common) {
+    static NodeRow of(
+            Node node, Assessment assessment, Instant now, CommonAddress common, NodeNames names) {
         return new NodeRow(
                 node,
                 echo(node, now),
                 NodeBadge.of(node, assessment),
                 Membership.of(node, assessment.snapshot().raft()),
-                address(node, common.without(node.published().value())));
+                address(node, common.without(node.published().value())),
+                names.shorten(node.name()));
     }
 
     private static String echo(Node node, Instant now) {

@@ -11,6 +11,7 @@ import dev.reseat.ui.table.View;
 import dev.reseat.ui.text.CommonAddress;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.NodeBadge;
+import dev.reseat.ui.text.NodeNames;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.answer.SealStatus;
 import dev.reseat.vault.snapshot.Assessment;
@@ -63,7 +64,9 @@ public final class NodesModel {
 
     private static List<Column<NodeRow>> columns() {
         return List.of(
-                Column.words("name", "nodes.name", 84, (NodeRow r) -> r.node().name()).uncut(),
+                Column.words("name", "nodes.name", 84, (NodeRow r) -> r.node().name())
+                        .cells(TableCells.shortened(NodeRow::shortName, r -> r.node().name()))
+                        .uncut(NodeRow::shortName),
                 Column.words("role", "nodes.role", 76, (NodeRow r) -> r.node().role().label())
                         .filtered()
                         .worded(ids(NodeRole.values(), NodeRole::label)),
@@ -143,7 +146,8 @@ public final class NodesModel {
         List<Node> nodes = from.snapshot().nodes().known().orElse(List.of());
         CommonAddress common =
                 CommonAddress.of(nodes.stream().map(n -> n.published().value()).toList());
-        return nodes.stream().map(n -> NodeRow.of(n, from, now, common)).toList();
+        NodeNames names = NodeNames.of(Optional.of(from));
+        return nodes.stream().map(n -> NodeRow.of(n, from, now, common, names)).toList();
     }
 
     private static String emptyText(Part<List<Node>> nodes) {

@@ -19,6 +19,7 @@ import dev.reseat.ui.state.RunView;
 import dev.reseat.ui.text.BadgeText;
 import dev.reseat.ui.text.CellStatus;
 import dev.reseat.ui.text.Messages;
+import dev.reseat.ui.text.NodeNames;
 import dev.reseat.ui.text.Tone;
 import dev.reseat.ui.text.VerdictBadge;
 import java.util.Optional;
@@ -85,6 +86,7 @@ public final class ReloadPanelView extends VBox {
         // the way back depends on what the mounts are set to since the run
         model.assessmentProperty().subscribe(_ -> showRun());
         model.nextSteps().listedProperty().subscribe(this::showRun);
+        model.nextSteps().readingProperty().subscribe(_ -> showRun());
     }
 
     private Optional<RunSituation> run() {
@@ -124,7 +126,7 @@ public final class ReloadPanelView extends VBox {
             case ReloadState.Confirming c -> show(c.plan(), "", false);
             case ReloadState.Starting s -> show(s.plan(), "", true);
             case ReloadState.Nothing _, ReloadState.Running _, ReloadState.Ended _ -> {
-                title.setText(Messages.text("reload.title"));
+                PanelWidgets.shorten(title, Messages.text("reload.title"), NodeNames.WHOLE);
                 Visibility.show(badge, false);
                 show(empty);
             }
@@ -132,16 +134,16 @@ public final class ReloadPanelView extends VBox {
     }
 
     private void show(RunSituation run) {
-        title.setText(PlanSummary.run(run.run().plan()));
+        PanelWidgets.shorten(title, PlanSummary.run(run.run().plan()), run.names());
         BadgeText text = run.past() || run.view().over() ? VerdictBadge.of(run.run()) : RUNNING;
         badge.show(text.word(), text.tone());
-        Visibility.show(badge, true);
+        Visibility.show(badge, !run.view().worse());
         page.show(run);
         show(page);
     }
 
     private void show(ReloadPlan shown, String trouble, boolean busy) {
-        title.setText(PlanSummary.title(shown));
+        PanelWidgets.shorten(title, PlanSummary.title(shown), model.names());
         Visibility.show(badge, false);
         if (busy && isFocusWithin()) {
             // the button will be disabled, and a second Enter must do nothing

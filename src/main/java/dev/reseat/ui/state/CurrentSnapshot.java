@@ -1,5 +1,6 @@
 package dev.reseat.ui.state;
 
+import dev.reseat.ui.text.NodeNames;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
@@ -70,6 +71,11 @@ public final class CurrentSnapshot {
     /// The newest assessment; empty without a connection. FX thread only.
     public ReadOnlyObjectProperty<Optional<Assessment>> shownProperty() {
         return shown.property();
+    }
+
+    /// Shortens the names of the shown nodes. FX thread only.
+    public NodeNames names() {
+        return NodeNames.of(shown.get());
     }
 
     public ShownMounts mounts() {

@@ -1,20 +1,29 @@
 package dev.reseat.ui.state;
 
+import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.ReloadEvent;
+import dev.reseat.reload.ReloadEvent.DownMount;
+import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.Verdict;
 import dev.reseat.reload.state.Damage;
 import dev.reseat.reload.state.Progress;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.ui.text.CellStatus;
+import dev.reseat.ui.text.NodeFact;
 import dev.reseat.ui.text.StatusCounts;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.plugins.MountLocation;
+import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.MountState;
+import dev.reseat.vault.snapshot.Node;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -26,12 +35,16 @@ import org.jspecify.annotations.Nullable;
 /// @param places where the plan has each mount and node
 /// @param mounts the state of each mount in the plan
 /// @param damage all mounts that are down, in the plan or not
+/// @param unconfirmed see [NodeFact#unconfirmed]
+/// @param worse true if a later check has found trouble that the verdict doesn't know. Screens then show the check instead.
 public record RunView(
         Progress progress,
         EventLog events,
         PlanPlaces places,
         List<CellStatus> mounts,
-        Damage damage) {
+        Damage damage,
+        List<String> unconfirmed,
+        boolean worse) {
     public RunView(Progress progress, EventLog events, PlanPlaces places) {
         this(
                 progress,
@@ -40,7 +53,60 @@ public record RunView(
                 IntStream.range(0, progress.run().plan().mounts().size())
                         .mapToObj(m -> StatusCounts.ofMount(progress.run(), m).together())
                         .toList(),
-                Damage.of(progress.run()));
+                Damage.of(progress.run()),
+                NodeFact.unconfirmed(progress.run()),
+                isWorse(progress.run()));
+    }
+
+    private static boolean isWorse(ReloadRun run) {
+        if (run.checkedAgain().isEmpty()) {
+            return false;
+        }
+        ReloadEvent.CheckedAgain check = run.checkedAgain().get();
+        Set<DownMount.Key> before = keys(Damage.atEnd(run));
+        return !check.down().stream().map(DownMount::key).allMatch(before::contains)
+                || (!check.impaired().isEmpty() && run.verdict().filter(Verdict::good).isPresent());
+    }
+
+    private static Set<DownMount.Key> keys(Damage damage) {
+        return damage.places().stream()
+                .map(p -> new DownMount.Key(p.mount(), p.node()))
+                .collect(Collectors.toSet());
+    }
+
+    /// Returns true if a later check has reached everything, so that all mounts respond that aren't down.
+    public boolean othersRespond() {
+        return run().checkedAgain()
+                .filter(c -> c.untold().isEmpty() && c.impaired().isEmpty())
+                .isPresent();
+    }
+
+    /// Finds the run's mounts that have gone down unknown to it. Ignores a snapshot from before its end, and nodes that a check
+    /// wouldn't ask.
+    public Set<DownMount.Key> downSince(Assessment now) {
+        if (run().endedAt().filter(end -> after(now.snapshot(), end)).isEmpty()) {
+            return Set.of();
+        }
+        ReloadPlan plan = run().plan();
+        Set<String> unasked =
+                now.snapshot().nodes().known().orElse(List.of()).stream()
+                        .filter(node ->
+                                !node.active()
+                                        && !plan.reachesAll()
+                                        && run().nodes().stream().noneMatch(n -> n.is(node)))
+                        .map(Node::name)
+                        .collect(Collectors.toSet());
+        Set<DownMount.Key> found = new HashSet<>();
+        for (PlannedMount mount : plan.mounts()) {
+            if (now.mount(mount.path()).map(Assessment.Assessed::state).orElse(null)
+                    instanceof MountState.Down down) {
+                down.nodes().stream()
+                        .filter(node -> !unasked.contains(node))
+                        .forEach(node -> found.add(new DownMount.Key(plan.locate(mount), node)));
+            }
+        }
+        found.removeAll(keys(damage));
+        return found;
     }
 
     /// Creates the view of a run that was read from disk.

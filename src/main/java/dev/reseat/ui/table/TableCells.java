@@ -3,6 +3,7 @@ package dev.reseat.ui.table;
 import dev.reseat.ui.kit.Badge;
 import dev.reseat.ui.kit.PanelWidgets;
 import dev.reseat.ui.text.BadgeText;
+import dev.reseat.ui.text.LineBreaks;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.Tone;
 import java.util.List;
@@ -63,9 +64,38 @@ public final class TableCells {
                 });
     }
 
+    /// Gives each row room for two lines.
+    public static void makeTall(TableView<?> table) {
+        table.pseudoClassStateChanged(TableColumns.TALL, true);
+    }
+
+    /// Breaks a path into two lines, after a separator if possible. Leaves out the middle of one that needs more.
+    ///
+    /// @param letters that fit into a line
+    public static String twoLines(String path, int letters) {
+        List<String> lines = LineBreaks.of(path, _ -> letters);
+        if (lines.size() <= 2) {
+            return String.join("\n", lines);
+        }
+        String cut = DistinctLetters.cut(path, 2 * letters);
+        int end = Math.min(letters, cut.length());
+        return cut.substring(0, end) + "\n" + cut.substring(end);
+    }
+
     /// Text in the regular font.
     public static <R> Supplier<TableCell<R, R>> words(Function<R, String> text) {
         return () -> new TextCell<>(text, _ -> Optional.empty(), "cell-words");
+    }
+
+    /// Like [#words(Function)], with the whole text in the tooltip.
+    public static <R> Supplier<TableCell<R, R>> shortened(
+            Function<R, String> text, Function<R, String> whole) {
+        return () -> {
+            TableCell<R, R> cell = words(text).get();
+            PanelWidgets.wholeInTooltip(
+                    cell, () -> cell.getItem() == null ? "" : whole.apply(cell.getItem()));
+            return cell;
+        };
     }
 
     /// Like [#words(Function)], colored if there is a tone.

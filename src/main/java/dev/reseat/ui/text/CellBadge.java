@@ -1,6 +1,5 @@
 package dev.reseat.ui.text;
 
-import dev.reseat.reload.ExpectedBuild;
 import dev.reseat.reload.state.Cell;
 import dev.reseat.reload.state.CellState;
 import dev.reseat.reload.state.ReloadRun;
@@ -16,14 +15,10 @@ public final class CellBadge {
     public static BadgeText of(ReloadRun run, int mount, int node) {
         CellStatus status = CellStatus.of(run, mount, node);
         Cell cell = run.cells().at(mount, node);
-        boolean same =
-                run.plan().mounts().get(mount).expectation() instanceof ExpectedBuild.SameBinary;
         String word =
                 cell.state() instanceof CellState.Verified p
                         ? Messages.text("reload.cell.verified", p.now().label())
-                        : status == CellStatus.UNVERIFIED && same
-                                ? Messages.text("reload.cell.same")
-                                : status.word();
+                        : status.word();
         return new BadgeText(word, status.tone(), why(run, cell));
     }
 
@@ -31,7 +26,7 @@ public final class CellBadge {
     public static String ofMount(ReloadRun run, int mount) {
         StatusCounts cells = StatusCounts.ofMount(run, mount);
         CellStatus worst = cells.together();
-        if (cells.count(worst) == cells.all()) {
+        if (cells.count(worst) == cells.all() || worst == CellStatus.UNVERIFIED) {
             return worst.word();
         }
         if (!worst.begun() || worst == CellStatus.RELOADING) {
@@ -39,7 +34,7 @@ public final class CellBadge {
                     ? worst.word()
                     : Messages.text("run.onNodes", cells.good(), cells.all());
         }
-        String word = worst == CellStatus.UNVERIFIED ? Messages.text("run.notShown") : worst.word();
+
         List<String> nodes =
                 IntStream.range(0, cells.all())
                         .filter(n -> CellStatus.of(run, mount, n) == worst)
@@ -47,7 +42,7 @@ public final class CellBadge {
                         .toList();
         return Messages.text(
                 "board.stage.on",
-                word,
+                worst.word(),
                 nodes.size() == 1 ? nodes.getFirst() : Plurals.of(nodes.size(), "node"));
     }
 

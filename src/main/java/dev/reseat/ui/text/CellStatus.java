@@ -1,5 +1,6 @@
 package dev.reseat.ui.text;
 
+import dev.reseat.reload.ReloadEvent.CellRef;
 import dev.reseat.reload.state.CellState;
 import dev.reseat.reload.state.ReloadRun;
 
@@ -11,8 +12,10 @@ public enum CellStatus {
     WAITING("reload.cell.waiting", Tone.NEUTRAL),
     /// The node's own report verifies the reload.
     VERIFIED("board.stage.verified", Tone.SUCCESS),
-    /// Done, but without proof.
-    UNVERIFIED("reload.cell.unverified", Tone.SUCCESS_OUTLINE),
+    /// The mount responds after the reload, but nothing shows its restart.
+    UNVERIFIED("reload.cell.responds", Tone.SUCCESS_OUTLINE),
+    /// The server reports success, but the node hasn't shown that the reviewed build works.
+    UNCONFIRMED("run.unconfirmed", Tone.ATTENTION),
     /// The result is unknown.
     UNKNOWN("reload.cell.unknown", Tone.UNKNOWN),
     /// Its request is in progress, or its effect isn't visible yet.
@@ -46,7 +49,12 @@ public enum CellStatus {
 
     /// Returns the state of a mount at a node, both by their number in the plan.
     public static CellStatus of(ReloadRun run, int mount, int node) {
-        return of(run, run.cells().at(mount, node).state());
+        CellStatus status = of(run, run.cells().at(mount, node).state());
+        boolean doubt =
+                status == UNVERIFIED
+                        && run.verdict().isPresent()
+                        && !run.confirmed(new CellRef(mount, node));
+        return doubt ? UNCONFIRMED : status;
     }
 
     public String word() {
@@ -63,7 +71,7 @@ public enum CellStatus {
     }
 
     public boolean done() {
-        return this == VERIFIED || this == UNVERIFIED;
+        return this == VERIFIED || this == UNVERIFIED || this == UNCONFIRMED;
     }
 
     public boolean bad() {

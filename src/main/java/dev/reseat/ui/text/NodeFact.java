@@ -3,6 +3,7 @@ package dev.reseat.ui.text;
 import static dev.reseat.ui.text.CellStatus.DOWN;
 import static dev.reseat.ui.text.CellStatus.RELOADING;
 
+import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.state.ConnectionResults;
 import dev.reseat.reload.state.Damage;
@@ -11,17 +12,18 @@ import dev.reseat.reload.state.UnconfirmedNodes;
 import dev.reseat.vault.plugins.MountPath;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// State of one node in a run.
 ///
-/// @param number its place in the plan
+/// @param number its place in the plan; higher for a node outside the plan
 /// @param word the worst state among its mounts
 /// @param counts its mounts by state, with other mounts and database connections that are down
 public record NodeFact(int number, String name, String word, Tone tone, StatusCounts counts) {
@@ -31,35 +33,80 @@ public record NodeFact(int number, String name, String word, Tone tone, StatusCo
     /// @param known true if it is known how the mounts are now
     public static List<NodeFact> of(
             ReloadRun run, Damage damage, Map<MountPath, Integer> mounts, boolean known) {
+        List<String> unconfirmed = unconfirmed(run);
+        List<ConnectionResults.AtNode> connections =
+                run.verdict().isPresent() ? ConnectionResults.of(run).down() : List.of();
+        List<String> names = names(run, damage);
+        List<NodeFact> facts = new ArrayList<>();
+        for (String name : names) {
+            int n = facts.size();
+            int broken = (int) connections.stream().filter(c -> c.node().equals(name)).count();
+            StatusCounts counts =
+                    n < run.nodes().size()
+                            ? counts(run, n, damage, mounts).add(DOWN, broken)
+                            : onlyDown(run, damage.at(name));
+            if (unconfirmed.contains(name) && counts.together().done()) {
+                counts.unconfirmed();
+            }
+            facts.add(of(n, name, counts, known ? damage.at(name) + broken : 0));
+        }
+        return facts;
+    }
+
+    /// @param down the number of mounts and connections that are known to be down now
+    private static NodeFact of(int number, String name, StatusCounts counts, int down) {
+        CellStatus worst = counts.together();
+        if (down > 0) {
+            return new NodeFact(number, name, Messages.text("run.down", down), DOWN.tone(), counts);
+        }
+        if (worst == DOWN) {
+            String word = Messages.text("run.wereDown", counts.count(DOWN));
+            return new NodeFact(number, name, word, Tone.NEUTRAL, counts);
+        }
+        String word = worst == RELOADING ? worst.word() : counts.words();
+        return new NodeFact(number, name, word, worst.tone(), counts);
+    }
+
+    /// Summarizes the nodes as a later check found them, without anything that the run showed.
+    ///
+    /// @param othersRespond true if the check has reached all mounts, and nothing else is wrong
+    public static List<NodeFact> checked(ReloadRun run, Damage damage, boolean othersRespond) {
+        List<String> names = names(run, damage);
+        List<NodeFact> facts = new ArrayList<>();
+        for (int n = 0; n < names.size(); n++) {
+            String name = names.get(n);
+            int down = damage.at(name);
+            if (down > 0) {
+                facts.add(of(n, name, onlyDown(run, down), down));
+            } else if (othersRespond
+                    && run.plan().traits().othersRunPlugins()
+                    && !run.mountsTouchedAt(n).isEmpty()) {
+                StatusCounts all =
+                        new StatusCounts().add(CellStatus.UNVERIFIED, run.plan().mounts().size());
+                facts.add(new NodeFact(n, name, CellStatus.UNVERIFIED.word(), Tone.NEUTRAL, all));
+            }
+        }
+        return facts;
+    }
+
+    /// Lists the run's nodes, then others on which mounts are down, such as a node that has become active.
+    private static List<String> names(ReloadRun run, Damage damage) {
+        List<String> own = run.nodes().stream().map(PlannedNode::name).toList();
+        return Stream.concat(own.stream(), damage.nodes().stream().filter(n -> !own.contains(n)))
+                .toList();
+    }
+
+    private static StatusCounts onlyDown(ReloadRun run, int down) {
+        int others = Math.max(0, run.plan().mounts().size() - down);
+        return new StatusCounts().add(DOWN, down).add(CellStatus.NOT_RELOADED, others);
+    }
+
+    /// Returns the names of the nodes that keep an ended run from being green, until a check finds all well.
+    public static List<String> unconfirmed(ReloadRun run) {
         boolean doubts =
                 run.verdict().isPresent()
                         && run.checkedAgain().filter(ReloadEvent.CheckedAgain::allWell).isEmpty();
-        List<String> unconfirmed = doubts ? UnconfirmedNodes.nodes(run) : List.of();
-        List<ConnectionResults.AtNode> connections =
-                run.verdict().isPresent() ? ConnectionResults.of(run).down() : List.of();
-        return IntStream.range(0, run.nodes().size())
-                .mapToObj(n -> {
-                    String name = run.nodes().get(n).name();
-                    int broken =
-                            (int) connections.stream().filter(c -> c.node().equals(name)).count();
-                    StatusCounts counts = counts(run, n, damage, mounts).add(DOWN, broken);
-                    CellStatus worst = counts.together();
-                    if (worst == DOWN) {
-                        boolean still = known && damage.at(name) + broken > 0;
-                        int down = still ? damage.at(name) + broken : counts.count(DOWN);
-                        String word = Messages.text(still ? "run.down" : "run.wereDown", down);
-                        return new NodeFact(
-                                n, name, word, still ? DOWN.tone() : Tone.NEUTRAL, counts);
-                    }
-                    if (worst.done() && unconfirmed.contains(name)) {
-                        String word = Messages.text("run.unconfirmed");
-                        return new NodeFact(n, name, word, Tone.ATTENTION, counts);
-                    }
-                    String word =
-                            worst.done() || worst == RELOADING ? worst.word() : counts.words();
-                    return new NodeFact(n, name, word, worst.tone(), counts);
-                })
-                .toList();
+        return doubts ? UnconfirmedNodes.nodes(run) : List.of();
     }
 
     private static StatusCounts counts(
@@ -81,9 +128,9 @@ public record NodeFact(int number, String name, String word, Tone tone, StatusCo
     public int rank() {
         return switch (counts.together()) {
             case DOWN, FAILED -> 0;
-            case UNKNOWN -> 1;
+            case UNKNOWN, UNCONFIRMED -> 1;
             case RELOADING -> 2;
-            case WAITING, NOT_RELOADED, UNVERIFIED, VERIFIED -> tone == Tone.ATTENTION ? 1 : 3;
+            case WAITING, NOT_RELOADED, UNVERIFIED, VERIFIED -> 3;
         };
     }
 
@@ -104,7 +151,7 @@ public record NodeFact(int number, String name, String word, Tone tone, StatusCo
             case DOWN, FAILED -> Messages.text("run.withFailures");
             case WAITING, NOT_RELOADED -> Messages.text("run.unfinished");
             case UNKNOWN -> CellStatus.UNKNOWN.word();
-            case RELOADING, UNVERIFIED, VERIFIED -> word;
+            case RELOADING, UNCONFIRMED, UNVERIFIED, VERIFIED -> word;
         };
     }
 

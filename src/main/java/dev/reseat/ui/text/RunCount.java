@@ -7,26 +7,27 @@ import dev.reseat.reload.state.ReloadRun;
 /// Progress of a run. Counts nodes if one request covers several of them or they take turns, otherwise mounts.
 ///
 /// @param done how many are verified or unverified
-/// @param words the unit; also says if some are unverified
+/// @param words the unit
 public record RunCount(int done, int all, String words) {
     /// Counts a run in linear time over its nodes.
     public static RunCount of(ReloadRun run) {
         int nodes = run.plan().nodes().size();
         if (nodes == 1 || (run.plan().steps().size() > 1 && !run.plan().choice().nodeByNode())) {
-            boolean unverified = run.cells().counts().unverified() > 0;
+
             int all = run.plan().mounts().size();
-            String key = unverified ? "reload.count.mounts.done" : "reload.count.mounts";
-            return new RunCount(run.cells().mountsDone(), all, Messages.text(key, all));
+
+            return new RunCount(
+                    run.cells().mountsDone(), all, Messages.text("reload.count.mounts", all));
         }
-        int verified = 0;
+
         int done = 0;
         for (int n = 0; n < nodes; n++) {
             Cells.Counts c = run.cells().countsOf(n);
-            verified += c.verified() == c.all() ? 1 : 0;
+
             done += c.verified() + c.unverified() == c.all() ? 1 : 0;
         }
-        String key = verified < done ? "reload.count.nodes.done" : "reload.count.nodes";
-        return new RunCount(done, nodes, Messages.text(key));
+
+        return new RunCount(done, nodes, Messages.text("reload.count.nodes"));
     }
 
     /// Returns the number with its unit, or the name of a run that reloads no mounts, such as a step-down.

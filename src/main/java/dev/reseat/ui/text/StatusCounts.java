@@ -4,6 +4,7 @@ import static dev.reseat.ui.text.CellStatus.DOWN;
 import static dev.reseat.ui.text.CellStatus.FAILED;
 import static dev.reseat.ui.text.CellStatus.NOT_RELOADED;
 import static dev.reseat.ui.text.CellStatus.RELOADING;
+import static dev.reseat.ui.text.CellStatus.UNCONFIRMED;
 import static dev.reseat.ui.text.CellStatus.UNKNOWN;
 import static dev.reseat.ui.text.CellStatus.UNVERIFIED;
 import static dev.reseat.ui.text.CellStatus.VERIFIED;
@@ -34,9 +35,25 @@ public final class StatusCounts {
     /// Counts the cells of a mount. Before its request is sent, all are waiting.
     public static StatusCounts ofMount(ReloadRun run, int mount) {
         Cells.Counts c = run.cells().countsOfMount(mount);
-        return run.touched(mount)
-                ? of(run, c)
-                : of(run, new Cells.Counts(c.all(), 0, 0, 0, 0, 0, 0));
+        if (!run.touched(mount)) {
+            return of(run, new Cells.Counts(c.all(), 0, 0, 0, 0, 0, 0));
+        }
+        if (c.unverified() == 0 || run.verdict().isEmpty()) {
+            return of(run, c);
+        }
+        StatusCounts counts = new StatusCounts();
+        for (int node = 0; node < c.all(); node++) {
+            counts.add(CellStatus.of(run, mount, node), 1);
+        }
+        return counts;
+    }
+
+    /// Counts everything that is done as unconfirmed.
+    public StatusCounts unconfirmed() {
+        counts.put(UNCONFIRMED, good());
+        counts.remove(VERIFIED);
+        counts.remove(UNVERIFIED);
+        return this;
     }
 
     public StatusCounts add(CellStatus status, int more) {
@@ -53,22 +70,30 @@ public final class StatusCounts {
     }
 
     int good() {
-        return count(VERIFIED) + count(UNVERIFIED);
+        return count(VERIFIED) + count(UNVERIFIED) + count(UNCONFIRMED);
     }
 
     /// Returns the summary state. Failures take precedence, and nothing counts as done until everything is.
     public CellStatus together() {
-        return Stream.of(DOWN, FAILED, RELOADING, UNKNOWN, WAITING, NOT_RELOADED, UNVERIFIED)
+        return Stream.of(
+                        DOWN,
+                        FAILED,
+                        RELOADING,
+                        UNKNOWN,
+                        WAITING,
+                        NOT_RELOADED,
+                        UNCONFIRMED,
+                        UNVERIFIED)
                 .filter(s -> count(s) > 0)
                 .findFirst()
                 .orElse(VERIFIED);
     }
 
-    /// Returns one word if all have the same state. Otherwise counts those that failed or are unknown, or else the finished ones.
+    /// Returns one word if all are done or have the same state. Otherwise counts those that failed or are unknown, or else the finished ones.
     public String words() {
         CellStatus status = together();
         int these = count(status);
-        if (these == all()) {
+        if (these == all() || status.done()) {
             return status.word();
         }
         if (status.bad() || status == UNKNOWN) {
@@ -82,6 +107,6 @@ public final class StatusCounts {
     ///
     /// @param key message key, which depends on what is counted
     public String sentence(String key) {
-        return Messages.text(key, count(VERIFIED), count(UNVERIFIED), all());
+        return Messages.text(key, good(), all(), count(VERIFIED));
     }
 }

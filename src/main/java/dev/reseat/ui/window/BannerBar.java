@@ -1,5 +1,6 @@
 package dev.reseat.ui.window;
 
+import dev.reseat.ui.kit.ClickGuard;
 import dev.reseat.ui.kit.card.Action;
 import dev.reseat.ui.kit.card.Card;
 import dev.reseat.ui.kit.card.CardStack;
@@ -44,7 +45,7 @@ final class BannerBar extends StackPane {
             turn = stays ? same : 0;
             texts = now;
         }
-        stack.show(cards.isEmpty() ? List.of() : List.of(shown(cards)));
+        stack.show(cards.isEmpty() ? List.of() : List.of(shown(cards)), banners.names());
         cards.stream()
                 .skip(turn)
                 .findFirst()

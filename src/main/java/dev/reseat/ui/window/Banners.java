@@ -20,6 +20,7 @@ import dev.reseat.ui.text.ClusterNotices;
 import dev.reseat.ui.text.CommonAddress;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.NodeBadge;
+import dev.reseat.ui.text.NodeNames;
 import dev.reseat.ui.text.Notice;
 import dev.reseat.ui.text.RunCount;
 import dev.reseat.ui.text.Tone;
@@ -162,6 +163,10 @@ final class Banners {
     /// Returns true for a button that sends the token, lowers a protection or stops a reload.
     static boolean dangerous(Action action) {
         return Set.of(SEND, LOCAL, STOP).contains(action.id());
+    }
+
+    NodeNames names() {
+        return model.snapshots().names();
     }
 
     boolean beforeSigningIn() {

@@ -27,7 +27,10 @@ import dev.reseat.ui.state.UiServices;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
+import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.beans.property.SimpleBooleanProperty;
+import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 
 /// The window's reload views: the side panel, the Results screen and the dialogs. Each view is created on first use.
@@ -40,6 +43,7 @@ public final class ReloadFeature {
     private final Lazy<ReloadPanelView> panel;
     private final Lazy<ResultsView> results;
     private Optional<Workspace> workspace = Optional.empty();
+    private final BooleanProperty panelInSight = new SimpleBooleanProperty();
     private boolean planAwaited;
 
     /// Connects the models to the window: a new read after each run, and the dialog before leaving.
@@ -62,7 +66,8 @@ public final class ReloadFeature {
         this.copies = window.copies();
         copies.takePlanFrom(reload::planToPractice);
         this.panel = new Lazy<>(() -> panel(window));
-        this.results = new Lazy<>(() -> new ResultsView(reload, history, zone));
+        this.results = new Lazy<>(() -> new ResultsView(reload, history, zone, panelInSight));
+        reload.nextSteps().readingProperty().bind(window.readingProperty());
         recall(window);
         window.details().whenTestReadChanges(reload::plan);
         reload.stateProperty().addListener((_, before, now) -> follow(window, before, now));
@@ -216,6 +221,12 @@ public final class ReloadFeature {
 
     void showIn(Workspace made) {
         workspace = Optional.of(made);
+        panelInSight.bind(made.panel().usualInSight());
+    }
+
+    /// True while the user sees the Reload panel. Screens don't repeat it then.
+    ObservableValue<Boolean> panelInSight() {
+        return panelInSight;
     }
 
     NewVersionModel newVersion() {

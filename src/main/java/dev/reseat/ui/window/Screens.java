@@ -47,7 +47,8 @@ final class Screens extends StackPane {
 
     private BoardView board() {
         Runnable openResults = () -> model.go(Screen.RESULTS);
-        return new BoardView(model.board(), reload.reload()::done, openResults);
+        return new BoardView(
+                model.board(), reload.reload()::done, openResults, reload.panelInSight());
     }
 
     /// @param selection the selected mounts; empty if the rows have none

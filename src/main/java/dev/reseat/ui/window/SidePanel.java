@@ -7,7 +7,9 @@ import dev.reseat.ui.kit.popup.TabStops;
 import dev.reseat.ui.reload.plan.PlanSummary;
 import dev.reseat.ui.state.Preferences;
 import dev.reseat.ui.text.Messages;
+import dev.reseat.ui.text.NodeNames;
 import java.util.Optional;
+import java.util.function.Supplier;
 import javafx.beans.binding.Bindings;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
@@ -121,7 +123,7 @@ public final class SidePanel extends StackPane {
     /// The button that shows the panel. Visible only while the panel isn't beside the screen.
     ///
     /// @param plan the plan in the panel, which nobody would find otherwise
-    Node button(ObservableValue<Optional<ReloadPlan>> plan) {
+    Node button(ObservableValue<Optional<ReloadPlan>> plan, Supplier<NodeNames> names) {
         hidden.bind(
                 Bindings.createObjectBinding(
                         () -> shows() ? Optional.empty() : plan.getValue(),
@@ -129,7 +131,10 @@ public final class SidePanel extends StackPane {
                         screen.getChildren(),
                         split.showDetailNodeProperty()));
         hidden.subscribe(p -> {
-            words.setText(p.map(PlanSummary::brief).map(title -> title + "…").orElse(""));
+            words.setText(
+                    p.map(PlanSummary::brief)
+                            .map(title -> names.get().shorten(title) + "…")
+                            .orElse(""));
             boolean ready =
                     p.filter(ReloadPlan::sendable)
                             .filter(r ->
@@ -211,6 +216,15 @@ public final class SidePanel extends StackPane {
 
     boolean shows() {
         return beside() || floats();
+    }
+
+    /// True while the panel is open and shows its default content.
+    ObservableValue<Boolean> usualInSight() {
+        return Bindings.createBooleanBinding(
+                () -> shows() && getChildren().contains(usual),
+                getChildren(),
+                screen.getChildren(),
+                split.showDetailNodeProperty());
     }
 
     private boolean beside() {

@@ -48,7 +48,9 @@ final class Workspace extends StackPane {
         this.header =
                 new HeaderView(
                         model,
-                        panel.button(reload.reload().stateProperty().map(Workspace::planned)),
+                        panel.button(
+                                reload.reload().stateProperty().map(Workspace::planned),
+                                model.snapshots()::names),
                         panel.words(),
                         popovers);
         Sidebar rail = new Sidebar(model, reload.reload());

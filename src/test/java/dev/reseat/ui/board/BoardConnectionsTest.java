@@ -61,7 +61,7 @@ class BoardConnectionsTest {
 
     private static List<Cables.Cable> lit(BoardState board) {
         return new Cables(board, COLUMNS, Highlighting.of(board))
-                .all(false).stream().filter(c -> c.style().lights()).toList();
+                .all().stream().filter(c -> c.style().lights()).toList();
     }
 
     @Test
@@ -86,7 +86,7 @@ class BoardConnectionsTest {
             assertEquals(
                     1,
                     new Cables(board, COLUMNS, Highlighting.of(board))
-                            .all(false).stream().filter(c -> c.y1() == card.middle()).count(),
+                            .all().stream().filter(c -> c.y1() == card.middle()).count(),
                     name);
         }
     }
@@ -175,7 +175,7 @@ class BoardConnectionsTest {
     private static long cablesOf(BoardState board, PluginName plugin) {
         double from = board.scrolled().plan().slot(plugin).orElseThrow().middle();
         return new Cables(board, COLUMNS, Highlighting.of(board))
-                .all(false).stream().filter(c -> c.y1() == from).count();
+                .all().stream().filter(c -> c.y1() == from).count();
     }
 
     @Test

@@ -21,6 +21,7 @@ import java.time.Clock;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import javafx.beans.property.SimpleBooleanProperty;
 import javafx.scene.control.MenuButton;
 import javafx.scene.image.Image;
 import javafx.scene.input.Clipboard;
@@ -46,7 +47,7 @@ class PictureMenuTest {
         BoardModel model =
                 new BoardModel(new Selection(), snapshots, services, new DetailsHistory());
         snapshots.publish(SampleCluster.full());
-        BoardView view = new BoardView(model, () -> {}, () -> {});
+        BoardView view = new BoardView(model, () -> {}, () -> {}, new SimpleBooleanProperty());
         Pictures.scene(view, Theme.DARK, 900, 500);
         return view;
     }

@@ -33,6 +33,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Progress and result are one page, on which the nodes keep their place.
 @Headless
 class CalmResultTest {
+    /// Without a domain that could be dropped.
+    private static final String LONG = "payments-production-openbao-europe-west-%d";
+
     private static SampleWindow window(String names, int width, int height) {
         SampleWindow window = SampleWindow.staging(RunEnds.cluster(Example.BAO_2_7, names, 5));
         window.shown(width, height);
@@ -74,7 +77,7 @@ class CalmResultTest {
     @MethodSource("ends")
     @Tag("layout")
     void theNodesStayInSightAndInPlaceInASmallWindow(Consumer<FakeRuns> end) {
-        for (String names : List.of(HELM, EC2)) {
+        for (String names : List.of(HELM, EC2, LONG)) {
             Toolkit.run(() -> {
                 SampleWindow window = window(names, 960, 500);
                 FakeRuns runs = RunEnds.begin(window, MOUNTS);
@@ -85,7 +88,9 @@ class CalmResultTest {
                 assertTrue(
                         place(find(window, "#run-page"))
                                 .contains(place(find(window, "#reload-nodes"))));
-                assertTrue(texts(window).contains(names.formatted(3)), "a whole name");
+                assertTrue(
+                        texts(window).contains(names.formatted(3).split("\\.", 2)[0]),
+                        "an uncut name");
             });
         }
     }
@@ -98,7 +103,7 @@ class CalmResultTest {
     @MethodSource("failures")
     @Tag("layout")
     void theBlueButtonIsInSightBelowTheNodesInASmallWindow(Consumer<FakeRuns> end) {
-        for (String names : List.of(HELM, EC2)) {
+        for (String names : List.of(HELM, EC2, LONG)) {
             Toolkit.run(() -> {
                 SampleWindow window = window(names, 960, 500);
                 end.accept(RunEnds.begin(window, MOUNTS));
@@ -113,7 +118,7 @@ class CalmResultTest {
     @Tag("layout")
     void theBlueButtonReturnsToItsPlaceWhenTheUserScrollsThere() {
         Toolkit.run(() -> {
-            SampleWindow window = window(EC2, 960, 500);
+            SampleWindow window = window(LONG, 960, 500);
             RunEnds.down(RunEnds.begin(window, MOUNTS));
             Node line = find(window, "#run-page .primary").getParent().getParent();
             assertTrue(line.getTranslateY() < 0);
@@ -256,9 +261,7 @@ class CalmResultTest {
         List<TabWalk.Stop> stops = new TabWalk(window.scene).forwards();
         String names = TabWalk.names(stops);
         assertTrue(names.contains("#reload-verdict #reload-node-0"), names);
-        assertTrue(
-                names.contains("#run-mounts #run-logs-switch #reload-next-go-back #run-evidence"),
-                names);
+        assertTrue(names.contains("#run-mounts #reload-next-go-back #run-evidence"), names);
         window.act(() -> window.node("#reload-node-2").requestFocus()).type(KeyCode.SPACE);
         Labeled title = (Labeled) window.node("#run-reports-title");
         assertTrue(title.getText().startsWith("REPORTED BY bao-2"), title.getText());

@@ -78,14 +78,7 @@ class LogPicturesTest {
                                         .press("#reload-details")
                                         .press("#reload-review"),
                         "a failover can stall"),
-                picture("logs-offer", LogPicturesTest::unverified, "Read logs"),
-                small(
-                        "logs-offer-taken",
-                        w -> {
-                            unverified(w);
-                            w.press("#run-logs-switch");
-                        },
-                        "From the next reload on"),
+                picture("logs-unread", LogPicturesTest::unverified, "No node can show a restart"),
                 picture(
                         "logs-verified",
                         w -> verified(w.go(Screen.RESULTS)),

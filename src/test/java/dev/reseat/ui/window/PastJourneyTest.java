@@ -62,7 +62,7 @@ class PastJourneyTest {
         until(() -> robot.lookup("corp-sso v0.9.2: 3 mounts").tryQuery().isPresent());
         robot.push(KeyCode.ENTER);
         until(() -> robot.focused("#reload-evidence-table"));
-        assertEquals("partial", robot.text("#reload-evidence-verdict"));
+        assertFalse(robot.shows("#reload-evidence-verdict"));
         assertEquals("partial", robot.text("#reload-badge"), "its answer is in the panel");
         assertEquals(List.of(), runs.started());
     }
@@ -75,7 +75,7 @@ class PastJourneyTest {
         until(() -> robot.lookup("corp-sso v0.9.2: 3 mounts").tryQuery().isPresent());
         robot.push(KeyCode.ENTER);
         until(() -> robot.focused("#reload-evidence-table"));
-        assertEquals("partial", robot.text("#reload-evidence-verdict"));
+        assertEquals("partial", robot.text("#reload-badge"));
     }
 
     @Test

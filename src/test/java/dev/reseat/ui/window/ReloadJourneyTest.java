@@ -73,7 +73,7 @@ class ReloadJourneyTest {
                 "Results, a reload is running",
                 robot.lookup("#shell-go-evidence").query().getAccessibleText());
         runs.verified();
-        until(() -> robot.text("#reload-verdict-title").equals("2 of 2 mounts verified"));
+        until(() -> robot.text("#reload-verdict-title").equals("2 of 2 mounts done"));
         assertTrue(robot.shows("#reload-progress"));
         runs.closed();
         until(() -> robot.text("#reload-badge").equals("verified"));
@@ -120,8 +120,11 @@ class ReloadJourneyTest {
         runs.sent(0)
                 .answered(0, new Answer.Refused(403, "permission denied", "by policy"))
                 .closed();
-        until(() -> robot.text("#reload-evidence-verdict").equals("refused"));
+        until(() -> robot.text("#reload-badge").equals("refused"));
         assertTrue(narrow.workspace().panel().shows());
+        assertFalse(robot.shows("#reload-evidence-verdict"), "the panel names the verdict");
+        robot.interact(() -> narrow.workspace().panel().toggle());
+        until(() -> robot.shows("#reload-evidence-verdict"));
     }
 
     private String stage() {
@@ -137,6 +140,10 @@ class ReloadJourneyTest {
             model().review();
             model().send("");
         });
+        until(() -> robot.shows("#reload-progress"));
+        assertFalse(robot.shows("#board-stage"), "the open panel says the same");
+        SidePanel panel = Objects.requireNonNull(window).workspace().panel();
+        robot.interact(panel::hide);
         until(() -> robot.shows("#board-stage"));
         assertEquals(Screen.BOARD, shell.screenProperty().get());
         assertTrue(stage().startsWith("reloading: "), this::stage);
@@ -144,17 +151,23 @@ class ReloadJourneyTest {
         runs.sent(0).done(0).down(0, 4);
         until(() -> stage().endsWith("1 down right now"));
         runs.closed();
-        until(() -> stage().startsWith("partial: "));
+        until(panel::shows);
+        robot.interact(panel::hide);
+        until(() -> robot.shows("#board-stage") && stage().startsWith("partial: "));
         assertTrue(stage().contains("is down on"), this::stage);
         robot.clickOn("#board-stage-evidence");
         until(() -> robot.shows("#reload-evidence-table"));
+        robot.interact(panel::toggle);
         assertFalse(robot.shows("#reload-to-evidence"), "there already");
         robot.interact(() -> shell.go(Screen.BOARD));
         QuickRobot.fire("#run-evidence");
         until(() -> robot.shows("#reload-to-evidence"));
+        robot.interact(panel::hide);
+        until(() -> robot.shows("#board-stage"));
         assertTrue(stage().startsWith("partial: "), "it stays until it is closed");
         robot.clickOn("#board-stage-done");
         until(() -> !robot.shows("#board-stage"));
+        robot.interact(panel::toggle);
         assertEquals("Reload 2 mounts of corp-sso", robot.text("#reload-title"));
     }
 

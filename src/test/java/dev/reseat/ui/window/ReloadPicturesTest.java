@@ -248,6 +248,7 @@ class ReloadPicturesTest {
                         "reloading",
                         w -> {
                             w.begin(THREE).runs.sent(0);
+                            w.laidOut().workspace().panel().hide();
                             w.press("#board-stage-find");
                         },
                         "Mount auth/corp-partners/ of plugin corp-sso"),
@@ -265,7 +266,7 @@ class ReloadPicturesTest {
                 small(
                         "board-run",
                         w -> middle(w.go(Screen.BOARD).begin(THREE).runs),
-                        "1 of 3 mounts verified"),
+                        "1 of 3 mounts done"),
                 board("down", w -> fiveDown(w.begin(THREE).runs), FIVE),
                 board("partial", w -> partial(w.begin(THREE).runs), "auth/corp/ is down on bao-4"));
     }

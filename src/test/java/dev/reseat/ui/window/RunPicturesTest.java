@@ -35,7 +35,7 @@ class RunPicturesTest {
         Supplier<SampleWindow> ec2 = on(RunEnds.cluster(Example.BAO_2_7, EC2, 5));
         Supplier<SampleWindow> vault = on(RunEnds.cluster(Example.VAULT_1_20, EC2, 3));
         return Stream.of(
-                picture("real-progress", helm, run(RunEnds::halfway), "1 of 3 mounts verified"),
+                picture("real-progress", helm, run(RunEnds::halfway), "1 of 3 mounts done"),
                 picture("real-verified", helm, run(RunEnds::verified), "3 mounts now run v0.9.2"),
                 picture("real-down", helm, run(RunEnds::down), CAUSE),
                 picture(

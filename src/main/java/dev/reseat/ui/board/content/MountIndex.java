@@ -88,6 +88,10 @@ public final class MountIndex {
         return ofPlugin.getOrDefault(plugin, new BitSet());
     }
 
+    public boolean anyDown(BitSet numbers) {
+        return down.intersects(numbers);
+    }
+
     /// Counts the mounts of a plugin, or the engines whose connections use it, in a range.
     public int count(PluginName plugin, Range range) {
         return range.in(of(plugin)).cardinality();

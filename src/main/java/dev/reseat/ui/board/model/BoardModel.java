@@ -14,6 +14,7 @@ import dev.reseat.ui.state.ShownMounts;
 import dev.reseat.ui.state.UiServices;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.MountFilter;
+import dev.reseat.ui.text.NodeNames;
 import dev.reseat.vault.snapshot.Assessment;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
@@ -46,7 +47,12 @@ public final class BoardModel {
     private volatile BoardPicture.Settings pictureSettings;
     private boolean selectsNext;
 
-    private record Shown(BoardPicture picture, BoardPicture.Settings pictureSettings) {}
+    private record Shown(
+            BoardPicture picture, BoardPicture.Settings pictureSettings, NodeNames names) {
+        Shown(BoardPicture picture, BoardPicture.Settings pictureSettings) {
+            this(picture, pictureSettings, NodeNames.of(picture.assessment()));
+        }
+    }
 
     public BoardModel(
             Selection selection,
@@ -161,6 +167,10 @@ public final class BoardModel {
 
     public BoardSettings settings() {
         return settings;
+    }
+
+    public NodeNames names() {
+        return shown.get().names();
     }
 
     public BoardPicture picture() {

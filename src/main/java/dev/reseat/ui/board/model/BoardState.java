@@ -50,25 +50,19 @@ public final class BoardState {
 
     private BoardPlan plan(ToDoubleFunction<Element> least) {
         Sizes sizes = Sizes.of(model.settings().denseProperty().get());
-        Optional<LongestBadges> run = run().map(LongestBadges::of);
+
         return new BoardPlan(
                 model.picture(),
                 model.connectionsAge(),
                 model.nodeCards(),
                 opened,
                 sizes,
-                e -> Math.max(least.applyAsDouble(e), sizes.height(e, lines(e, run))));
+                e -> Math.max(least.applyAsDouble(e), sizes.height(e, lines(e))));
     }
 
-    /// Returns how many lines a card needs, including the longest text that it may show during the reload. So cards don't move
-    /// while a reload goes on.
-    private int lines(Element element, Optional<LongestBadges> run) {
-        DrawnCard own = cards.of(element, this);
-        return run.flatMap(r -> r.of(element))
-                .map(sign -> CardStatus.of(element, Optional.of(sign)))
-                .map(reserved -> cards.lines(element, reserved, this).size())
-                .filter(reserved -> reserved > own.lines().size())
-                .orElse(own.lines().size());
+    private int lines(Element element) {
+        int own = cards.of(element, this).lines().size();
+        return runBadge(element).isEmpty() ? own : Math.max(own, card(element).lines().size());
     }
 
     /// Returns the status of an element, with its texts in lines that fit.
@@ -153,7 +147,15 @@ public final class BoardState {
     }
 
     private Optional<RunOnBoard> run() {
-        return model.runProperty().get().map(view -> new RunOnBoard(view, rows(view), model.now()));
+        return model.runProperty()
+                .get()
+                .filter(view -> !outdated(view))
+                .map(view -> new RunOnBoard(view, rows(view)));
+    }
+
+    /// Returns true if the present is worse than the run's end. The board then shows only the present.
+    private boolean outdated(RunView view) {
+        return view.worse() || (view.over() && rows(view).anyDoneIsDown());
     }
 
     private RunRows rows(RunView view) {
@@ -186,13 +188,14 @@ public final class BoardState {
     public boolean showsSelection(Element element) {
         return model.runProperty()
                 .get()
-                .filter(r -> !r.over() || runBadge(element).isPresent())
+                .filter(r -> !r.over() || outdated(r) || runBadge(element).isPresent())
                 .isEmpty();
     }
 
     /// Returns the visible selection.
     public SelectedParts shownSelection() {
-        boolean hidden = model.runProperty().get().filter(r -> !r.over()).isPresent();
+        boolean hidden =
+                model.runProperty().get().filter(r -> !r.over() || outdated(r)).isPresent();
         return hidden ? new SelectedParts(scrolled.plan().all(), Set.of()) : selection.parts();
     }
 
@@ -230,7 +233,12 @@ public final class BoardState {
         Object now = at.map(Element::key).orElse(null);
         if (!Objects.equals(now, pointed)) {
             pointed = now;
-            changed.run();
+            if (reloads()) {
+                // cards then show their state at the hovered node
+                renew();
+            } else {
+                changed.run();
+            }
         }
     }
 

@@ -14,6 +14,7 @@ import dev.reseat.ui.board.model.CardLine.Pill;
 import dev.reseat.ui.board.model.CardLine.Words;
 import dev.reseat.ui.text.BadgeText;
 import dev.reseat.ui.text.Messages;
+import dev.reseat.ui.text.NodeNames;
 import dev.reseat.ui.text.Tone;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +24,7 @@ import java.util.stream.Stream;
 /// The texts on a card, before they are fitted into its width. Pure.
 ///
 /// @param byNamespace true if the mounts stand below their namespaces, so that their names don't repeat it
-record CardContent(boolean dense, boolean byNamespace) {
+record CardContent(boolean dense, boolean byNamespace, NodeNames names) {
     /// Space for the icon before a group's name, in layout units.
     private static final double FOLD_ICON = 17;
 
@@ -56,7 +57,9 @@ record CardContent(boolean dense, boolean byNamespace) {
     /// Returns the line of a mount, a group or a similar row.
     private CardLine row(Element e, CardStatus status) {
         List<Detail> details = icons(e.notes(), status);
-        status.badge().map(Pill::of).ifPresent(details::add);
+        status.badge()
+                .map(b -> new Pill(names.shorten(b.word()), b.tone()))
+                .ifPresent(details::add);
         e.folds()
                 .map(group -> Messages.text("board.count", group.size()))
                 .map(count -> new Words(FontFace.BADGE, count, BoardColor.MUTED))
@@ -132,12 +135,9 @@ record CardContent(boolean dense, boolean byNamespace) {
     private List<CardLine> node(NodeCard card, Optional<RunBadge> run) {
         boolean healthy = card.seen().tone() == Tone.SUCCESS;
         BoardColor health = color(card.seen());
-        String time = run.map(RunBadge::time).orElse("");
-        Words elapsed = new Words(FontFace.SMALL, time, BoardColor.MUTED);
         CardLine name =
-                new CardLine(FontFace.NAME, card.name(), BoardColor.TEXT)
-                        .indented(LAMP)
-                        .with(time.isEmpty() ? List.of() : List.of(elapsed));
+                new CardLine(FontFace.NAME, names.shorten(card.name()), BoardColor.TEXT)
+                        .indented(LAMP);
         // mounts that are down matter more than the progress of a reload
         boolean mountsDown = card.seen().tone() == Tone.DANGER;
         Optional<BadgeText> progress =

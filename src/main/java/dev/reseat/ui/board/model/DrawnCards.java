@@ -52,7 +52,8 @@ final class DrawnCards {
         CardContent content =
                 new CardContent(
                         board.model().settings().denseProperty().get(),
-                        picture.all().byNamespace());
+                        picture.all().byNamespace(),
+                        board.model().names());
         return board.widths().lines(element).fit(content.of(element, status));
     }
 }

@@ -5,12 +5,8 @@ import dev.reseat.ui.text.CellStatus;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.StatusCounts;
 
-/// The reload state on a card of the board, with the elapsed time if there is one.
-public record RunBadge(CellStatus standing, BadgeText badge, String time) {
-    RunBadge(CellStatus standing, BadgeText badge) {
-        this(standing, badge, "");
-    }
-
+/// The reload state on a card of the board.
+public record RunBadge(CellStatus standing, BadgeText badge) {
     static RunBadge of(StatusCounts mounts) {
         CellStatus together = mounts.together();
         return new RunBadge(

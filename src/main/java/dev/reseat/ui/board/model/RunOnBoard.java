@@ -11,16 +11,13 @@ import dev.reseat.ui.text.BadgeText;
 import dev.reseat.ui.text.CellBadge;
 import dev.reseat.ui.text.CellStatus;
 import dev.reseat.ui.text.Messages;
-import dev.reseat.ui.text.NodeFact;
 import dev.reseat.ui.text.StatusCounts;
 import dev.reseat.ui.text.Tone;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
 /// The state of a reload on the cards and cables of the board.
-record RunOnBoard(RunView view, RunRows rows, Instant now) {
+record RunOnBoard(RunView view, RunRows rows) {
     private ReloadRun run() {
         return view.run();
     }
@@ -98,7 +95,9 @@ record RunOnBoard(RunView view, RunRows rows, Instant now) {
         CellStatus standing = cells.together();
         String all = cells.sentence("board.stage.rest");
         if (!standing.begun() || standing == CellStatus.RELOADING) {
-            return new RunBadge(standing, new BadgeText(cells.words(), standing.tone(), all));
+            // one word, so that the card keeps its height
+            String word = standing.begun() ? standing.word() : cells.words();
+            return new RunBadge(standing, new BadgeText(word, standing.tone(), all));
         }
         int nodes = cells.all();
         int node =
@@ -114,9 +113,13 @@ record RunOnBoard(RunView view, RunRows rows, Instant now) {
         return new RunBadge(standing, new BadgeText(word, cell.tone(), why + " " + all));
     }
 
-    /// Returns the state of a node over all mounts, with the elapsed time.
+    /// Returns the state of a node  over all mounts.
     RunBadge node(int node) {
         StatusCounts cells = StatusCounts.of(run(), run().cells().countsOf(node));
+        String name = run().nodes().get(node).name();
+        if (view.unconfirmed().contains(name) && cells.together().done()) {
+            cells.unconfirmed();
+        }
         CellStatus standing = cells.together();
         String all = cells.sentence("board.stage.node");
         String why =
@@ -127,29 +130,24 @@ record RunOnBoard(RunView view, RunRows rows, Instant now) {
                                 .mapToObj(m -> why(m, node) + " " + all)
                                 .findFirst()
                                 .orElse(all);
-        int down = view.damage().at(run().nodes().get(node).name());
+        int down = view.damage().at(name);
         if (down > 0) {
             BadgeText badge =
                     new BadgeText(
                             Messages.text("board.stage.some", down, CellStatus.DOWN.word()),
                             CellStatus.DOWN.tone(),
                             why);
-            return new RunBadge(CellStatus.DOWN, badge, time(node, standing));
+            return new RunBadge(CellStatus.DOWN, badge);
         }
-        String word = cells.all() == 1 ? CellBadge.of(run(), 0, node).word() : cells.words();
-        return new RunBadge(
-                standing, new BadgeText(word, standing.tone(), why), time(node, standing));
+        String word =
+                cells.all() == 1 && standing == CellStatus.VERIFIED
+                        ? CellBadge.of(run(), 0, node).word()
+                        : cells.words();
+        return new RunBadge(standing, new BadgeText(word, standing.tone(), why));
     }
 
     private String why(int mount, int node) {
         String path = run().plan().mounts().get(mount).path().value();
         return Messages.text("board.stage.why", path, CellBadge.of(run(), mount, node).why());
-    }
-
-    private String time(int node, CellStatus standing) {
-        Instant since = view.since();
-        return standing == CellStatus.RELOADING && since != null && !now.isBefore(since)
-                ? NodeFact.seconds(Duration.between(since, now))
-                : NodeFact.time(run(), node, since);
     }
 }

@@ -41,6 +41,12 @@ final class RunRows {
         return rows.getOrDefault(status, new BitSet());
     }
 
+    /// Returns true if a mount has gone down since its reload.
+    boolean anyDoneIsDown() {
+        return rows.entrySet().stream()
+                .anyMatch(e -> e.getKey().done() && all.anyDown(e.getValue()));
+    }
+
     /// Counts the mounts in a range, or only those of one plugin.
     StatusCounts count(Range range, Optional<PluginName> plugin) {
         StatusCounts counts = new StatusCounts();

@@ -14,7 +14,7 @@ public record BoardPainter(BoardCanvas brush, BoardState board, Columns columns,
     public void paint(double width, double height) {
         brush.clear(width, height);
         Highlighting light = Highlighting.of(board);
-        new CablePainter(brush, board, columns, light, focus).paint();
+        new CablePainter(brush, board, columns, light).paint();
         Optional<Minimap> strip = Minimap.of(board, columns);
         strip.ifPresent(s -> s.paint(brush));
         BoardPlan plan = board.scrolled().plan();

@@ -15,10 +15,9 @@ import javafx.scene.canvas.GraphicsContext;
 import javafx.scene.shape.StrokeLineCap;
 
 /// Draws the cables, and the counts of mounts outside the view.
-record CablePainter(
-        BoardCanvas brush, BoardState board, Columns columns, Highlighting light, boolean focus) {
+record CablePainter(BoardCanvas brush, BoardState board, Columns columns, Highlighting light) {
     void paint() {
-        new Cables(board, columns, light).all(focus).forEach(this::draw);
+        new Cables(board, columns, light).all().forEach(this::draw);
         brush.g().setGlobalAlpha(1);
         counts(board.scrolled().seen().below(board.scrolled().plan().all().size()));
     }

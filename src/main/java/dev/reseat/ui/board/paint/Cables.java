@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// - Each visible mount or group has cables to its plugins.
 /// - Each visible plugin has one bundle to all its mounts above the view, and one to those below.
-/// - Mounts have cables to the nodes that run them, but only in a reload, or if hovered or focused.
+/// - Mounts have cables to the nodes that run them, but only in a reload, or if hovered.
 ///
 /// @param light decides what is highlighted
 public record Cables(BoardState board, Columns columns, Highlighting light) {
@@ -83,7 +83,7 @@ public record Cables(BoardState board, Columns columns, Highlighting light) {
     }
 
     /// Lists all cables in drawing order. Highlighted ones and those of a reload come last, on top of the others.
-    public List<Cable> all(boolean focus) {
+    public List<Cable> all() {
         List<Cable> cables = new ArrayList<>();
         for (BoardColumn.Slot slot : whole(plan().mounts(), seen(plan().mounts()))) {
             slot.element().shares(plan().all()).forEach(share -> add(slot, share, cables));
@@ -97,7 +97,7 @@ public record Cables(BoardState board, Columns columns, Highlighting light) {
                         addBeyond(p, slot, new Range(seen.to(), plan().all().size()), cables);
                     });
         }
-        addToNodes(focus, cables);
+        addToNodes(cables);
         cables.sort(
                 Comparator.comparing((Cable c) -> c.style().layer())
                         .thenComparing(c -> c.style().lights()));
@@ -164,7 +164,9 @@ public record Cables(BoardState board, Columns columns, Highlighting light) {
         boolean lights =
                 light.pointed()
                         .map(p -> p.key().equals(name))
-                        .orElseGet(() -> light.selected().count(name, range) > 0);
+                        .orElseGet(() ->
+                                board.showsSelection(slot.element())
+                                        && light.selected().count(name, range) > 0);
         double edge = range.from() == 0 ? -BEYOND : board.scrolled().height() + BEYOND;
         double thick = SINGLE + (thickness(count) - SINGLE) / 2;
         cables.add(
@@ -176,13 +178,11 @@ public record Cables(BoardState board, Columns columns, Highlighting light) {
                         Style.plain(thick, lights, null)));
     }
 
-    /// Adds cables to the nodes, from all mounts that the reload has reached and from the hovered or focused mount.
-    private void addToNodes(boolean focus, List<Cable> cables) {
+    /// Adds cables to the nodes, from all mounts that the reload has reached and from the hovered mount.
+    private void addToNodes(List<Cable> cables) {
         Optional<Element> pointed = board.pointedAt();
         Optional<Element> node = pointed.filter(Element.OfNode.class::isInstance);
-        Optional<Object> own =
-                pointed.or(() -> board.focused().filter(_ -> focus && !board.reloads()))
-                        .map(Element::key);
+        Optional<Object> own = pointed.map(Element::key);
         List<BoardColumn.Slot> rows =
                 seen(plan().mounts()).stream().filter(s -> leads(s.element(), own)).toList();
         boolean run = rows.stream().anyMatch(s -> board.runBadge(s.element()).isPresent());

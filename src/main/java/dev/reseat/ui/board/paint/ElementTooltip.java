@@ -17,7 +17,13 @@ public record ElementTooltip(BoardState board) {
         CardStatus status = board.status(element);
         // connections may be older than the rest
         String age = element.part() ? board.model().connectionsAge() : "";
+        // the card may show a shorter name
+        String name =
+                element instanceof Element.OfNode
+                        ? board.model().names().wholeIn(element.label())
+                        : "";
         return Stream.of(
+                        name,
                         status.run().map(RunBadge::sentence).orElse(""),
                         element.tooltip(),
                         age,

@@ -2,6 +2,7 @@ package dev.reseat.ui.kit.card;
 
 import dev.reseat.ui.kit.desktop.TextClipboard;
 import dev.reseat.ui.text.Messages;
+import dev.reseat.ui.text.NodeNames;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -53,6 +54,12 @@ public record Action(String id, String text, Kind kind, String about, Runnable r
 
     public Action named(String newText) {
         return new Action(id, newText, kind, about, run);
+    }
+
+    /// Returns the action with short names of nodes. The whole ones lead its tooltip.
+    public Action shortened(NodeNames names) {
+        String tooltip = (names.wholeIn(text) + "\n" + about).strip();
+        return names.shorten(text).equals(text) ? this : named(names.shorten(text)).about(tooltip);
     }
 
     public Action about(String tooltip) {

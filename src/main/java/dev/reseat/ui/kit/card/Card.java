@@ -1,5 +1,6 @@
 package dev.reseat.ui.kit.card;
 
+import dev.reseat.ui.text.NodeNames;
 import dev.reseat.ui.text.Tone;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -79,6 +80,17 @@ public record Card(
     public Card with(Action... more) {
         List<Action> all = Stream.concat(actions.stream(), Stream.of(more)).toList();
         return new Card(id, look, tone, title, lines, facts, all);
+    }
+
+    Card shortened(NodeNames names) {
+        return new Card(
+                id,
+                look,
+                tone,
+                names.shorten(title),
+                lines.stream().map(l -> l.shortened(names)).toList(),
+                facts.stream().map(f -> f.shortened(names)).toList(),
+                actions.stream().map(a -> a.shortened(names)).toList());
     }
 
     /// Returns true if it says nothing: it has neither a headline nor anything below its title.

@@ -2,11 +2,13 @@ package dev.reseat.ui.kit.card;
 
 import dev.reseat.ui.kit.Children;
 import dev.reseat.ui.kit.Icon;
+import dev.reseat.ui.kit.Lazy;
 import dev.reseat.ui.kit.PanelWidgets;
 import dev.reseat.ui.kit.card.Card.Look;
 import dev.reseat.ui.kit.desktop.TextClipboard;
 import dev.reseat.ui.kit.popup.TabStops;
 import dev.reseat.ui.text.Messages;
+import dev.reseat.ui.text.NodeNames;
 import dev.reseat.ui.text.Tone;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,6 +22,7 @@ import javafx.scene.control.ContextMenu;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuItem;
+import javafx.scene.control.Tooltip;
 import javafx.scene.input.ContextMenuEvent;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyCodeCombination;
@@ -45,13 +48,18 @@ public final class CardView extends HBox {
     private final HBox head = new HBox(10);
     private final ReusedNodes<Numbered, TextLineView> lines = new ReusedNodes<>();
     private final ReusedNodes<Action, ButtonBase> controls = new ReusedNodes<>();
+    private final Lazy<Tooltip> wholeNames = new Lazy<>(Tooltip::new);
     private Card card;
+
+    /// The card with whole names of nodes, for the clipboard.
+    private Card whole;
 
     /// @param step its number, if it is a step
     private record Numbered(TextLine line, int step) {}
 
     public CardView(String id) {
         card = Card.section(id, "");
+        whole = card;
         setId(id);
         title.setId(id + "-title");
         column.getStyleClass().add("card-column");
@@ -71,7 +79,7 @@ public final class CardView extends HBox {
                 KeyEvent.KEY_PRESSED,
                 e -> {
                     if (isFocused() && COPY.match(e)) {
-                        TextClipboard.copy(card.text());
+                        TextClipboard.copy(whole.text());
                         e.consume();
                     }
                 });
@@ -79,14 +87,21 @@ public final class CardView extends HBox {
 
     private void offerCopy(ContextMenuEvent e) {
         MenuItem copy = new MenuItem(Messages.text("card.copy"));
-        copy.setOnAction(_ -> TextClipboard.copy(card.text()));
+        copy.setOnAction(_ -> TextClipboard.copy(whole.text()));
         new ContextMenu(copy).show(this, e.getScreenX(), e.getScreenY());
         e.consume();
     }
 
     /// Shows a newer version of the card, which has the same id and look.
     public void show(Card now) {
-        card = now;
+        show(now, NodeNames.WHOLE);
+    }
+
+    /// Shows it with short names of nodes. Its tooltip and its copy have the whole ones.
+    public void show(Card now, NodeNames names) {
+        whole = now;
+        card = now.shortened(names);
+        PanelWidgets.explain(this, wholeNames, names.wholeIn(now.text()));
         if (!TabStops.update(this, this::draw)) {
             // a button that is gone leaves the focus to its card
             requestFocus();

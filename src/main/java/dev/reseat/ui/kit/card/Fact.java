@@ -1,5 +1,6 @@
 package dev.reseat.ui.kit.card;
 
+import dev.reseat.ui.text.NodeNames;
 import dev.reseat.ui.text.Tone;
 import java.util.List;
 import java.util.Optional;
@@ -47,6 +48,12 @@ public record Fact(
     public Fact with(Action... more) {
         List<Action> all = Stream.concat(links.stream(), Stream.of(more)).toList();
         return new Fact(id, name, value, source, words, state, all);
+    }
+
+    /// Keeps the value whole, because a button copies it.
+    Fact shortened(NodeNames names) {
+        List<Action> shown = links.stream().map(a -> a.shortened(names)).toList();
+        return new Fact(id, names.shorten(name), value, source, words, state, shown);
     }
 
     /// Returns name and value for the clipboard and screen readers.

@@ -1,6 +1,7 @@
 package dev.reseat.ui.kit.card;
 
 import dev.reseat.ui.text.Messages;
+import dev.reseat.ui.text.NodeNames;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -60,6 +61,16 @@ public record TextLine(Mark mark, String text, String beside, List<Action> actio
     /// Creates a quote that appears when the user follows a link.
     public static TextLine folded(String link, String quote) {
         return new TextLine(Mark.QUOTE, quote, link, List.of());
+    }
+
+    /// Keeps commands and the server's own words whole.
+    TextLine shortened(NodeNames names) {
+        boolean verbatim = mark == Mark.CODE || mark == Mark.QUOTE;
+        return new TextLine(
+                mark,
+                verbatim ? text : names.shorten(text),
+                names.shorten(beside),
+                actions.stream().map(a -> a.shortened(names)).toList());
     }
 
     boolean empty() {

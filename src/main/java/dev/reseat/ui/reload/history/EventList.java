@@ -7,6 +7,7 @@ import dev.reseat.ui.kit.LineCell;
 import dev.reseat.ui.kit.PanelWidgets;
 import dev.reseat.ui.state.RunView;
 import dev.reseat.ui.text.Messages;
+import dev.reseat.ui.text.NodeNames;
 import dev.reseat.ui.text.Tone;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -25,7 +26,8 @@ public final class EventList extends ListView<EventList.Row> {
     private final ZoneId zone;
     private final ObservableList<Row> lines = FXCollections.observableArrayList();
 
-    record Row(String time, Tone tone, String words) {}
+    /// @param shortened the words with short names of nodes
+    record Row(String time, Tone tone, String words, String shortened) {}
 
     public EventList(ZoneId zone, String id) {
         this.zone = zone;
@@ -41,18 +43,22 @@ public final class EventList extends ListView<EventList.Row> {
         lines.clear();
     }
 
-    public void show(RunView shown) {
+    public void show(RunView shown, NodeNames names) {
         List<ReloadEvent> fresh = shown.events().after(lines.size());
         if (!fresh.isEmpty()) {
-            lines.addAll(fresh.stream().map(e -> line(e, shown.run())).toList());
+            lines.addAll(fresh.stream().map(e -> line(e, shown.run(), names)).toList());
             // the index of the last line would leave out a part of it
             scrollTo(lines.size());
         }
     }
 
-    private Row line(ReloadEvent event, ReloadRun run) {
+    private Row line(ReloadEvent event, ReloadRun run, NodeNames names) {
+        String words = EventText.of(event, run);
         return new Row(
-                TIME.format(event.at().atZone(zone)), tone(event, run), EventText.of(event, run));
+                TIME.format(event.at().atZone(zone)),
+                tone(event, run),
+                words,
+                names.shorten(words));
     }
 
     private static Tone tone(ReloadEvent event, ReloadRun run) {
@@ -68,7 +74,7 @@ public final class EventList extends ListView<EventList.Row> {
     private static Node node(Row line) {
         Label time = PanelWidgets.label(line.time(), "code", "subtle");
         time.setMinWidth(Region.USE_PREF_SIZE);
-        Label words = new Label(line.words().replaceAll("\\s+", " "));
+        Label words = new Label(line.shortened().replaceAll("\\s+", " "));
         PanelWidgets.wholeInTooltip(words, line::words);
         return PanelWidgets.row("reload-line", time, PanelWidgets.dot(line.tone()), words);
     }

@@ -37,6 +37,7 @@ final class RecentRunsPane extends VBox {
     /// The padding of list and cell, and the scroll bar, in pixels.
     private static final double MARGINS = 36;
 
+    private final ReloadModel model;
     private final HistoryModel history;
     private final Label counts = PanelWidgets.label("", "page-counts");
     private final StackPane body = new StackPane();
@@ -46,6 +47,7 @@ final class RecentRunsPane extends VBox {
 
     RecentRunsPane(ReloadModel model, HistoryModel history) {
         this.history = history;
+        this.model = model;
         getStyleClass().add("evidence-pane");
         Label title = PanelWidgets.label(Messages.text("past.recent"), "page-title");
         counts.setId("past-counts");
@@ -91,8 +93,10 @@ final class RecentRunsPane extends VBox {
         Badge verdict = new Badge(badge.word(), badge.tone());
         PanelWidgets.explain(verdict, badge.why());
         Label when = PanelWidgets.muted(history.words().when(run.begunAt()));
-        Label what = PanelWidgets.words(run.what(), "code");
-        Label how = PanelWidgets.muted(HistoryText.how(run));
+        Label what = PanelWidgets.words("", "code");
+        PanelWidgets.shorten(what, run.what(), model.names());
+        Label how = PanelWidgets.muted("");
+        PanelWidgets.shorten(how, HistoryText.how(run), model.names());
         Label where = PanelWidgets.words(where(run), "past-where");
         Visibility.show(how, !how.getText().isEmpty());
         VBox first = PanelWidgets.column("past-verdict", verdict, when);

@@ -14,6 +14,8 @@ import dev.reseat.ui.reload.run.AuditTrail;
 import dev.reseat.ui.state.RunView;
 import dev.reseat.ui.text.BadgeText;
 import dev.reseat.ui.text.Messages;
+import dev.reseat.ui.text.NodeNames;
+import dev.reseat.ui.text.Tone;
 import dev.reseat.ui.text.VerdictBadge;
 import java.time.ZoneId;
 import java.util.List;
@@ -76,26 +78,27 @@ final class ResultsPane extends VBox {
     }
 
     /// @param when when a past run began; empty for the current one
-    void show(RunView run, String when) {
+    /// @param inPanel true if the side panel names the verdict
+    void show(RunView run, String when, NodeNames names, boolean inPanel) {
         boolean past = !when.isEmpty();
         ReloadRun of = run.run();
         boolean cells = !of.plan().mounts().isEmpty();
         BadgeText badge = VerdictBadge.of(of);
-        verdict.show(badge.word(), badge.tone());
-        Visibility.show(verdict, past || run.over());
+        verdict.show(badge.word(), run.worse() ? Tone.NEUTRAL : badge.tone());
+        Visibility.show(verdict, (past || run.over()) && !inPanel);
         counts.setText(
                 Stream.of(when, cells ? counts(of) : "")
                         .filter(words -> !words.isEmpty())
                         .collect(Collectors.joining(" · ")));
         ResultsTable now = table;
-        if (now != null && now.of(of.plan())) {
-            now.show(of);
-            events.show(run);
+        if (now != null && now.of(of.plan(), names)) {
+            now.show(run);
+            events.show(run, names);
         } else {
-            now = new ResultsTable(of, "reload-evidence-table");
+            now = new ResultsTable(run, names, "reload-evidence-table");
             table = now;
             events.clear();
-            events.show(run);
+            events.show(run, names);
             if (past) {
                 events.scrollTo(0);
             }

@@ -4,13 +4,15 @@ import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.Step;
-import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.ui.kit.Badge;
 import dev.reseat.ui.kit.PanelWidgets;
+import dev.reseat.ui.state.RunView;
 import dev.reseat.ui.table.TableCells;
 import dev.reseat.ui.text.BadgeText;
 import dev.reseat.ui.text.CellBadge;
+import dev.reseat.ui.text.CellStatus;
 import dev.reseat.ui.text.Messages;
+import dev.reseat.ui.text.NodeNames;
 import dev.reseat.ui.text.Tone;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.snapshot.NodeRole;
@@ -36,37 +38,52 @@ public final class ResultsTable extends TableView<Integer> {
     /// Width of the canary's badge and the space around it, in pixels.
     private static final double CANARY = 76;
 
-    /// Width of the word that marks the active node, and the space around it, in pixels.
-    private static final double ACTIVE = 60;
+    /// Width of the word that marks the active node, in pixels.
+    private static final double ACTIVE = 40;
 
-    private final ObjectProperty<ReloadRun> run;
+    /// Leaves room for three nodes in a window of the usual size. Longer paths take two lines.
+    private static final double PATHS = 296;
 
-    public ResultsTable(ReloadRun first, String id) {
+    private final ObjectProperty<RunView> run;
+    private final NodeNames names;
+
+    public ResultsTable(RunView first, NodeNames names, String id) {
+        this.names = names;
         this.run = new SimpleObjectProperty<>(first);
-        ReloadPlan plan = first.plan();
+        ReloadPlan plan = first.run().plan();
         setId(id);
         getStyleClass().addAll("row-table", "reload-evidence-table");
         setAccessibleText(Messages.text("reload.evidence"));
         setPlaceholder(PanelWidgets.words(Messages.text("reload.evidence.noMounts"), "muted"));
+        double wanted = width(plan.mounts(), m -> m.path().value(), CANARY, 210);
+        double paths = plan.nodes().size() > 1 ? Math.min(wanted, PATHS) : wanted;
+        boolean tall = paths < wanted;
+        if (tall) {
+            TableCells.makeTall(this);
+        }
         getColumns()
                 .add(
                         TableCells.column(
                                 Messages.text("reload.mount"),
-                                width(plan.mounts(), m -> m.path().value(), CANARY, 210),
-                                () -> new MountCell(plan)));
+                                paths,
+                                () -> new MountCell(plan, tall)));
         getColumns()
                 .add(
                         TableCells.column(
                                 Messages.text("reload.before"),
                                 width(plan.mounts(), ResultsTable::before, 22, 74),
                                 TableCells.code(m -> before(plan.mounts().get(m)))));
-        double name = width(plan.nodes(), PlannedNode::name, ACTIVE, 98);
+        double name = width(plan.nodes(), node -> names.shorten(node.name()), 14, 98);
         for (int n = 0; n < plan.nodes().size(); n++) {
             int node = n;
             TableColumn<Integer, Integer> column =
-                    TableCells.column("", name, () -> new BadgeCell(run, node));
+                    TableCells.column(
+                            "",
+                            plan.nodes().get(n).role() == NodeRole.ACTIVE ? name + ACTIVE : name,
+                            () -> new BadgeCell(run, node));
             // Another node can become active, and the column is about that one then.
-            column.textProperty().bind(run.map(r -> title(r.nodes().get(node))));
+            column.textProperty()
+                    .bind(run.map(r -> names.shorten(title(r.run().nodes().get(node)))));
             getColumns().add(column);
         }
         setItems(
@@ -94,19 +111,21 @@ public final class ResultsTable extends TableView<Integer> {
                 : node.name();
     }
 
-    public boolean of(ReloadPlan plan) {
-        return run.get().plan().id().equals(plan.id());
+    public boolean of(ReloadPlan plan, NodeNames shortened) {
+        return run.get().run().plan().id().equals(plan.id()) && names.equals(shortened);
     }
 
-    public void show(ReloadRun now) {
+    public void show(RunView now) {
         run.set(now);
     }
 
     private static final class MountCell extends TableCell<Integer, Integer> {
         private final ReloadPlan plan;
+        private final boolean tall;
         private final Badge canary = new Badge(Messages.text("reload.canary"), Tone.NEUTRAL);
 
-        MountCell(ReloadPlan plan) {
+        MountCell(ReloadPlan plan, boolean tall) {
+            this.tall = tall;
             this.plan = plan;
             getStyleClass().add("cell-code");
             // the start and the end of a long path say the most
@@ -123,6 +142,20 @@ public final class ResultsTable extends TableView<Integer> {
             setGraphic(mount != null && !empty && isCanary(mount) ? new HBox(canary) : null);
         }
 
+        @Override
+        protected void layoutChildren() {
+            Integer mount = getItem();
+            if (tall && mount != null && !isEmpty()) {
+                double scale = getWidth() / PATHS;
+                double room = PATHS - (getGraphic() == null ? 22 : CANARY);
+                int letters = (int) (room * scale / (getFont().getSize() * 0.6));
+                setText(
+                        TableCells.twoLines(
+                                plan.mounts().get(mount).path().value(), Math.max(10, letters)));
+            }
+            super.layoutChildren();
+        }
+
         private boolean isCanary(int mount) {
             return plan.steps().getFirst() instanceof Step.Reload r
                     && r.role() == Step.Role.CANARY
@@ -131,12 +164,12 @@ public final class ResultsTable extends TableView<Integer> {
     }
 
     private static final class BadgeCell extends TableCell<Integer, Integer> {
-        private final ObjectProperty<ReloadRun> run;
+        private final ObjectProperty<RunView> run;
         private final int node;
         private final Badge badge = new Badge();
         private @Nullable BadgeText shown;
 
-        BadgeCell(ObjectProperty<ReloadRun> run, int node) {
+        BadgeCell(ObjectProperty<RunView> run, int node) {
             this.run = run;
             this.node = node;
             run.addListener((_, _, _) -> show());
@@ -148,6 +181,14 @@ public final class ResultsTable extends TableView<Integer> {
             show();
         }
 
+        /// The cells are the record of the run, so they lose their green once the present is worse.
+        private BadgeText badge(RunView view, int mount) {
+            BadgeText cell = CellBadge.of(view.run(), mount, node);
+            return view.worse() && CellStatus.of(view.run(), mount, node).done()
+                    ? new BadgeText(cell.word(), Tone.NEUTRAL, cell.why())
+                    : cell;
+        }
+
         private void show() {
             Integer mount = getItem();
             if (isEmpty() || mount == null) {
@@ -156,20 +197,21 @@ public final class ResultsTable extends TableView<Integer> {
                 setTooltip(null);
                 return;
             }
-            BadgeText text = CellBadge.of(run.get(), mount, node);
+            BadgeText text = badge(run.get(), mount);
             if (text.equals(shown) && getGraphic() != null) {
                 return;
             }
             shown = text;
             badge.show(text.word(), text.tone());
             setGraphic(badge);
-            PanelWidgets.explain(this, text.why());
+            String name = run.get().run().nodes().get(node).name();
+            PanelWidgets.explain(
+                    this,
+                    text.why().isEmpty()
+                            ? name
+                            : Messages.text("board.stage.why", name, text.why()));
             setAccessibleText(
-                    Messages.text(
-                            "reload.cell.accessible",
-                            run.get().nodes().get(node).name(),
-                            text.word(),
-                            text.why()));
+                    Messages.text("reload.cell.accessible", name, text.word(), text.why()));
         }
     }
 }

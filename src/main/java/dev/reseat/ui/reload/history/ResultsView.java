@@ -5,7 +5,9 @@ import dev.reseat.ui.kit.popup.TabStops;
 import dev.reseat.ui.reload.model.ReloadModel;
 import dev.reseat.ui.reload.model.RunSummary;
 import dev.reseat.ui.state.RunView;
+import dev.reseat.ui.text.NodeNames;
 import java.time.ZoneId;
+import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
@@ -17,11 +19,20 @@ import javafx.scene.layout.VBox;
 public final class ResultsView extends VBox implements Page {
     private final ReloadModel model;
     private final HistoryModel history;
+    private final ObservableValue<NodeNames> names;
     private final ResultsPane results;
     private final RecentRunsPane recent;
+    private final ObservableValue<Boolean> panelInSight;
 
-    public ResultsView(ReloadModel model, HistoryModel history, ZoneId zone) {
+    /// @param panelInSight true while the side panel shows the verdict
+    public ResultsView(
+            ReloadModel model,
+            HistoryModel history,
+            ZoneId zone,
+            ObservableValue<Boolean> panelInSight) {
+        this.panelInSight = panelInSight;
         this.model = model;
+        this.names = model.assessmentProperty().map(NodeNames::of);
         this.history = history;
         this.results = new ResultsPane(zone, history::list);
         this.recent = new RecentRunsPane(model, history);
@@ -30,7 +41,10 @@ public final class ResultsView extends VBox implements Page {
         VBox.setVgrow(results, Priority.ALWAYS);
         VBox.setVgrow(recent, Priority.ALWAYS);
         model.shownProperty().subscribe(_ -> show());
+        model.stateProperty().map(s -> s.run().isPresent()).subscribe(_ -> show());
         history.shownProperty().subscribe(_ -> show());
+        panelInSight.subscribe(_ -> show());
+        names.subscribe(_ -> show());
         addEventHandler(KeyEvent.KEY_PRESSED, this::pressed);
     }
 
@@ -51,7 +65,13 @@ public final class ResultsView extends VBox implements Page {
     }
 
     private void show(RunView run, String when) {
-        results.show(run, when);
+        // after Done, the panel has gone on to the next plan
+        boolean inPanel =
+                panelInSight.getValue()
+                        && (when.isEmpty()
+                                ? model.stateProperty().get().run().isPresent()
+                                : !model.stateProperty().get().underWay());
+        results.show(run, when, names.getValue(), inPanel);
         show(results);
     }
 

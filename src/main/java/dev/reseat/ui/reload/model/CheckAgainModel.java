@@ -1,13 +1,16 @@
 package dev.reseat.ui.reload.model;
 
 import dev.reseat.reload.ReloadEvent;
+import dev.reseat.reload.ReloadEvent.DownMount;
 import dev.reseat.reload.state.Progress;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.session.Session;
 import dev.reseat.ui.state.EventLog;
 import dev.reseat.ui.state.RunView;
 import dev.reseat.ui.state.Threads;
+import dev.reseat.vault.snapshot.Assessment;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
@@ -19,6 +22,7 @@ public final class CheckAgainModel {
     private final WindowSession session;
     private final Threads threads;
     private final ReadOnlyBooleanWrapper busy = new ReadOnlyBooleanWrapper();
+    private Set<DownMount.Key> noticed = Set.of();
 
     CheckAgainModel(WindowSession session, Threads threads) {
         this.session = session;
@@ -40,6 +44,18 @@ public final class CheckAgainModel {
                     busy.set(false);
                     then.accept(later);
                 });
+    }
+
+    /// Checks a run once for each mount that goes down after its end, so that it doesn't go on looking like a success.
+    void ifWorse(RunView run, Assessment now, Consumer<RunView> then) {
+        if (busy.get()) {
+            return;
+        }
+        Set<DownMount.Key> before = noticed;
+        noticed = run.downSince(now);
+        if (!before.containsAll(noticed)) {
+            of(run, then);
+        }
     }
 
     private static RunView checked(Session on, RunView view) {

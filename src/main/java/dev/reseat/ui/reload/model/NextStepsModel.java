@@ -1,16 +1,24 @@
 package dev.reseat.ui.reload.model;
 
-import dev.reseat.reload.advice.RunSeries;
+import dev.reseat.reload.state.Damage;
 import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.reload.verdict.AttentionNeeded;
 import dev.reseat.session.NextSteps;
 import dev.reseat.session.Recommendation;
 import dev.reseat.session.Session;
 import dev.reseat.ui.state.LatestOnlyWorker;
 import dev.reseat.ui.state.Threads;
+import dev.reseat.ui.text.Messages;
 import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
+import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
+import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
+import javafx.beans.property.SimpleBooleanProperty;
 
 /// Plans the next steps of the shown run in the background, again for each snapshot. FX thread only.
 public final class NextStepsModel {
@@ -21,10 +29,11 @@ public final class NextStepsModel {
             new ReadOnlyObjectWrapper<>(NextSteps.NONE);
     private Optional<Question> asked = Optional.empty();
     private boolean open;
+    private final BooleanProperty reading = new SimpleBooleanProperty();
 
     /// Compares by identity, because a run and a snapshot can be large.
     @SuppressWarnings("ReferenceEquality")
-    private record Question(Session session, ReloadRun run, Assessment now, boolean first) {
+    private record Question(Session session, ReloadRun run, Assessment now) {
         boolean isAbout(Session on, ReloadRun other) {
             return session == on && run == other;
         }
@@ -40,7 +49,7 @@ public final class NextStepsModel {
         this.latest = new LatestOnlyWorker<>(threads.background(), this::answer);
     }
 
-    /// Returns the newest list for an ended run of this cluster. It is empty until the first one is made.
+    /// Returns the newest list for an ended run of this cluster. It has no step until the nodes have answered, because a provisional button could change its meaning under the pointer.
     ///
     /// @param known as in [RunSituation]
     public NextSteps of(ReloadRun run, boolean known) {
@@ -53,11 +62,15 @@ public final class NextStepsModel {
             return NextSteps.NONE;
         }
         Optional<Question> same = asked.filter(q -> q.isAbout(on.get(), run));
+        if (same.isEmpty() && reading.get() && !readSinceEnd(run, now.get().snapshot())) {
+            open = true;
+            return waiting(run);
+        }
         if (same.filter(q -> q.saw(now.get())).isEmpty()) {
-            Question question = new Question(on.get(), run, now.get(), same.isEmpty());
+            Question question = new Question(on.get(), run, now.get());
             asked = Optional.of(question);
-            if (question.first()) {
-                listed.set(NextSteps.NONE);
+            if (same.isEmpty()) {
+                listed.set(waiting(run));
             }
             open = true;
             latest.ask(question);
@@ -65,13 +78,22 @@ public final class NextStepsModel {
         return listed.get();
     }
 
-    /// Shows a first list before it asks the nodes, because a silent one takes seconds.
+    /// The way back depends on the versions that the run has left set.
+    private static boolean readSinceEnd(ReloadRun run, ClusterSnapshot snapshot) {
+        Instant end = run.endedAt().orElse(Instant.MIN);
+        return Stream.of(snapshot.secrets(), snapshot.auths())
+                .flatMap(table -> table.whenRead().stream())
+                .allMatch(end::isBefore);
+    }
+
+    private static NextSteps waiting(ReloadRun run) {
+        boolean trouble = AttentionNeeded.after(run) || !Damage.of(run).none();
+        List<String> notes = trouble ? List.of(Messages.text("run.next.waiting")) : List.of();
+        return new NextSteps(new Recommendation.Nothing(), List.of(), List.of(), notes);
+    }
+
     private void answer(Question q) {
-        RunSeries series = q.session().series(q.run());
-        if (q.first()) {
-            show(q, NextSteps.of(series, true, q.now(), c -> q.session().draft(q.now(), c)));
-        }
-        show(q, q.session().nextSteps(series, q.now()));
+        show(q, q.session().nextSteps(q.session().series(q.run()), q.now()));
         threads.fx()
                 .execute(() ->
                         open &=
@@ -91,6 +113,11 @@ public final class NextStepsModel {
     /// Returns true while the list for the newest snapshot isn't there yet.
     public boolean planning() {
         return open;
+    }
+
+    /// True while the window reads the cluster. A first list waits for the mounts, but no longer than that.
+    public BooleanProperty readingProperty() {
+        return reading;
     }
 
     /// Changes when [#of] has another answer.

@@ -26,6 +26,7 @@ import dev.reseat.ui.state.Selection;
 import dev.reseat.ui.state.Threads;
 import dev.reseat.ui.state.UiServices;
 import dev.reseat.ui.text.Messages;
+import dev.reseat.ui.text.NodeNames;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
@@ -73,9 +74,6 @@ public final class ReloadModel {
     private final StringProperty note = new SimpleStringProperty("");
     private Optional<PlanInput.Planned> offered = Optional.empty();
     private Optional<ReloadPlan> elsewhere = Optional.empty();
-
-    /// Mounts of the ended run that the last snapshot showed as down.
-    private long seenDown;
 
     private long asked;
     private long answered;
@@ -409,19 +407,9 @@ public final class ReloadModel {
         return connection.get().filter(c -> c.reaches(plan)).isPresent();
     }
 
-    /// Checks an ended run again when more of its mounts are down than before, so that it doesn't look like a success.
     private void notice(Assessment now) {
-        long before = seenDown;
-        seenDown = 0;
         if (state.get() instanceof ReloadState.Ended(RunView view) && reaches(view.run().plan())) {
-            seenDown =
-                    view.run().plan().mounts().stream()
-                            .flatMap(m -> now.mount(m.path()).stream())
-                            .filter(Assessment.Assessed::down)
-                            .count();
-            if (seenDown > before && view.damage().none()) {
-                checkAgain.of(view, this::showChecked);
-            }
+            checkAgain.ifWorse(view, now, this::showChecked);
         }
     }
 
@@ -504,6 +492,10 @@ public final class ReloadModel {
 
     public ReadOnlyObjectProperty<Optional<Assessment>> assessmentProperty() {
         return snapshots.shownProperty();
+    }
+
+    public NodeNames names() {
+        return snapshots.names();
     }
 
     public RehearsalModel rehearsal() {

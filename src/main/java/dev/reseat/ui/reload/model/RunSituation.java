@@ -3,6 +3,7 @@ package dev.reseat.ui.reload.model;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.session.NextSteps;
 import dev.reseat.ui.state.RunView;
+import dev.reseat.ui.text.NodeNames;
 import dev.reseat.vault.snapshot.Assessment;
 import java.util.Optional;
 
@@ -23,6 +24,10 @@ public record RunSituation(
         NextSteps next) {
     public ReloadRun run() {
         return view.run();
+    }
+
+    public NodeNames names() {
+        return NodeNames.of(cluster);
     }
 
     /// Returns true if this window carries the run out. The journal doesn't tell whether another Reseat does.

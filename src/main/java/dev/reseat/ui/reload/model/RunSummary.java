@@ -14,6 +14,7 @@ import dev.reseat.ui.text.Messages;
 import dev.reseat.vault.plugins.PluginBuild;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
@@ -24,6 +25,8 @@ public final class RunSummary {
     private static final int NODES = 3;
 
     private static final DateTimeFormatter MINUTE = DateTimeFormatter.ofPattern("HH:mm");
+    private static final DateTimeFormatter DAY =
+            DateTimeFormatter.ofPattern("HH:mm 'on' d MMM", Locale.ENGLISH);
     private static final DateTimeFormatter SECOND =
             DateTimeFormatter.ofPattern("d MMM uuuu, HH:mm:ss", Locale.ENGLISH);
 
@@ -88,6 +91,19 @@ public final class RunSummary {
                                 c.untold().size(),
                                 Plurals.some(c.untold())))
                 .orElse("");
+    }
+
+    /// Formats `At 07:48, the verdict was “verified”.`, with the date if the run was checked on another day.
+    public static String formerVerdict(ReloadRun run, ZoneId zone) {
+        ZonedDateTime end = run.endedAt().orElseThrow().atZone(zone);
+        boolean sameDay =
+                run.checkedAgain()
+                        .filter(c -> c.at().atZone(zone).toLocalDate().equals(end.toLocalDate()))
+                        .isPresent();
+        return Messages.text(
+                "run.formerVerdict",
+                (sameDay ? MINUTE : DAY).format(end),
+                run.verdict().orElseThrow().shown());
     }
 
     public static Instant begun(RunView view) {

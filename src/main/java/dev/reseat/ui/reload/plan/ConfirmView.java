@@ -14,6 +14,7 @@ import dev.reseat.ui.kit.popup.Overlay;
 import dev.reseat.ui.reload.model.ReloadModel;
 import dev.reseat.ui.reload.model.ReloadState;
 import dev.reseat.ui.text.Messages;
+import dev.reseat.ui.text.NodeNames;
 import java.util.List;
 import java.util.Optional;
 import javafx.geometry.Pos;
@@ -107,7 +108,10 @@ public final class ConfirmView extends Overlay {
     }
 
     private void allow() {
-        send.setText(model.heldProperty().get() ? Messages.text("reload.confirm.held") : action);
+        PanelWidgets.shorten(
+                send,
+                model.heldProperty().get() ? Messages.text("reload.confirm.held") : action,
+                model.names());
         send.setDisable(!model.confirmedBy(typed.getText()));
     }
 
@@ -125,20 +129,25 @@ public final class ConfirmView extends Overlay {
 
     private void show(ReloadPlan plan, boolean outdated) {
         Optional<Connection> connection = model.connectionProperty().get();
-        title.setText(Messages.text("reload.confirm.title", PlanSummary.question(plan)));
+        NodeNames names = model.names();
+        PanelWidgets.shorten(
+                title, Messages.text("reload.confirm.title", PlanSummary.question(plan)), names);
         connection.ifPresent(c -> environment.show(c.environment()));
-        objections.show(PlanCards.objections(plan, outdated));
+        objections.show(PlanCards.objections(plan, outdated), names);
         place.show(plan, connection);
         List<String> plugins = plan.plugins();
         place.fact("reload.confirm.plugins", plugins.size() > 1 ? Plurals.some(plugins) : "");
-        place.fact("reload.confirm.scope", plugins.isEmpty() ? "" : ScopeText.of(plan));
-        place.fact("reload.confirm.order", PlanSummary.unusual(plan) ? PlanSummary.how(plan) : "");
+        place.fact(
+                "reload.confirm.scope", plugins.isEmpty() ? "" : names.shorten(ScopeText.of(plan)));
+        place.fact(
+                "reload.confirm.order",
+                PlanSummary.unusual(plan) ? names.shorten(PlanSummary.how(plan)) : "");
         List<MountList.Item> all = PlanRows.changed(plan);
         rows.show(all.stream().limit(ROWS).toList());
         Visibility.show(rows, !all.isEmpty());
         more.setText(all.size() > ROWS ? Messages.text("reload.more", all.size() - ROWS) : "");
-        risks.show(PlanCards.confirmation(plan, model.logsProperty().get()));
-        unseen.setText(PlanSummary.unseen(plan));
+        risks.show(PlanCards.confirmation(plan, model.logsProperty().get()), names);
+        PanelWidgets.shorten(unseen, PlanSummary.unseen(plan), names);
         Visibility.show(unseen, !plan.unseenNodeChecks().isEmpty());
         guard.askFor(connection.filter(_ -> model.needsName(plan)));
         harmless = !plan.alarming();

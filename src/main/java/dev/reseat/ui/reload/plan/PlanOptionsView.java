@@ -114,7 +114,8 @@ final class PlanOptionsView extends VBox {
             version.show(plan, model.versions(), noVersions(plan));
             showPace(plan, byName);
         }
-        stepDown.setText(plan.stepsDown() ? PlanSummary.how(plan) : "");
+        PanelWidgets.shorten(
+                stepDown, plan.stepsDown() ? PlanSummary.how(plan) : "", model.names());
         Visibility.show(this, chosen || plan.stepsDown());
     }
 
@@ -137,10 +138,9 @@ final class PlanOptionsView extends VBox {
         boolean whole = model.wholePlugin().isPresent();
         target.enable(PlanOptions.BY_PLUGIN, whole && !moves);
         target.select(byName ? PlanOptions.BY_PLUGIN : PlanOptions.BY_MOUNTS);
-        targetNote.setText(
-                !whole
-                        ? Messages.text("reload.what.part")
-                        : moves ? Messages.text("reload.what.moves") : "");
+        targetNote.setText(whole ? "" : Messages.text("reload.what.part"));
+        // in a tooltip, because a move needs the room for its risks
+        target.explain(moves ? Messages.text("reload.what.moves") : "");
     }
 
     /// Offers only the paces that make a difference, and names the drawback of an unusual one.
@@ -180,7 +180,7 @@ final class PlanOptionsView extends VBox {
             objection.ifPresent(reasons::add);
         }
         scope.select(PlanOptions.SCOPES.indexOf(Scope.of(plan.choice())));
-        scopeNote.setText(String.join(" ", reasons));
+        PanelWidgets.shorten(scopeNote, String.join(" ", reasons), model.names());
     }
 
     /// Asks which node is active only now, because the lead may have moved while the list was open.
@@ -204,9 +204,10 @@ final class PlanOptionsView extends VBox {
         Visibility.show(nodeRow, items.size() > 1);
     }
 
-    private static Item<NodeAddress> item(Node node) {
+    private Item<NodeAddress> item(Node node) {
+        String name = model.names().shorten(node.name());
         return new Item<>(
-                node.asked(), Messages.text("reload.node.name", node.name(), node.role().label()));
+                node.asked(), Messages.text("reload.node.name", name, node.role().label()));
     }
 
     private List<Node> nodes() {

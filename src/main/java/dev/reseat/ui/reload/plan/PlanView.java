@@ -141,9 +141,9 @@ public final class PlanView extends VBox {
         if (first.getChildren().isEmpty() && !notices.isEmpty()) {
             toTop();
         }
-        first.show(notices);
+        first.show(notices, model.names());
         Optional<Card> risky = PlanCards.risks(plan, said);
-        risks.show(risky.stream().toList());
+        risks.show(risky.stream().toList(), model.names());
         riskCount.set(risky.map(c -> c.lines().size()).orElse(0));
         Card passed = PlanCards.passed(plan, said);
         fold.summary(PlanCards.summary(plan, passed));
@@ -171,7 +171,8 @@ public final class PlanView extends VBox {
         // then the next step is another token
         String look = refused || !denied.isEmpty() ? "" : "primary";
         PanelWidgets.emphasize(send, plan.alarming() ? "danger-button" : look);
-        send.setText(busy ? Messages.text("reload.starting") : action(plan));
+        PanelWidgets.shorten(
+                send, busy ? Messages.text("reload.starting") : action(plan), model.names());
         send.setDisable(busy || known.busy() || refused || !plan.sendable());
         reason.setText(reason(plan, refused, known.busy()));
     }

@@ -144,9 +144,11 @@ final class NextStepCards {
                     case NextStep step -> words(step);
                     case NextConnectionMove move -> words(move);
                 };
-        return next.recommends(offer)
-                ? Action.recommended(id(offer), words, plans)
-                : Action.plain(id(offer), words, plans);
+        Action button =
+                next.recommends(offer)
+                        ? Action.recommended(id(offer), words, plans)
+                        : Action.plain(id(offer), words, plans);
+        return button.shortened(now.names());
     }
 
     private String id(Offer offer) {
@@ -206,7 +208,7 @@ final class NextStepCards {
         }
         List<String> nodes = step.nodes().stream().map(PlannedNode::name).toList();
         String named = Messages.text("reload.next.where", paths, RunSummary.named(nodes));
-        return named.length() <= LETTERS || next.of(step.kind()).size() > 1
+        return now.names().shorten(named).length() <= LETTERS || next.of(step.kind()).size() > 1
                 ? named
                 : Messages.text("reload.next.where", mounts, Plurals.of(nodes.size(), "node"));
     }

@@ -5,6 +5,7 @@ import dev.reseat.ui.kit.PanelWidgets;
 import dev.reseat.ui.kit.WrappingPane;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.NodeFact;
+import dev.reseat.ui.text.NodeNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntConsumer;
@@ -13,7 +14,7 @@ import javafx.css.PseudoClass;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 
-/// The nodes of a run in three columns: whole name, bar and word. If a name leaves the bars no room, each name gets its own line.
+/// The nodes of a run in three columns: name, bar and word. If a name leaves the bars no room, each name gets its own line.
 final class NodeBars extends WrappingPane {
     private static final PseudoClass SELECTED = PseudoClass.getPseudoClass("selected");
     private static final double GAP = 10;
@@ -36,7 +37,7 @@ final class NodeBars extends WrappingPane {
     }
 
     /// @param selected the number of the selected node; negative for none
-    void show(List<NodeFact> facts, int selected) {
+    void show(List<NodeFact> facts, int selected, NodeNames names) {
         if (lines.size() != facts.size()) {
             lines.clear();
             getChildren().clear();
@@ -50,7 +51,8 @@ final class NodeBars extends WrappingPane {
             line.ground.pseudoClassStateChanged(SELECTED, fact.number() == selected);
             line.ground.setAccessibleText(
                     Messages.text("reload.node.accessible", fact.name(), fact.word()));
-            line.name.setText(fact.name());
+            line.name.setText(names.shorten(fact.name()));
+            PanelWidgets.explain(line.ground, names.wholeIn(fact.name()));
             line.word.setText(fact.word());
             line.word.getStyleClass().setAll("label", "reload-node-word", fact.tone().styleClass());
             line.bar.show(fact);

@@ -56,6 +56,7 @@ final class RunCards {
     private final NextStepCards next;
     private final ConnectionResults connections;
     private final RunQuotes quotes;
+    private final String limit;
     private final String title;
 
     /// The sentences that follow the title.
@@ -80,21 +81,28 @@ final class RunCards {
         this.quotes = new RunQuotes(now.view(), trouble, connections);
         this.leftovers =
                 now.view().over() && now.known() ? PendingVersions.of(run).sentences() : "";
+        this.limit = UnseenRestart.sentence(run);
         String answer = answer();
         boolean free = plan.mounts().isEmpty();
-        this.title = free || answer.length() <= LONG_TITLE ? answer : briefly();
+        this.title = free || letters(answer) <= LONG_TITLE ? answer : briefly();
         // the list of mounts names what is down
         String whole = title.equals(answer) || !damage.none() ? "" : answer + ".";
         this.notes = Stream.concat(Stream.of(whole), notes()).filter(n -> !n.isEmpty()).toList();
         this.noteFits =
                 !notes.isEmpty()
-                        && (free || (title.length() <= TITLE && notes.getFirst().length() <= NOTE));
+                        && (free || (letters(title) <= TITLE && letters(notes.getFirst()) <= NOTE));
+    }
+
+    private int letters(String text) {
+        return now.names().shorten(text).length();
     }
 
     Card headline() {
-        boolean down = now.known() && (!damage.none() || !connections.down().isEmpty());
+        boolean down =
+                now.known()
+                        && (!damage.none() || !connections.down().isEmpty() || now.view().worse());
         // takes the room that is kept for a note
-        boolean dated = title.length() <= TITLE && !plan.mounts().isEmpty();
+        boolean dated = letters(title) <= TITLE && !plan.mounts().isEmpty();
         String date = dated ? RunSummary.second(RunSummary.begun(now.view()), zone) : "";
         return Card.headline("reload-verdict", down ? Tone.DANGER : Tone.NEUTRAL, title)
                 .with(TextLine.muted(noteFits ? notes.getFirst() : date));
@@ -104,6 +112,9 @@ final class RunCards {
     static String facts(RunSituation now, Instant at, ZoneId zone) {
         ReloadRun run = now.run();
         ReloadPlan plan = run.plan();
+        if (now.view().worse()) {
+            return RunSummary.formerVerdict(run, zone);
+        }
         // after a crash, the verdict came much later
         boolean crashed =
                 run.stopped().filter(s -> s.cause() == ReloadEvent.Cause.CRASH).isPresent();
@@ -129,6 +140,7 @@ final class RunCards {
         cards.add(
                 focusableCard("run-cause")
                         .with(said)
+                        .with(TextLine.muted(limit))
                         .with(elsewhere())
                         .with(quotes.cause(trouble.suspect().map(this::cause).orElse(""), notes)));
         cards.addAll(settled() ? List.of() : next.cards());
@@ -138,11 +150,8 @@ final class RunCards {
     }
 
     /// Returns the actions that aren't recommended. They stand below the mounts.
-    ///
-    /// @param logs offers to read the logs next time
-    List<Card> offers(Card logs) {
-        List<Card> cards = new ArrayList<>(List.of(logs));
-        cards.addAll(settled() ? next.cards() : List.of());
+    List<Card> offers() {
+        List<Card> cards = new ArrayList<>(settled() ? next.cards() : List.of());
         if (plan.mounts().isEmpty()) {
             cards.add(RunRecord.of(plan));
         }
@@ -172,7 +181,7 @@ final class RunCards {
     /// @param most limits its mounts, and the request IDs
     List<Card> details(int node, int most) {
         List<Card> cards = new ArrayList<>(next.rest());
-        if (node >= 0) {
+        if (node >= 0 && node < run.nodes().size()) {
             cards.add(reports(node, most));
         }
         cards.addAll(quotes.details());
@@ -253,7 +262,7 @@ final class RunCards {
                 ? Stream.of(remarks(verdict.get()))
                 : Stream.of(
                         RunSummary.checkedAgain(run, zone),
-                        damage.none() ? atEnd(verdict.get()) : "");
+                        damage.none() && !now.view().worse() ? atEnd(verdict.get()) : "");
     }
 
     private String atEnd(Verdict verdict) {
@@ -275,7 +284,7 @@ final class RunCards {
                         && damage.none()
                         && !plan.mounts().isEmpty()
                         && verdict.word() == Verdict.Word.PARTIAL;
-        String rest = old ? "" : VerdictBadge.sentences(verdict)[1];
+        String rest = old || !limit.isEmpty() ? "" : VerdictBadge.sentences(verdict)[1];
         String beside = verdict.besideWithout(this::hasOwnCard);
         return ((titleShowsDamage ? withoutDamage(verdict) : rest) + " " + beside).strip();
     }

@@ -3,6 +3,9 @@ package dev.reseat.ui.reload.run;
 import dev.reseat.reload.advice.FollowUp;
 import dev.reseat.reload.execute.CheckAgain;
 import dev.reseat.reload.state.StepState;
+import dev.reseat.session.NextSteps;
+import dev.reseat.session.Recommendation;
+import dev.reseat.ui.kit.ClickGuard;
 import dev.reseat.ui.kit.Fold;
 import dev.reseat.ui.kit.PanelWidgets;
 import dev.reseat.ui.kit.Visibility;
@@ -14,7 +17,6 @@ import dev.reseat.ui.reload.model.OpenedRun;
 import dev.reseat.ui.reload.model.PanelHost;
 import dev.reseat.ui.reload.model.ReloadModel;
 import dev.reseat.ui.reload.model.RunSituation;
-import dev.reseat.ui.reload.plan.LogCards;
 import dev.reseat.ui.reload.plan.MountList;
 import dev.reseat.ui.state.RunView;
 import dev.reseat.ui.text.Messages;
@@ -61,6 +63,7 @@ public final class RunPage extends VBox {
     private final Label otherNodes = PanelWidgets.muted("");
     private final VBox progress;
     private final CardStack cards = new CardStack("run-cards", headline::requestFocus);
+    private final ClickGuard guard = new ClickGuard(cards);
     private final MountList mounts = new MountList("run-mounts");
     private final CardStack offers = new CardStack("run-cards", headline::requestFocus);
     private final CardStack folded = new CardStack("reload-parts", headline::requestFocus);
@@ -120,7 +123,7 @@ public final class RunPage extends VBox {
                         model.report(), () -> Optional.ofNullable(now).map(RunSituation::view));
         done = PanelWidgets.button("reload-done", Messages.text("reload.done"), this::close);
         getChildren().setAll(scroll, footer());
-        model.logsProperty().subscribe(() -> show());
+
         tick.setCycleCount(Animation.INDEFINITE);
     }
 
@@ -156,6 +159,16 @@ public final class RunPage extends VBox {
             scroll.setVvalue(0);
         }
         show();
+        if (before != null && replacesSteps(before.next(), shown.next())) {
+            guard.hold(List.copyOf(cards.lookupAll(".button")));
+        }
+    }
+
+    /// A newer snapshot can put another step where the user is about to click.
+    private static boolean replacesSteps(NextSteps before, NextSteps now) {
+        boolean hadButton =
+                !before.offers().isEmpty() || before.best() instanceof Recommendation.Check;
+        return hadButton && !now.best().equals(before.best());
     }
 
     private boolean holdsFocus(Parent part) {
@@ -168,18 +181,17 @@ public final class RunPage extends VBox {
             return;
         }
         RunCards page = new RunCards(shown, zone, actions);
-        headline.show(page.headline());
+        headline.show(page.headline(), shown.names());
         showFacts();
         int node = showNodes(shown);
         Node focused = getScene() == null ? null : getScene().getFocusOwner();
-        cards.show(page.cards());
+        cards.show(page.cards(), shown.names());
         stickyButton.hold(cards.lookup(".primary"));
         if (focused != null && focused.getScene() == null) {
             // the button is gone, and the headline says why
             headline.requestFocus();
         }
-        offers.show(
-                page.offers(LogCards.afterRun(shown, model.logsProperty().get(), model::readLogs)));
+        offers.show(page.offers(), shown.names());
         mounts.show(RunRows.of(shown));
         Visibility.show(mounts, !mounts.getItems().isEmpty());
         details.summary(page.summary());
@@ -194,7 +206,8 @@ public final class RunPage extends VBox {
 
     private void showFacts() {
         if (now != null) {
-            facts.setText(RunCards.facts(now, model.clock().instant(), zone));
+            PanelWidgets.shorten(
+                    facts, RunCards.facts(now, model.clock().instant(), zone), now.names());
         }
     }
 
@@ -204,18 +217,24 @@ public final class RunPage extends VBox {
         RunView view = shown.view();
         boolean any = !view.mounts().isEmpty();
         head.pseudoClassStateChanged(STEADY, any);
-        Visibility.show(progress, any);
-        if (!any) {
+        List<NodeFact> all = any ? nodeFacts(shown) : List.of();
+        Visibility.show(progress, !all.isEmpty());
+        if (all.isEmpty()) {
             return -1;
         }
-        List<NodeFact> all =
-                NodeFact.of(view.run(), view.damage(), view.places().mounts(), shown.known());
         List<NodeFact> urgent =
                 all.stream().sorted(Comparator.comparingInt(NodeFact::rank)).toList();
         boolean many = all.size() > NODES + 1;
-        nodes.show(many ? urgent.subList(0, NODES) : all, selectedNode);
+        nodes.show(many ? urgent.subList(0, NODES) : all, selectedNode, shown.names());
         otherNodes.setText(many ? NodeFact.count(urgent.subList(NODES, all.size())) : "");
         return selectedNode >= 0 ? selectedNode : urgent.getFirst().number();
+    }
+
+    private static List<NodeFact> nodeFacts(RunSituation shown) {
+        RunView view = shown.view();
+        return view.worse()
+                ? NodeFact.checked(view.run(), view.damage(), view.othersRespond())
+                : NodeFact.of(view.run(), view.damage(), view.places().mounts(), shown.known());
     }
 
     private void selectNode(int node) {

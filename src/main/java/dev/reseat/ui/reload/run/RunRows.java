@@ -48,17 +48,12 @@ final class RunRows {
         List<Integer> others =
                 IntStream.range(0, mounts.size())
                         .filter(m -> !down.containsKey(run.plan().locate(mounts.get(m))))
+                        .filter(_ -> !now.view().worse() || now.view().othersRespond())
                         .boxed()
                         .sorted(Comparator.comparingInt(m -> rank(states.get(m), mounts.size())))
                         .toList();
         for (int m : others.subList(0, Math.min(MOST, others.size()))) {
-            // a later check has found that it responds
-            boolean healed = states.get(m) == CellStatus.DOWN;
-            rows.add(
-                    new Item(
-                            mounts.get(m).path().value(),
-                            healed ? Messages.text("run.wasDown") : CellBadge.ofMount(run, m),
-                            healed ? Tone.NEUTRAL : states.get(m).tone()));
+            rows.add(row(now, m));
         }
         if (others.size() > MOST) {
             rows.add(
@@ -67,11 +62,25 @@ final class RunRows {
         return rows;
     }
 
+    private static Item row(RunSituation now, int mount) {
+        String path = now.run().plan().mounts().get(mount).path().value();
+        CellStatus state = now.view().mounts().get(mount);
+        if (now.view().worse() && now.run().touched(mount)) {
+            return new Item(path, CellStatus.UNVERIFIED.word(), Tone.NEUTRAL);
+        }
+        if (state == CellStatus.DOWN) {
+            // a later check has found that it responds
+            return new Item(path, Messages.text("run.wasDown"), Tone.NEUTRAL);
+        }
+        return new Item(
+                path, now.names().shorten(CellBadge.ofMount(now.run(), mount)), state.tone());
+    }
+
     /// In a short list only trouble moves a row.
     private static int rank(CellStatus state, int mounts) {
         return switch (state) {
             case DOWN, FAILED -> 0;
-            case UNKNOWN -> 1;
+            case UNKNOWN, UNCONFIRMED -> 1;
             case RELOADING -> mounts > SHORT ? 2 : 3;
             case UNVERIFIED, VERIFIED, WAITING, NOT_RELOADED -> 3;
         };
@@ -92,7 +101,7 @@ final class RunRows {
                 Messages.text(
                         "board.stage.on",
                         now.known() ? CellStatus.DOWN.word() : Messages.text("run.wasDown"),
-                        RunSummary.named(nodes)),
+                        now.names().shorten(RunSummary.named(nodes))),
                 now.known() ? Tone.DANGER : Tone.NEUTRAL);
     }
 
@@ -103,7 +112,7 @@ final class RunRows {
         if (move || now.view().over()) {
             for (ConnectionResults.AtNode at : ConnectionResults.of(now.run()).all()) {
                 if (move || at.result().down()) {
-                    rows.put(at.result().connection(), connection(at.result(), now.known()));
+                    rows.put(at.result().connection(), connection(at.result(), now));
                 }
             }
         }
@@ -120,12 +129,13 @@ final class RunRows {
         return List.copyOf(rows.values());
     }
 
-    private static Item connection(ConnectionResult result, boolean known) {
+    private static Item connection(ConnectionResult result, RunSituation now) {
+        boolean colored = now.known() && !(now.view().worse() && !result.down());
         Tone tone = result.down() ? Tone.DANGER : result.open() ? Tone.UNKNOWN : Tone.SUCCESS;
         return new Item(
                 result.connection().toString(),
                 result.down() || result.open() ? "" : result.program() + " · ",
                 result.state().shown(),
-                known ? tone : Tone.NEUTRAL);
+                colored ? tone : Tone.NEUTRAL);
     }
 }

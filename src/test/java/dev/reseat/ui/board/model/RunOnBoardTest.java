@@ -48,7 +48,7 @@ class RunOnBoardTest {
 
     private RunOnBoard staged() {
         RunView view = RunView.of(new Progress(runs.run(), ""), events);
-        return new RunOnBoard(view, rows(view), BEGUN.plusSeconds(4));
+        return new RunOnBoard(view, rows(view));
     }
 
     /// Without `mounts`, all are on the board.
@@ -95,12 +95,12 @@ class RunOnBoardTest {
     }
 
     @Test
-    void whileTheRequestIsOutEachNodeIsWaitedForWithItsSeconds() {
+    void whileTheRequestIsOutEachNodeIsWaitedFor() {
         begin(Pace.TOGETHER, 1);
         runs.sent(0);
         assertEquals("reloading", mount(0).word());
         assertEquals("reloading", node(1).word());
-        assertEquals("4.0 s", staged().node(1).time());
+
         assertEquals(Tone.ACCENT, node(1).tone());
         assertEquals(CableLine.DASHED, CableLine.of(staged().cell(0, 1).standing()));
     }
@@ -109,7 +109,8 @@ class RunOnBoardTest {
     void aMountIsVerifiedOnlyWhenEveryNodeIs() {
         begin(Pace.TOGETHER, 1);
         runs.sent(0).done(0).seen(0, 0, Plans.NEW).seen(0, 1, Plans.NEW);
-        assertEquals("reloading · 2 of 3", mount(0).word());
+        assertEquals("reloading", mount(0).word());
+        assertEquals("2 of 3 nodes done, 2 verified.", mount(0).why());
         assertEquals("v2.0.0 ✓", node(0).word());
         assertEquals("reloading", node(2).word());
         runs.seen(0, 2, Plans.NEW);
@@ -127,7 +128,7 @@ class RunOnBoardTest {
         assertEquals("down on " + name(2), mount(0).word());
         assertEquals(Tone.DANGER, mount(0).tone());
         assertTrue(mount(0).why().contains("backend is nil"), mount(0)::why);
-        assertTrue(mount(0).why().contains("2 of 3 nodes verified"), mount(0)::why);
+        assertTrue(mount(0).why().contains("2 of 3 nodes done"), mount(0)::why);
         assertEquals("1 down", node(2).word());
         assertTrue(node(2).why().contains("docs-0/"), node(2)::why);
         assertEquals("v2.0.0 ✓", mount(1).word());
@@ -139,15 +140,15 @@ class RunOnBoardTest {
     }
 
     @Test
-    void theSameBinaryIsUnverified() {
+    void theSameBinaryResponds() {
         begin(Plans.sameBinary(Example.BAO_2_7, ReloadScope.GLOBAL, Pace.TOGETHER, 1));
         runs.sent(0).done(0);
         for (int n = 0; n < 3; n++) {
             runs.seen(0, n, Plans.OLD);
         }
-        assertEquals("same binary", mount(0).word());
+        assertEquals("responds", mount(0).word());
         assertEquals(Tone.SUCCESS_OUTLINE, mount(0).tone());
-        assertEquals("same binary", node(1).word());
+        assertEquals("responds", node(1).word());
         assertEquals(CableLine.THIN, CableLine.of(staged().cell(0, 1).standing()));
     }
 

@@ -18,8 +18,11 @@ import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.ui.board.Boards;
+import dev.reseat.ui.board.canvas.BoardColor;
 import dev.reseat.ui.board.content.Element;
+import dev.reseat.ui.board.paint.Cables;
 import dev.reseat.ui.board.paint.ElementTooltip;
+import dev.reseat.ui.board.paint.Highlighting;
 import dev.reseat.ui.state.CurrentSnapshot;
 import dev.reseat.ui.state.DetailsHistory;
 import dev.reseat.ui.state.RunView;
@@ -259,7 +262,7 @@ class RunOverlayTest {
             runs.seen(0, n, SampleCluster.CORP_NEW);
         }
         runs.closed();
-        assertTrue(why(board, "auth/corp/").endsWith("5 of 5 nodes verified."));
+        assertTrue(why(board, "auth/corp/").endsWith("5 of 5 nodes done, 5 verified."));
         snapshots.publish(before.withExternal(down(SampleCluster.READ)));
         assertFalse(why(board, "auth/corp/").contains("plugin is gone"), "read before the verdict");
         Instant later = SampleCluster.READ.plusSeconds(3600);
@@ -268,6 +271,27 @@ class RunOverlayTest {
                         .withSecrets(new Part.Known<>(before.secrets().known().get(), later))
                         .withExternal(down(later)));
         assertTrue(why(board, "auth/corp/").contains("plugin is gone"), why(board, "auth/corp/"));
+        assertEquals(
+                List.of(),
+                cables(board).stream()
+                        .filter(c ->
+                                c.style().color() == BoardColor.SUCCESS
+                                        || c.style().color() == BoardColor.ACCENT)
+                        .toList());
+    }
+
+    private static List<Cables.Cable> cables(BoardState board) {
+        return new Cables(board, Columns.of(900, 1), Highlighting.of(board)).all();
+    }
+
+    @Test
+    void onlyTheHoveredMountHasCablesToTheNodes() {
+        BoardState board = Boards.of(SampleCluster.reachable());
+        int plain = cables(board).size();
+        board.focus(element(board, "auth/corp/"));
+        assertEquals(plain, cables(board).size());
+        board.point(board.focused());
+        assertTrue(cables(board).size() > plain);
     }
 
     private static Part<ExternalMounts> down(Instant readAt) {

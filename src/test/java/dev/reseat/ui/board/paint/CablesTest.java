@@ -28,7 +28,7 @@ class CablesTest {
     private static final Columns COLUMNS = Columns.of(900, 1);
 
     private static List<Cables.Cable> cables(BoardState board) {
-        return new Cables(board, COLUMNS, Highlighting.of(board)).all(false);
+        return new Cables(board, COLUMNS, Highlighting.of(board)).all();
     }
 
     @Test

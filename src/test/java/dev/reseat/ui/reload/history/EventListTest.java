@@ -9,6 +9,7 @@ import dev.reseat.reload.state.Progress;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.ui.kit.Theme;
 import dev.reseat.ui.state.RunView;
+import dev.reseat.ui.text.NodeNames;
 import dev.reseat.ui.window.Headless;
 import dev.reseat.ui.window.Toolkit;
 import java.time.ZoneOffset;
@@ -34,7 +35,8 @@ class EventListTest {
             list.show(
                     RunView.of(
                             new Progress(ReloadRun.of(stored.plan(), stored.events()), ""),
-                            stored.events()));
+                            stored.events()),
+                    NodeNames.WHOLE);
             for (int pulses = 0; pulses < 3; pulses++) {
                 room.applyCss();
                 room.layout();

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.reseat.fakes.Example;
 import dev.reseat.fakes.FakeRuns;
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.reload.ExpectedBuild;
@@ -20,15 +19,19 @@ import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.Verdict;
 import dev.reseat.reload.advice.NextStep;
+import dev.reseat.session.NextSteps;
 import dev.reseat.session.Scope;
 import dev.reseat.ui.reload.PlanningDesk;
 import dev.reseat.ui.state.RunView;
+import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.signin.Environment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.ExternalMounts;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -294,21 +297,68 @@ class ReloadModelTest {
         assertEquals(5, desk.planned().nodes().size());
     }
 
-    @Test
-    void aRunWhoseMountsGoDownLaterIsCheckedAgainOnce() {
-        desk.begin();
-        desk.runs.sent(0).done(0).closed();
+    private static ClusterSnapshot corpDown(Instant readAt) {
+        ClusterSnapshot sample = SampleCluster.reachable();
         ExternalMounts.Row down =
                 new ExternalMounts.Row(
                         SampleCluster.ADDRESS,
-                        new MountLocation(SampleCluster.reachable().namespace(), CORP),
+                        new MountLocation(sample.namespace(), CORP),
                         "corp-sso",
                         SampleCluster.CORP_NEW,
                         "the plugin is gone",
                         false);
-        ClusterSnapshot later =
-                SampleCluster.reachable()
-                        .withExternal(Example.known(new ExternalMounts(List.of(down), List.of())));
+        return readAgain(SampleCluster.READ.plusSeconds(60))
+                .withExternal(
+                        new Part.Known<>(new ExternalMounts(List.of(down), List.of()), readAt));
+    }
+
+    private static ClusterSnapshot readAgain(Instant at) {
+        ClusterSnapshot sample = SampleCluster.reachable();
+        return sample.withSecrets(new Part.Known<>(sample.secrets().known().orElseThrow(), at))
+                .withAuths(new Part.Known<>(sample.auths().known().orElseThrow(), at));
+    }
+
+    @Test
+    void whatWasDownBeforeARepairEndedStartsNoCheck() {
+        desk.begin();
+        desk.runs.verified().closed();
+
+        desk.snapshots.publish(corpDown(SampleCluster.READ));
+
+        assertEquals(List.of(), desk.runs.asked());
+    }
+
+    @Test
+    void noStepIsOfferedBeforeTheMountsWereReadAgain() {
+        desk.begin();
+        desk.runs.sent(0).done(0).down(0, 4).closed();
+        NextStepsModel next = desk.model.nextSteps();
+        next.readingProperty().set(true);
+        assertEquals(List.of(), next.of(desk.runs.run(), true).offers());
+
+        desk.snapshots.publish(readAgain(SampleCluster.READ.plusSeconds(60)));
+
+        assertTrue(next.of(desk.runs.run(), true).recommended().isPresent());
+    }
+
+    @Test
+    void theFirstListOfStepsIsTheFinalOneAlsoIfTheMountsCannotBeRead() {
+        desk.begin();
+        desk.runs.sent(0).done(0).down(0, 4).closed();
+        NextStepsModel next = desk.model.nextSteps();
+        List<NextSteps> shown = new ArrayList<>();
+        next.listedProperty().subscribe((NextSteps steps) -> shown.add(steps));
+
+        next.of(desk.runs.run(), true);
+
+        assertEquals(1, shown.stream().filter(steps -> !steps.offers().isEmpty()).count());
+    }
+
+    @Test
+    void aRunWhoseMountsGoDownLaterIsCheckedAgainOnce() {
+        desk.begin();
+        desk.runs.sent(0).done(0).closed();
+        ClusterSnapshot later = corpDown(SampleCluster.READ.plusSeconds(60));
 
         desk.snapshots.publish(later);
         desk.snapshots.publish(later);

@@ -30,6 +30,7 @@ import dev.reseat.ui.kit.card.TextLine;
 import dev.reseat.ui.reload.model.RunSituation;
 import dev.reseat.ui.reload.model.RunSummary;
 import dev.reseat.ui.state.RunView;
+import dev.reseat.ui.text.CellStatus;
 import dev.reseat.ui.text.NodeFact;
 import dev.reseat.ui.text.Tone;
 import dev.reseat.vault.address.Namespace;
@@ -120,7 +121,7 @@ public class RunCardsTest {
         return Stream.of(
                         List.of(page.headline()),
                         page.cards(),
-                        page.offers(Card.section("", "")),
+                        page.offers(),
                         new NextStepCards(now, recorded).rest())
                 .flatMap(List::stream)
                 .filter(card -> !card.empty())
@@ -396,7 +397,7 @@ public class RunCardsTest {
                 2 mounts now run v0.9.2 on 5 nodes
                 4 Mar 2026, 10:00:00
 
-                auth/corp-ci/ responds, but runs the same binary as before, so its restart can’t be checked.
+                No node can show a restart of the same binary, unless you choose Node by node and let Reseat read the logs (see the plan’s Details).
 
                 Go back to v0.9.1…\
                 """,
@@ -419,9 +420,22 @@ public class RunCardsTest {
                 NodeFact.of(runs.run(), view().damage(), view().places().mounts(), true);
         assertEquals("verified", nodes.get(1).word());
         assertEquals("unconfirmed", nodes.get(2).word());
+        assertEquals(1, nodes.get(2).counts().count(CellStatus.UNCONFIRMED), "its bar isn’t green");
         assertEquals(
                 "Other nodes: 1 unconfirmed, 2 verified",
                 NodeFact.count(List.of(nodes.get(2), nodes.get(0), nodes.get(1))));
+    }
+
+    @Test
+    void aMountThatRunsAnotherBuildThanReviewedDoesNotJustRespond() {
+        begin(Plans.ofAuths(Pace.TOGETHER, "corp"));
+        runs.sent(0).done(0);
+        List.of(0, 1, 2, 3, 4)
+                .forEach(n ->
+                        runs.seen(0, n, new PluginBuild("v7.0.0", "77")).givenUp(0, n, "late"));
+        runs.closed();
+        assertEquals(List.of("auth/corp/: unconfirmed"), rows());
+        assertFalse(text(cards()).contains("No node can show"), text(cards()));
     }
 
     @Test
@@ -434,7 +448,13 @@ public class RunCardsTest {
                             n, SampleCluster.READ, 0, node, 0, Says.RESTART, "restarted"));
         }
         List.of(0, 1, 2, 3, 4).forEach(n -> runs.seen(0, n, SampleCluster.CORP_NEW));
-        assertEquals(List.of("auth/corp-ci/: restart not shown on 2 nodes"), rows());
+        assertEquals(List.of("auth/corp-ci/: responds"), rows());
+        runs.closed();
+        assertTrue(
+                text(cards())
+                        .endsWith(
+                                "The standbys’ logs show each restart only if you choose Node by node."),
+                text(cards()));
     }
 
     @Test
@@ -571,7 +591,7 @@ public class RunCardsTest {
     @Test
     void whileItRunsItSaysWhichRequestIsOutAndWhatIsDown() {
         begin(three()).sent(0);
-        assertEquals("0 of 3 mounts verified\nReloading auth/corp/ on 5 nodes", text(cards()));
+        assertEquals("0 of 3 mounts done\nReloading auth/corp/ on 5 nodes", text(cards()));
         runs.done(0);
         assertTrue(text(cards()).endsWith("Checking auth/corp/ on 5 nodes"));
         runs.down(runs.run().plan().steps().getFirst().mounts().getFirst(), 3);

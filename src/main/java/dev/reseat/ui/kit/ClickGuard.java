@@ -1,4 +1,4 @@
-package dev.reseat.ui.window;
+package dev.reseat.ui.kit;
 
 import java.util.List;
 import javafx.geometry.Point2D;
@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Keeps a click that was meant for one button from reaching the button that replaces it. The new one is dimmed and ignores the
 /// mouse until the pointer has moved. The keyboard still reaches it.
-final class ClickGuard {
+public final class ClickGuard {
     /// A hand moves less than this during a double click, in pixels.
     private static final double MOVED = 12;
 
@@ -17,7 +17,7 @@ final class ClickGuard {
     private List<Node> held = List.of();
 
     /// @param area contains the buttons
-    ClickGuard(Node area) {
+    public ClickGuard(Node area) {
         area.addEventFilter(MouseEvent.MOUSE_MOVED, this::follow);
         area.addEventFilter(MouseEvent.MOUSE_PRESSED, this::follow);
         area.addEventHandler(
@@ -29,7 +29,7 @@ final class ClickGuard {
     }
 
     /// Holds these buttons instead of earlier ones, if the pointer is in the area.
-    void hold(List<Node> buttons) {
+    public void hold(List<Node> buttons) {
         release();
         if (pointer != null) {
             heldAt = pointer;

@@ -1,0 +1,90 @@
+package dev.reseat.ui.window;
+
+import static dev.reseat.ui.window.LedgerSample.settled;
+import static dev.reseat.ui.window.LedgerSample.texts;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.reseat.fakes.Example;
+import java.util.List;
+import javafx.css.PseudoClass;
+import org.junit.jupiter.api.Test;
+
+/// A result says what was seen, and shows one moment.
+@Headless
+class OneMomentTest {
+    private static long count(List<String> texts, String words) {
+        return texts.stream().filter(t -> t.contains(words)).count();
+    }
+
+    @Test
+    void aGoodReloadOfTheSameBinaryNamesItsVerdictAndItsLimitOnce() {
+        Toolkit.run(() -> {
+            SampleWindow window = LedgerSample.shown(Example.BAO_2_7);
+            LedgerSample.reload(window);
+            List<String> board = texts(window, ".main-window");
+            assertEquals(1, count(board, "unverified"), board::toString);
+            assertEquals(3 + 5, count(board, "responds"), board::toString);
+            assertEquals(1, count(board, "restart"), board::toString);
+            assertEquals(1, count(board, "unless you choose Node by node"), board::toString);
+            assertEquals(0, count(board, "fail"), board::toString);
+        });
+    }
+
+    @Test
+    void withoutStandbysThatRunPluginsOnlyTheLogsAreNamed() {
+        Toolkit.run(() -> {
+            SampleWindow window = LedgerSample.shown(Example.VAULT_1_20);
+            LedgerSample.reload(window);
+            assertEquals(
+                    1,
+                    count(
+                            texts(window, "#reload-panel"),
+                            "same binary, unless Reseat reads the logs"));
+        });
+    }
+
+    @Test
+    void afterAFailoverThePageShowsTheNodeThatIsBrokenNow() {
+        Toolkit.run(() -> {
+            SampleWindow window = LedgerSample.shown(Example.VAULT_1_20);
+            LedgerSample.reload(window);
+            assertTrue(green(window) > 0);
+            LedgerSample.downLater(window, 5);
+            assertEquals(
+                    List.of("ip-10-42-33-118", "5 down"),
+                    texts(window, "#reload-nodes").stream().filter(t -> !t.isEmpty()).toList());
+            List<String> page = texts(window, "#reload-panel");
+            assertTrue(page.contains("5 mounts are down on ip-10-42-33-118"), page::toString);
+            assertEquals(
+                    List.of("At 14:02, the verdict was “done, unverified”."),
+                    page.stream().filter(t -> t.contains("verified")).toList());
+            assertEquals(0, green(window));
+        });
+    }
+
+    @Test
+    void whatStillRespondsIsGrayOnceSomethingIsDown() {
+        Toolkit.run(() -> {
+            SampleWindow window = LedgerSample.shown(Example.BAO_2_7);
+            LedgerSample.reload(window);
+            LedgerSample.downLater(window, 1);
+            assertEquals(2 + 4, count(texts(window, "#reload-panel"), "responds"));
+            assertEquals(0, green(window));
+        });
+    }
+
+    /// Counts the green words and bars in the panel.
+    private static long green(SampleWindow window) {
+        return Gallery.visible(settled(window).lookup("#reload-panel"))
+                .filter(n ->
+                        n.getLayoutBounds().getWidth() > 0
+                                && n.getStyleClass().stream()
+                                        .anyMatch(s -> s.startsWith("tone-success")))
+                .filter(n ->
+                        !n.getParent()
+                                .getPseudoClassStates()
+                                .contains(PseudoClass.getPseudoClass("gray")))
+                .count();
+    }
+}
