@@ -64,10 +64,10 @@ class RunPicturesTest {
                             w.press("#run-evidence");
                         },
                         "payments-prod"),
-                small("real-progress", ec2, run(RunEnds::halfway), EC2.formatted(4)),
+                small("real-progress", ec2, run(RunEnds::halfway), "ip-10-42-17-204"),
                 small("real-helm-down", helm, run(RunEnds::down), CAUSE),
                 small("real-lost", ec2, run(RunEnds::lost), "Check again"),
-                small("real-down", ec2, run(RunEnds::down), "1 mount is down on 1 node"),
+                small("real-down", ec2, run(RunEnds::down), "is down on ip-10-42-17-204"),
                 picture("real-vault-down", vault, run(RunEnds::down), CAUSE),
                 small("real-vault-verified", vault, run(RunEnds::verified), EC2.formatted(0)),
                 picture(
