@@ -28,11 +28,11 @@ import dev.reseat.tunnel.Tunnels;
 import dev.reseat.vault.signin.OfferedSettings.Sourced;
 import dev.reseat.vault.signin.SignIn;
 import java.io.Console;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -142,7 +142,8 @@ public class CommandWiring implements CommandEnvironment {
     }
 
     @Override
-    public JournaledRuns runs(Directories folders, TemporaryMounts temporaryMounts) {
+    public JournaledRuns runs(
+            Directories folders, BooleanSupplier hasHistory, TemporaryMounts temporaryMounts) {
         return new JournaledRuns(
                 new JournaledRuns.Opening() {
                     @Override
@@ -152,7 +153,7 @@ public class CommandWiring implements CommandEnvironment {
 
                     @Override
                     public boolean exists() {
-                        return Files.exists(folders.journalFile());
+                        return hasHistory.getAsBoolean();
                     }
                 },
                 new SystemClock(),

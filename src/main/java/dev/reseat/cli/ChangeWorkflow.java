@@ -125,13 +125,17 @@ final class ChangeWorkflow {
     List<ReloadChoice> following(String id, NextStep.Kind kind, Pace pace) throws CommandFailure {
         ReloadRun run = call.find(id).run();
         ReloadPlan.Origin origin = run.plan().origin();
-        if (!connection().mayFollow(run.plan(), where.address != null)) {
+        if (!session.mayFollow(run.plan(), where.address != null)) {
+            boolean sameCluster = connection().site(now.snapshot()).isSameCluster(origin.site());
             String why =
-                    "This run was on %s at %s, in the namespace %s. Connect as it did."
+                    "This run was on %s at %s, in the namespace %s. %s"
                             .formatted(
                                     origin.connection(),
                                     Journal.Where.of(run.plan()).placeBesideName(),
-                                    origin.namespace().label());
+                                    origin.namespace().label(),
+                                    sameCluster
+                                            ? "Connect as it did."
+                                            : "This connection leads to another cluster.");
             throw new CommandFailure(
                     new Refusal(Refusal.Code.OTHER_CLUSTER, why),
                     adviceToReach(origin.namespace()));
@@ -141,8 +145,7 @@ final class ChangeWorkflow {
                     CommandFailure.Code.STILL_RUNNING,
                     "Another Reseat is still carrying this run out. Wait for its verdict.");
         }
-        return CheckedRun.of(session, run, false).possible().stream()
-                .filter(step -> step.kind() == kind)
+        return CheckedRun.of(session, run, false).possible(kind).stream()
                 .map(step -> ChoiceBuilder.of(step, pace))
                 .toList();
     }

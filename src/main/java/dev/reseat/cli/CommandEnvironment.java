@@ -14,6 +14,7 @@ import dev.reseat.vault.signin.SignIn;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -61,7 +62,9 @@ public interface CommandEnvironment {
 
     TemporaryMounts temporaryMounts(Directories folders, Consumer<String> trouble);
 
-    JournaledRuns runs(Directories folders, TemporaryMounts temporaryMounts);
+    /// @param hasHistory false while there is no journal, so that reading creates none
+    JournaledRuns runs(
+            Directories folders, BooleanSupplier hasHistory, TemporaryMounts temporaryMounts);
 
     /// Starts a practice cluster.
     ///

@@ -1,6 +1,7 @@
 package dev.reseat.cli;
 
 import dev.reseat.cli.Output.Tone;
+import dev.reseat.reload.RunId;
 import dev.reseat.reload.advice.NextStep;
 import dev.reseat.session.Connection;
 import dev.reseat.vault.address.Namespace;
@@ -23,7 +24,8 @@ record FailureReport(Invocation call, ClusterOptions where, Connection on, Asses
     private static final int LISTED = 20;
 
     /// The mounts that one command can reload.
-    private record Group(Namespace namespace, List<String> nodes) {}
+    /// @param run the one to retry, because a reload of an engine would also reopen the connections that work; empty for mounts
+    private record Group(Namespace namespace, List<String> nodes, String run) {}
 
     void print() {
         Output out = call.output();
@@ -34,8 +36,7 @@ record FailureReport(Invocation call, ClusterOptions where, Connection on, Asses
         for (boolean recent : List.of(true, false)) {
             byMount(recent ? now.failures().standing() : now.failures().old())
                     .forEach((mount, failures) -> {
-                        Group group =
-                                new Group(mount.namespace(), NextStep.clearingNodes(now, failures));
+                        Group group = group(failures);
                         ShellCommand command = clearing(group, List.of(mount));
                         failures.forEach(f -> describe(listed.addObject(), f, recent, command));
                         boolean isHere = mount.namespace().equals(here);
@@ -43,7 +44,10 @@ record FailureReport(Invocation call, ClusterOptions where, Connection on, Asses
                             groups.computeIfAbsent(group, _ -> new ArrayList<>()).add(mount);
                         }
                         if (!recent || !isHere) {
-                            String caveat = recent ? "" : " Somebody may have repaired it since.";
+                            String caveat =
+                                    recent
+                                            ? ""
+                                            : " It may work again, but only a good reload shows that.";
                             String sentence = FailedReloads.sentence(failures) + caveat;
                             notes.add(mount.seenFrom(here) + ": " + sentence);
                         }
@@ -56,6 +60,14 @@ record FailureReport(Invocation call, ClusterOptions where, Connection on, Asses
                     out.say("  " + clearing(group, mounts.stream().limit(LISTED).toList()).text()));
             out.say("");
         }
+    }
+
+    private Group group(List<FailedReload> failures) {
+        FailedReload newest = failures.getFirst();
+        Namespace namespace = newest.mount().namespace();
+        return newest.ofConnection()
+                ? new Group(namespace, List.of(), RunText.id(new RunId(newest.run())))
+                : new Group(namespace, NextStep.clearingNodes(now, failures), "");
     }
 
     private boolean isTainted(MountLocation mount) {
@@ -71,7 +83,11 @@ record FailureReport(Invocation call, ClusterOptions where, Connection on, Asses
 
     private ShellCommand clearing(Group group, List<MountLocation> mounts) {
         ShellCommand command = call.command("reload");
-        mounts.forEach(m -> command.option("--mount", m.path()));
+        if (group.run().isEmpty()) {
+            mounts.forEach(m -> command.option("--mount", m.path()));
+        } else {
+            command.option("--retry", group.run());
+        }
         group.nodes().forEach(node -> command.option("--node", node));
         where.repeatIn(
                 command,
@@ -85,6 +101,7 @@ record FailureReport(Invocation call, ClusterOptions where, Connection on, Asses
             ObjectNode to, FailedReload failure, boolean recent, ShellCommand command) {
         to.put("namespace", failure.mount().namespace().path())
                 .put("path", failure.mount().path().value())
+                .put("connection", failure.connection())
                 .put("node", failure.node().name())
                 .put("version", failure.tried().version())
                 .put("time", failure.at().toString())

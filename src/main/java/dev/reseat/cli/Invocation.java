@@ -18,6 +18,7 @@ import dev.reseat.session.Refusal;
 import dev.reseat.session.SavedTestReads;
 import dev.reseat.session.Session;
 import dev.reseat.text.Plurals;
+import dev.reseat.text.TextFile;
 import dev.reseat.vault.Cluster;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.address.NodeAddress;
@@ -65,7 +66,7 @@ final class Invocation implements AutoCloseable {
         this.data = data;
         this.folders = environment.open(data);
         this.temporaryMounts = environment.temporaryMounts(folders, output::note);
-        this.runs = environment.runs(folders, new OnlyWhenChanging());
+        this.runs = environment.runs(folders, this::hasHistory, new OnlyWhenChanging());
         this.signals = new StopSignals(environment, output, this::abort);
         closing.push(runs::close);
         environment.onSignal(signals::received);
@@ -122,8 +123,10 @@ final class Invocation implements AutoCloseable {
         return practice;
     }
 
+    /// A history that this account can't see counts only in a folder that the user has named. A job may have no usable home.
     boolean hasHistory() {
-        return Files.exists(folders.journalFile());
+        Path file = folders.journalFile();
+        return data == null ? Files.exists(file) : !TextFile.absent(file);
     }
 
     /// Begins a command that uses the same folders.

@@ -295,7 +295,8 @@ final class ReloadCommand extends Subcommand {
                 ChoiceBuilder.move(
                         names.version(named, version),
                         names.connectionsOf(named),
-                        names.pin(named));
+                        names.pin(named),
+                        change.now().failedConnections());
         return move.connections().isEmpty()
                 ? change.nothing(
                         "No connection of %s uses another version than %s."

@@ -2,6 +2,7 @@ package dev.reseat.history;
 
 import dev.reseat.reload.journal.JournalException;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
 import java.util.concurrent.ExecutionException;
 import org.sqlite.SQLiteErrorCode;
@@ -38,6 +39,14 @@ final class JournalErrors {
                         + cause.getMessage()
                         + "). Allow writing there. Nothing is lost.",
                 cause);
+    }
+
+    /// Describes a file that only another account may read. Each Reseat keeps its history from all others.
+    JournalException ofAnotherAccount() {
+        return new JournalException(
+                name()
+                        + " can’t be opened by this account. Run Reseat under the account that owns it and its folder.",
+                new AccessDeniedException(file.toString()));
     }
 
     /// Describes a plan or an event that can't be parsed.

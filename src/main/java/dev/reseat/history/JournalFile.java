@@ -234,11 +234,11 @@ final class JournalFile implements AutoCloseable {
     }
 
     String revision() throws SQLException {
-        return query(FailureQueries.REVISION, row -> row.getString(1)).getFirst();
+        return query(Outlines.REVISION, row -> row.getString(1)).getFirst();
     }
 
-    List<Journal.Outline> sinceFirstFailure(Instant from) throws SQLException {
-        return query(FailureQueries.SINCE_FIRST_FAILURE, FailureQueries::of, from.toString());
+    List<Journal.Outline> sinceFirstTrouble() throws SQLException {
+        return query(Outlines.SINCE_FIRST_TROUBLE, new Outlines()::read);
     }
 
     @FunctionalInterface

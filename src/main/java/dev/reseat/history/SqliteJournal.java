@@ -10,6 +10,7 @@ import dev.reseat.reload.RunName;
 import dev.reseat.reload.journal.Journal;
 import dev.reseat.reload.journal.JournalException;
 import dev.reseat.reload.journal.TouchedItem;
+import dev.reseat.text.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,6 +51,9 @@ public final class SqliteJournal implements Journal {
         this.clock = clock;
         this.errors = new JournalErrors(file);
         this.leases = new RunLocks(file.toAbsolutePath());
+        if (!TextFile.absent(file) && !Files.isReadable(file)) {
+            throw errors.ofAnotherAccount();
+        }
         try {
             Path folder = file.toAbsolutePath().getParent();
             if (folder != null) {
@@ -173,8 +177,8 @@ public final class SqliteJournal implements Journal {
     }
 
     @Override
-    public List<Outline> sinceFirstFailure(Instant from) throws JournalException {
-        return call(file -> file.sinceFirstFailure(from));
+    public List<Outline> sinceFirstTrouble() throws JournalException {
+        return call(JournalFile::sinceFirstTrouble);
     }
 
     @Override

@@ -79,11 +79,12 @@ final class StoredJson {
             MAPPER.readTree(
                     """
                     {
-                      "origin": {"cluster": "", "unlisted": "", "by": "", "note": "", "kubernetes": null, "clusterId": "", "bastion": ""},
+                      "origin": {"cluster": "", "unlisted": "", "by": "", "note": "", "kubernetes": null, "clusterId": "", "bastion": "", "nodeAddresses": []},
                       "choice": {"nodes": [], "version": null, "byBatch": false, "pinning": "KEEP", "earlier": []},
                       "mounts": {"accessor": "", "pinned": "", "overridesPin": false, "testRead": null},
                       "nodes": {"needsRestart": false, "sharing": 0},
                       "steps": {"pin": false},
+                      "connections": {"failed": false},
                       "checks": {"fails": false, "rehearsal": null, "command": "", "code": "OTHER", "nodes": []}
                     }
                     """);
@@ -221,6 +222,11 @@ final class StoredJson {
         }
         JsonNode target = plan.path(CHOICE).path("target");
         if (target instanceof ObjectNode move && move.has("connections")) {
+            for (JsonNode earlier : move.path("earlier")) {
+                if (earlier instanceof ObjectNode connection) {
+                    change.of(connection, "failed", move.booleanNode(false));
+                }
+            }
             change.of(move, "leftOut", MAPPER.createArrayNode());
             change.of(move, "earlier", MAPPER.createArrayNode());
             change.of(move, "back", move.booleanNode(false));

@@ -1,5 +1,8 @@
 package dev.reseat.profile;
 
+import dev.reseat.vault.address.Site;
+import java.util.Set;
+
 /// Tells clusters apart, whatever address leads to them.
 ///
 /// @param id the server's `cluster_id`; empty if unknown
@@ -15,11 +18,13 @@ public record ClusterIdentity(String id, String place) {
         return !id.isEmpty();
     }
 
-    /// Returns true if the IDs are equal, and no place tells a copy from its source.
+    /// Returns true if both IDs are known, and belong to the same cluster.
     public boolean matches(ClusterIdentity other) {
-        return known()
-                && id.equals(other.id)
-                && (place.isEmpty() || other.place.isEmpty() || place.equals(other.place));
+        return known() && other.known() && site().isSameCluster(other.site());
+    }
+
+    private Site site() {
+        return new Site(id, "", "", place, Set.of());
     }
 
     /// Names the cluster in keys of stored values.

@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.io.StringReader;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -67,7 +66,7 @@ public record Defaults(Map<String, String> values, List<String> trouble) {
 
     /// Reads the file. Returns no values if it doesn't exist. Never throws.
     public static Defaults read(Path file) {
-        if (!Files.exists(file)) {
+        if (TextFile.absent(file)) {
             return new Defaults(Map.of(), List.of());
         }
         Properties read = new Properties();

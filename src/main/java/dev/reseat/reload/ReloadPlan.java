@@ -1,8 +1,7 @@
 package dev.reseat.reload;
 
-import dev.reseat.vault.Cluster;
 import dev.reseat.vault.address.Namespace;
-import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.address.Site;
 import dev.reseat.vault.address.Tunnel;
 import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.PluginBuild;
@@ -12,6 +11,7 @@ import dev.reseat.vault.traits.ServerTraits;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +47,7 @@ public record ReloadPlan(
     /// @param kubernetes null unless the cluster is reached through Kubernetes
     /// @param clusterId the server's `cluster_id`; empty if unknown, and in plans of earlier releases
     /// @param bastion the SSH host through which the cluster is reached; empty for none, and in plans of earlier releases
+    /// @param nodeAddresses those at which its nodes reach each other; empty if unknown, and in plans of earlier releases
     public record Origin(
             Instant madeAt,
             String connection,
@@ -59,18 +60,15 @@ public record ReloadPlan(
             String note,
             Tunnel.@Nullable Kubernetes kubernetes,
             String clusterId,
-            String bastion) {
+            String bastion,
+            List<String> nodeAddresses) {
+        public Origin {
+            nodeAddresses = List.copyOf(nodeAddresses);
+        }
 
-        /// Returns true if a connection leads to the plan's cluster and namespace. The same address is not enough: it can be a tunnel
-        /// that leads elsewhere today.
-        public boolean reachedBy(NodeAddress connected, Cluster now) {
-            return address.equals(connected.value())
-                    && namespace.equals(now.namespace())
-                    // A restored copy in another context has the same address and name.
-                    && (kubernetes == null
-                            || (now.tunnel().orElse(null) instanceof Tunnel.Kubernetes k
-                                    && k.context().equals(kubernetes.context())))
-                    && (cluster.isEmpty() || now.name().isEmpty() || cluster.equals(now.name()));
+        public Site site() {
+            String place = kubernetes == null ? "" : kubernetes.place();
+            return new Site(clusterId, cluster, address, place, Set.copyOf(nodeAddresses));
         }
     }
 
@@ -113,7 +111,8 @@ public record ReloadPlan(
                         note.strip(),
                         o.kubernetes(),
                         o.clusterId(),
-                        o.bastion());
+                        o.bastion(),
+                        o.nodeAddresses());
         return with(noted, interrupted, checks);
     }
 

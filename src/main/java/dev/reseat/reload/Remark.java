@@ -20,6 +20,8 @@ public record Remark(Topic topic, String text) {
         CONNECTIONS,
         /// See `NodeLogs`.
         LOGS,
+        /// Names other mounts that answer although their start has failed.
+        HALF_STARTED,
         /// Repeats a check of the plan. See [Check#lasts()].
         LASTING
     }

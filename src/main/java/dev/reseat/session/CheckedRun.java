@@ -2,12 +2,14 @@ package dev.reseat.session;
 
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.advice.FollowUp;
+import dev.reseat.reload.advice.NextStep;
 import dev.reseat.reload.advice.RunSeries;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.reload.verdict.AttentionNeeded;
 import dev.reseat.vault.Cluster;
 import dev.reseat.vault.snapshot.Assessment;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// An ended run and the cluster since, for a user who can't ask for another check.
 ///
@@ -53,6 +55,13 @@ public record CheckedRun(RunSeries series, List<ReloadEvent> check, Assessment n
     /// Lists the steps that the user may ask for, also those that aren't offered. Their plans tell why not.
     public List<FollowUp> possible() {
         return NextStepPlanner.possible(series, now);
+    }
+
+    /// Lists the steps of one kind that the user may ask for.
+    public List<FollowUp> possible(NextStep.Kind kind) {
+        return Stream.concat(possible().stream(), NextStep.reopening(run()).stream())
+                .filter(step -> step.kind() == kind)
+                .toList();
     }
 
     /// Lists the steps to offer. Blocks.

@@ -19,6 +19,7 @@ import dev.reseat.vault.plugins.Plugin;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.DatabaseConnection;
+import dev.reseat.vault.snapshot.FailedReload;
 import dev.reseat.vault.snapshot.Node;
 import java.util.HashSet;
 import java.util.List;
@@ -64,17 +65,25 @@ public final class ChoiceBuilder {
         return now.active().filter(n -> !named.isEmpty() && !named.contains(n.asked()));
     }
 
-    /// Returns the move of those connections that don't use a version yet.
+    /// Returns the move of those connections that don't use a version yet, or that went down with it.
     ///
     /// @param pin the version that their plugin is pinned to
     public static Connections move(
-            Plugin to, List<DatabaseConnection> connections, Optional<String> pin) {
+            Plugin to,
+            List<DatabaseConnection> connections,
+            Optional<String> pin,
+            List<FailedReload> failed) {
         String version = to.build().version();
+
         return new Connections(
                 to.name(),
                 version,
                 connections.stream()
-                        .filter(c -> c.read() && !c.runs(pin).equals(version))
+                        .filter(c ->
+                                c.read()
+                                        && (!c.runs(pin).equals(version)
+                                                || failed.stream()
+                                                        .anyMatch(f -> f.tried(c, to.build()))))
                         // The plugin of the server needs no version, and no pin can name it.
                         .filter(c -> !to.builtin() || (pin.isEmpty() && !c.version().isEmpty()))
                         .map(c -> new Connections.Config(c.engine(), c.name()))

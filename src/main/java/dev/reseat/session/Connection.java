@@ -10,6 +10,7 @@ import dev.reseat.vault.Cluster;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.address.ServerAddress;
+import dev.reseat.vault.address.Site;
 import dev.reseat.vault.address.Tunnel;
 import dev.reseat.vault.signin.Environment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
@@ -177,28 +178,32 @@ public record Connection(
                 .filter(entry -> !serves && !entry.sameAs(address) && kubernetes().isEmpty());
     }
 
-    /// Returns true if a plan was made for this namespace of a cluster with this ID, maybe at another node. A restored copy has
-    /// the same ID, so that alone allows no change.
-    boolean hasClusterOf(ReloadPlan plan) {
+    /// Describes the cluster as far as that is known without reading its nodes.
+    public Site site() {
+        String place = kubernetes().map(Tunnel.Kubernetes::place).orElse("");
+        return new Site(identity.id(), cluster.name(), address.value(), place, Set.of());
+    }
+
+    public Site site(ClusterSnapshot now) {
+        return site().withNodes(now.nodeAddresses());
+    }
+
+    /// Returns true if a run may be followed here though it was sent to another node, because its own may have died. That needs
+    /// both IDs and no tunnel.
+    public boolean reachesOtherNode(ReloadPlan plan, ClusterSnapshot now) {
         ReloadPlan.Origin then = plan.origin();
         return identity.known()
-                && identity.id().equals(then.clusterId())
+                && !then.clusterId().isEmpty()
+                && site(now).isSameCluster(then.site())
                 && cluster.namespace().equals(then.namespace())
                 && cluster.tunnel().isEmpty()
                 && then.kubernetes() == null
                 && then.bastion().isEmpty();
     }
 
-    /// Returns true if the next steps of a run may be taken here.
-    ///
-    /// @param addressNamed true if the user has just named the address, because the run's own node may have died. A forgotten
-    ///     variable doesn't count: it could lead to a restored copy.
-    public boolean mayFollow(ReloadPlan plan, boolean addressNamed) {
-        return reaches(plan) || (addressNamed && hasClusterOf(plan));
-    }
-
-    /// Returns true if a plan was made for this cluster and namespace.
+    /// Returns true if a plan was made for this cluster, address and namespace.
     public boolean reaches(ReloadPlan plan) {
-        return plan.origin().reachedBy(address, cluster);
+        return site().isSameEntry(plan.origin().site())
+                && cluster.namespace().equals(plan.origin().namespace());
     }
 }

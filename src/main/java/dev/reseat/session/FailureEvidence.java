@@ -7,16 +7,19 @@ import dev.reseat.vault.answer.Probe;
 import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.MountPath;
-import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.DatabaseConnection;
+import dev.reseat.vault.snapshot.Databases;
 import dev.reseat.vault.snapshot.ExternalMounts.Row;
 import dev.reseat.vault.snapshot.FailedReload;
+import dev.reseat.vault.snapshot.NextStart;
 import dev.reseat.vault.snapshot.Node;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// Looks up what one snapshot shows about the mounts of failed reloads. Pure.
 final class FailureEvidence {
@@ -45,52 +48,44 @@ final class FailureEvidence {
         return here(failure) || (below && listed.contains(failure.mount()));
     }
 
-    private boolean here(FailedReload failure) {
+    boolean here(FailedReload failure) {
         return failure.mount().namespace().equals(snapshot.namespace());
     }
 
-    boolean down(FailedReload failure) {
-        return row(failure).filter(r -> !r.down().isEmpty()).isPresent();
+    /// Returns the answer of the mount at the failure's node. Empty for a builtin mount, because no reading probes those.
+    Optional<Probe> probe(FailedReload failure) {
+        return row(failure)
+                .map(row -> {
+                    if (!row.down().isEmpty()) {
+                        return new Probe.Down(0, row.down());
+                    }
+                    return row.unanswered().isEmpty()
+                            ? new Probe.Serves()
+                            : new Probe.CannotTell(row.unanswered());
+                });
     }
 
-    /// Returns true if an answer would end a failure, and no reading asks for one: builtin mounts aren't probed.
-    boolean needsProbe(FailedReload failure) {
-        Mount mount = here(failure) ? mounts.get(failure.mount().path()) : null;
-        return failure.sign() == FailedReload.Sign.DOWN && mount != null && !mount.external();
-    }
-
-    /// Returns true if the same mount runs the build that its reload should start.
-    boolean runsTried(FailedReload reload) {
-        return !replaced(reload) && running(reload).filter(reload::tried).isPresent();
-    }
-
-    /// Returns true if the snapshot shows a change that ends a failure.
-    boolean ends(FailedReload failure) {
-        if (replaced(failure) || nodeRemoved(failure)) {
-            return true;
-        }
-        boolean otherBuild =
-                running(failure)
-                        .filter(b ->
-                                failure.endedBy(new MountReading.Own(b, "", ""), snapshot.traits()))
-                        .isPresent();
-        return !down(failure)
-                && (otherBuild || (answers(failure) && failure.endedBy(new Probe.Serves())));
-    }
-
-    private boolean answers(FailedReload failure) {
-        return row(failure).filter(r -> r.down().isEmpty() && r.unanswered().isEmpty()).isPresent();
-    }
-
-    /// Returns true if the whole mount table lacks the mount, or has another one at its path.
-    private boolean replaced(FailedReload failure) {
+    /// Returns what the failure's node would answer about the mount.
+    MountReading reading(FailedReload failure) {
         MountPath path = failure.mount().path();
-        Mount mount = mounts.get(path);
-        return here(failure)
-                && (mount == null
-                        ? (path.isAuth() ? snapshot.auths() : snapshot.secrets())
-                                instanceof Part.Known<?>
-                        : !failure.isAbout(mount.accessor()));
+        Mount mount = here(failure) ? mounts.get(path) : null;
+        if (here(failure)
+                && mount == null
+                && (path.isAuth() ? snapshot.auths() : snapshot.secrets())
+                        instanceof Part.Known<?>) {
+            return new MountReading.NoMount();
+        }
+        if (mount != null && !failure.isAbout(mount.accessor())) {
+            return new MountReading.NoMount();
+        }
+        boolean inTable =
+                !failure.node().alone()
+                        || failure.node().in(snapshot).filter(Node::active).isPresent();
+        return (mount != null && inTable
+                        ? Optional.ofNullable(mount.running())
+                        : row(failure).map(Row::running))
+                .<MountReading>map(build -> new MountReading.Own(build, "", ""))
+                .orElseGet(MountReading.NotTold::new);
     }
 
     /// Returns true if the storage names no member that could be the node. The list of nodes alone drops a node that is only away.
@@ -104,19 +99,34 @@ final class FailureEvidence {
                 && node.in(snapshot).isEmpty();
     }
 
+    /// Returns true if a reading since the failure of a database connection lacks it, or shows another version. That it runs the
+    /// same one shows nothing, because Vault opens it untested for a reading.
+    boolean connectionChanged(FailedReload failure) {
+        MountPath engine = failure.mount().path();
+        if (!(snapshot.databases() instanceof Part.Known<Databases>(var all, var readAt))
+                || !here(failure)
+                || !all.oldest(Stream.of(engine)).orElse(readAt).isAfter(failure.at())) {
+            return false;
+        }
+        Optional<DatabaseConnection> found =
+                all.of(engine).stream()
+                        .filter(c -> c.name().equals(failure.connection()))
+                        .findFirst();
+        if (found.isEmpty()) {
+            return mounts.containsKey(engine)
+                    && !all.cut()
+                    && all.closed().stream().noneMatch(c -> c.engine().equals(engine));
+        }
+        DatabaseConnection now = found.get();
+        return now.next(snapshot.catalog()) instanceof NextStart.Row(var next, _)
+                && !(now.plugin().equals(failure.plugin())
+                        && now.runs(Optional.of(next.build().version()))
+                                .equals(failure.tried().version()));
+    }
+
     private Optional<Row> row(FailedReload failure) {
         return failure.node()
                 .in(snapshot)
                 .map(n -> rows.get(new Place(failure.mount(), n.asked())));
-    }
-
-    private Optional<PluginBuild> running(FailedReload failure) {
-        boolean inTable =
-                here(failure)
-                        && (!failure.node().alone()
-                                || failure.node().in(snapshot).filter(Node::active).isPresent());
-        return inTable
-                ? Optional.ofNullable(mounts.get(failure.mount().path())).map(Mount::running)
-                : row(failure).map(Row::running);
     }
 }

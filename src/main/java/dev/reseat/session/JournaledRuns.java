@@ -5,7 +5,6 @@ import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.RunId;
 import dev.reseat.reload.SecretValues;
-import dev.reseat.reload.Verdict;
 import dev.reseat.reload.execute.CheckAgain;
 import dev.reseat.reload.execute.CrashRecovery;
 import dev.reseat.reload.execute.RunClock;
@@ -24,6 +23,7 @@ import dev.reseat.reload.state.Progress;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.reload.verdict.ReloadResults;
 import dev.reseat.vault.Cluster;
+import dev.reseat.vault.address.Site;
 import dev.reseat.vault.snapshot.FailedReload;
 import java.util.Comparator;
 import java.util.List;
@@ -44,13 +44,6 @@ import org.jspecify.annotations.Nullable;
 public final class JournaledRuns implements Runs, RunHistory, AutoCloseable {
     private static final System.Logger LOG = System.getLogger(JournaledRuns.class.getName());
 
-    /// Limits the runs that are read for a new connection.
-    private static final int RECALLED = 20;
-
-    /// The verdicts of runs whose events a new connection needn't read.
-    private static final Set<String> WITHOUT_FAILED_CELL =
-            Set.of(Verdict.Word.VERIFIED.label(), Verdict.Word.ACCEPTED.label());
-
     private final Opening opening;
     private final RunClock clock;
     private final Executor threads;
@@ -58,7 +51,7 @@ public final class JournaledRuns implements Runs, RunHistory, AutoCloseable {
     private final Semaphore rehearsing = new Semaphore(1);
     private final List<Begun> begun = new CopyOnWriteArrayList<>();
     private final Object starting = new Object();
-    private final FailureHistory failures = new FailureHistory();
+    private final RunMemory memory = new RunMemory();
     private volatile boolean finishing;
     private volatile CompletableFuture<Void> prepared = CompletableFuture.completedFuture(null);
 
@@ -195,7 +188,7 @@ public final class JournaledRuns implements Runs, RunHistory, AutoCloseable {
                     "Nothing was tried, because another rehearsal is still waiting for its server. Try again when that has answered or restarted.");
         }
         Predicate<PluginChange> hasVariables =
-                change -> RegisteredVariables.has(this, Journal.Where.of(plan), change);
+                change -> RegisteredVariables.has(this, plan.origin().site(), change);
         return withRehearsal(on, r -> r.run(plan, hasVariables, publish));
     }
 
@@ -232,18 +225,13 @@ public final class JournaledRuns implements Runs, RunHistory, AutoCloseable {
         return rehearsing.availablePermits() == 0;
     }
 
-    /// Tells a new connection which mounts couldn't save after the newest reloads.
+    /// Tells a new connection which mounts couldn't save after their reloads.
     private void recallUnsaved(Connection on) {
         if (!on.cluster().traits().hazards().revivedCannotSave()) {
             return;
         }
         try {
-            List<Journal.Summary> there =
-                    recent(RECALLED).stream()
-                            .filter(row -> row.where().sharesCluster(on.where()))
-                            .filter(row -> !WITHOUT_FAILED_CELL.contains(row.verdict()))
-                            .toList();
-            runs(there)
+            memory(on.site()).runs().stream()
                     .filter(run -> on.reaches(run.plan()))
                     .forEach(run -> recallUnsaved(run, on.cluster()));
         } catch (JournalException e) {
@@ -328,18 +316,13 @@ public final class JournaledRuns implements Runs, RunHistory, AutoCloseable {
     }
 
     @Override
-    public RecordedFailures failures(Connection on) throws JournalException {
-        if (!opening.exists()) {
-            return RecordedFailures.NONE;
-        }
-        return failures.of(on, journal(), going(), clock.now());
+    public Ledger memory(Site cluster) throws JournalException {
+        return opening.exists() ? memory.of(cluster, journal(), going()) : Ledger.of();
     }
 
     @Override
-    public List<ReloadRun> before(Connection on, ReloadPlan plan) throws JournalException {
-        return opening.exists()
-                ? failures.before(on, plan, journal(), going(), clock.now())
-                : List.of();
+    public List<ReloadRun> before(ReloadPlan plan) throws JournalException {
+        return opening.exists() ? memory.before(plan, journal(), going()) : List.of();
     }
 
     private Set<RunId> going() {
@@ -352,9 +335,9 @@ public final class JournaledRuns implements Runs, RunHistory, AutoCloseable {
     }
 
     /// Returns the failures that a later check has to look at: those of the history, and the run's own if it isn't recorded whole.
-    private List<FailedReload> failuresFor(Connection on, ReloadRun run) {
+    private List<FailedReload> failuresFor(ReloadRun run) {
         try {
-            List<FailedReload> open = failures(on).open();
+            List<FailedReload> open = memory(run.plan().origin().site()).open();
             boolean recorded =
                     read(run.plan().id()).stream()
                             .flatMap(s -> s.events().stream())
@@ -372,7 +355,7 @@ public final class JournaledRuns implements Runs, RunHistory, AutoCloseable {
     @Override
     public List<ReloadEvent> checkAgain(Connection on, ReloadRun run) {
         List<ReloadEvent> check =
-                CheckAgain.of(run, failuresFor(on, run), on.cluster(), clock, threads);
+                CheckAgain.of(run, failuresFor(run), on.cluster(), clock, threads);
         recoveries.stream()
                 .filter(r -> r.progress().run().plan().id().equals(run.plan().id()))
                 .forEach(r -> r.record(check));

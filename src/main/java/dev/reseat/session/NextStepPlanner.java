@@ -10,6 +10,7 @@ import dev.reseat.reload.advice.FollowUp;
 import dev.reseat.reload.advice.NextConnectionMove;
 import dev.reseat.reload.advice.NextStep;
 import dev.reseat.reload.advice.NextStep.Kind;
+import dev.reseat.reload.advice.Repair;
 import dev.reseat.reload.advice.RunSeries;
 import dev.reseat.reload.advice.SharedFiles;
 import dev.reseat.reload.state.ConnectionResults;
@@ -22,6 +23,7 @@ import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.FailedReload;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -40,10 +42,12 @@ final class NextStepPlanner {
     private final ConnectionResults connections;
     private final ManualSteps manualSteps;
     private final ExposedNeighbors exposed;
+    private final boolean failedAgain;
     private final List<Offer> offers = new ArrayList<>();
     private final List<FollowUp> stopped = new ArrayList<>();
 
-    /// The steps that are offered but never recommended, because mounts that work may go down with them.
+    /// The steps that are offered but never recommended, because mounts that work may go down with them, or because they have
+    /// failed already.
     private final List<FollowUp> harmful = new ArrayList<>();
 
     private final Set<ManualStep> warnings = new LinkedHashSet<>();
@@ -60,6 +64,7 @@ final class NextStepPlanner {
         this.planner = planner;
         this.connections = ConnectionResults.of(run);
         this.exposed = ExposedNeighbors.of(series, now);
+        this.failedAgain = series.failedAgain();
         this.manualSteps = new ManualSteps(run, now);
     }
 
@@ -87,11 +92,11 @@ final class NextStepPlanner {
             best = new Recommendation.Check();
         }
         boolean checks = best instanceof Recommendation.Check;
-        if (best instanceof Recommendation.Plan(FollowUp step) && series.failedAgain()) {
+        if (failedAgain) {
             notes.add(
-                    step.kind() == Kind.GO_BACK
-                            ? "It has failed again in the same way."
-                            : "It has failed again in the same way, so no reload helps until the cause is removed.");
+                    checks
+                            ? "The repair has failed too, so no reload helps until the cause is removed."
+                            : "The repair has failed too.");
         }
         if (checks) {
             offers.stream()
@@ -133,7 +138,16 @@ final class NextStepPlanner {
                 first.add(spare(neighbors));
                 warnings.add(first.getLast());
             }
-            offers.add(new Offer(step, first));
+            Optional<FailedReload> spread = Repair.spreadBy(plan, now, series::caused);
+            spread.ifPresent(failure -> first.add(repairFirst(failure)));
+            boolean blind =
+                    step.kind() == Kind.CONTINUE
+                            && !now.failures().unread().isEmpty()
+                            && AttentionNeeded.after(run);
+            if (spread.isPresent() || blind || (failedAgain && repairs(step))) {
+                harmful.add(step);
+            }
+            offers.add(new Offer(step, first, plan.fails()));
             return;
         }
         stopped.add(step);
@@ -144,7 +158,7 @@ final class NextStepPlanner {
                 && stops.stream().anyMatch(c -> c.code() == Check.Code.NO_SUCCESSOR)) {
             instead.add(manualSteps.restart(stuck.mounts()));
         } else if (step.kind() != Kind.CONTINUE
-                || offers.stream().noneMatch(NextStepPlanner::repairs)) {
+                || offers.stream().noneMatch(o -> repairs(o.step()))) {
             reasons.forEach(
                     why -> instead.add(new ManualStep(ManualStep.Kind.REMOVE_OBSTACLE, why)));
         }
@@ -195,8 +209,18 @@ final class NextStepPlanner {
                 || (check.fails() && step != Kind.HEAL && step != Kind.RETRY);
     }
 
-    private static boolean repairs(Offer offer) {
-        return offer.kind() == Kind.HEAL || offer.kind() == Kind.RETRY;
+    private static boolean repairs(FollowUp step) {
+        return step.kind() == Kind.HEAL || step.kind() == Kind.RETRY;
+    }
+
+    private ManualStep repairFirst(FailedReload failure) {
+        return new ManualStep(
+                ManualStep.Kind.REMOVE_CAUSE,
+                "Start %s %s on no other mount until a reload of %s has succeeded."
+                        .formatted(
+                                failure.plugin(),
+                                failure.tried().label(),
+                                failure.subject(run.plan().origin().namespace())));
     }
 
     private List<ManualStep> before(FollowUp step, ReloadPlan plan) {

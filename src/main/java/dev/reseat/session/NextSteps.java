@@ -5,6 +5,7 @@ import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.advice.FollowUp;
 import dev.reseat.reload.advice.NextStep.Kind;
 import dev.reseat.reload.advice.RunSeries;
+import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.vault.snapshot.Assessment;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +27,8 @@ public record NextSteps(
     /// A step that can be sent.
     ///
     /// @param before what the user does outside Reseat first, in this order
-    public record Offer(FollowUp step, List<ManualStep> before) {
+    /// @param blocked true if a node is known not to start its program until then
+    public record Offer(FollowUp step, List<ManualStep> before, boolean blocked) {
         public Offer {
             before = List.copyOf(before);
         }
@@ -83,6 +85,20 @@ public record NextSteps(
                                         .toList(),
                                 List.of(),
                                 List.of("The cause is still there.")));
+    }
+
+    /// Returns the list for buttons. A command runs after the manual steps and asks the nodes then, but a button opens its plan now.
+    /// So a blocked repair gives way to a check, and to the way back if a check has found the cause still there.
+    ///
+    /// @param run the one that these steps follow
+    public NextSteps pressable(ReloadRun run) {
+        Optional<Offer> blocked = recommended().filter(Offer::blocked);
+        if (blocked.isEmpty()) {
+            return this;
+        }
+        NextSteps check =
+                new NextSteps(new Recommendation.Check(), offers, blocked.get().before(), notes);
+        return run.checkedAgain().isPresent() ? givenUp().orElse(check) : check;
     }
 
     public boolean recommends(Offer offer) {

@@ -5,6 +5,7 @@ import dev.reseat.reload.Verdict;
 import dev.reseat.reload.journal.Journal;
 import dev.reseat.reload.journal.JournalException;
 import dev.reseat.reload.plan.PluginChange;
+import dev.reseat.vault.address.Site;
 import java.util.List;
 
 /// Finds out from the history whether a version has environment variables. No server tells.
@@ -17,13 +18,12 @@ final class RegisteredVariables {
     private RegisteredVariables() {}
 
     /// Returns true if the newest registration of this build on a cluster named variables. Blocks.
-    static boolean has(RunHistory history, Journal.Where where, PluginChange change) {
+    static boolean has(RunHistory history, Site site, PluginChange change) {
         try {
-            List<Journal.Summary> here =
-                    history.recent(RUNS).stream()
-                            .filter(r -> r.where().sharesCluster(where))
-                            .toList();
-            return history.runs(here)
+            List<Journal.Summary> withoutMounts =
+                    history.recent(RUNS).stream().filter(r -> r.scope().isEmpty()).toList();
+            return history.runs(withoutMounts)
+                    .filter(run -> run.plan().origin().site().isSameCluster(site))
                     .filter(run -> run.verdict().filter(Verdict::good).isPresent())
                     .map(run -> run.plan().choice().target())
                     .filter(CatalogEntry.class::isInstance)

@@ -9,6 +9,7 @@ import dev.reseat.reload.plan.PluginChange;
 import dev.reseat.reload.rehearsal.RehearsalResult;
 import dev.reseat.reload.state.Progress;
 import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.vault.address.Site;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -32,11 +33,12 @@ public interface Runs {
     /// Leaves a run whose user has disconnected. It sends no further request, unless the user wants it to finish.
     void leave(RunId run);
 
-    /// Reads the failed reloads of a connection's cluster from the history. Cheap while no run has changed.
-    RecordedFailures failures(Connection on) throws JournalException;
+    /// Reads what has gone wrong on a cluster from the history. Cheap while no run has changed.
+    Ledger memory(Site cluster) throws JournalException;
 
-    /// Reads the runs that a plan may follow: the last few before it in its namespace, since one has failed. The oldest comes first.
-    List<ReloadRun> before(Connection on, ReloadPlan plan) throws JournalException;
+    /// Reads the runs that a plan may follow: those of the day before it in its namespace, since one had trouble. The oldest comes
+    /// first.
+    List<ReloadRun> before(ReloadPlan plan) throws JournalException;
 
     /// Checks an ended run again.
     ///

@@ -7,6 +7,7 @@ import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.RunId;
 import dev.reseat.reload.SecretValues;
+import dev.reseat.reload.advice.Repair;
 import dev.reseat.reload.advice.RunSeries;
 import dev.reseat.reload.advice.SharedFiles;
 import dev.reseat.reload.journal.Journal;
@@ -165,13 +166,12 @@ public final class Session {
     public List<MountPath> chooseDue() throws JournalException {
         Assessment now = newest().withoutHistory();
         List<MountPath> paths = DueReloads.mounts(now);
-        Optional<RunHistory> history = shared.runs().history().filter(_ -> !paths.isEmpty());
-        due =
-                new DueMounts(
-                        Set.copyOf(paths),
-                        history.isEmpty()
-                                ? List.of()
-                                : DueReloads.historyChecks(now, connection, history.get()));
+        List<HistoryCheck> checks = List.of();
+        if (!paths.isEmpty()) {
+            LeftSet leftSet = shared.runs().memory(connection.site(now.snapshot())).leftSet();
+            checks = leftSet.checks(DueReloads.due(now).toList(), now.snapshot());
+        }
+        due = new DueMounts(Set.copyOf(paths), checks);
         return paths;
     }
 
@@ -458,11 +458,20 @@ public final class Session {
     /// Finds the earlier runs that an ended one repairs, continues or undoes. Blocks.
     public RunSeries series(ReloadRun run) {
         try {
-            return RunSeries.of(shared.runs().before(connection, run.plan()), run);
+            return RunSeries.of(shared.runs().before(run.plan()), run);
         } catch (JournalException _) {
             // Each plan says that the history can't be read.
             return RunSeries.of(run);
         }
+    }
+
+    /// Returns true if the next steps of a run may be taken here.
+    ///
+    /// @param addressNamed true if the user has just named the address. A forgotten variable could lead to a restored copy that
+    ///     Reseat can't tell from its source.
+    public boolean mayFollow(ReloadPlan plan, boolean addressNamed) {
+        return connection.reaches(plan)
+                || (addressNamed && connection.reachesOtherNode(plan, newest().snapshot()));
     }
 
     /// Finds the ID of a run whose failure a plan would repair, because it starts the same build on the same mount.
@@ -477,7 +486,9 @@ public final class Session {
     }
 
     /// Lists what can follow a series whose mounts are known as they are now. Plans each step, and sends nothing. Blocks.
-    public NextSteps nextSteps(RunSeries series, Assessment now) {
+    public NextSteps nextSteps(RunSeries series, Assessment read) {
+        // The window's snapshot may be older than the end of the run.
+        Assessment now = read.with(failures(read.snapshot()));
         // After a good run, the way back isn't worth a question to each node at each refresh.
         boolean asks = AttentionNeeded.after(series.last()) || !series.earlier().isEmpty();
         return NextSteps.of(
@@ -486,11 +497,23 @@ public final class Session {
                 now,
                 choice -> {
                     ReloadPlan draft = draft(now, choice);
-                    // No answer would stop a repair.
-                    return asks && choice.changesVersions()
+                    return asks
                             ? ask(draft, now).map(known -> draft(now, choice, known)).orElse(draft)
                             : draft;
                 });
+    }
+
+    /// Returns true if a plan advises against itself, because a build that it starts is known to fail or has failed lately. For a
+    /// recommended step that is no news, unless a node can't start the build, or a mount that works would get it. Asks nobody.
+    ///
+    /// @param recommended true if the plan is the recommended step after a run, as it was offered
+    public boolean alarming(ReloadPlan plan, boolean recommended) {
+        Assessment now = newest;
+        if (!recommended || now == null || plan.fails()) {
+            return plan.alarming();
+        }
+        return plan.alarming()
+                && Repair.spreadBy(plan, now.with(failures.known()), _ -> false).isPresent();
     }
 
     /// Returns true if a plan returns to a version whose file was overwritten, and a rehearsal is allowed. Only that can tell
@@ -503,8 +526,6 @@ public final class Session {
     ///
     /// @return the events to append; none if the run was on another cluster
     public List<ReloadEvent> checkAgain(ReloadRun run) {
-        return connection.reaches(run.plan()) || connection.hasClusterOf(run.plan())
-                ? shared.runs().checkAgain(connection, run)
-                : List.of();
+        return mayFollow(run.plan(), true) ? shared.runs().checkAgain(connection, run) : List.of();
     }
 }

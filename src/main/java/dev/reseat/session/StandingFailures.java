@@ -3,7 +3,11 @@ package dev.reseat.session;
 import dev.reseat.reload.execute.NodeRestarts;
 import dev.reseat.reload.journal.JournalException;
 import dev.reseat.vault.Cluster;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.answer.MountReading;
 import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.answer.Probe;
+import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.FailedReload;
 import dev.reseat.vault.snapshot.FailedReloads;
@@ -13,29 +17,41 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BinaryOperator;
 
-/// Decides which failures of the history still stand on one connection. A failure stands until something has changed: a later reload
-/// of the mount at that node succeeds, it runs another build, it has another accessor, it was down and answers, or the node is seen
-/// to have restarted. Thread-safe.
+/// Compares the memory of failures with one cluster as it is now. A failure ends if its mount runs another build, or if that
+/// mount, its node or its connection is gone. It becomes a note after a day, after a restart, or if a mount that was down answers.
+/// Thread-safe.
 final class StandingFailures {
     /// Time after which one update asks no further node, because each question can wait for its limit.
     private static final Duration LONGEST = Duration.ofSeconds(10);
+
+    private static final Probe NOT_PROBED = new Probe.CannotTell("not probed");
 
     private final Connection connection;
     private final Runs runs;
     private final InstantSource clock;
     private final Instant opened;
 
-    /// An end that was seen once holds, whatever the cluster shows later.
-    private final Set<FailedReload> ended = new HashSet<>();
+    /// A change that was seen once holds, whatever the cluster shows later.
+    private final Map<FailedReload, Change> changes = new HashMap<>();
 
     private final Set<FailedReload> asked = new HashSet<>();
     private Instant askedFor = Instant.MIN;
     private volatile FailedReloads known = FailedReloads.NONE;
+
+    /// Each says more than the one before.
+    private enum Change {
+        NONE,
+        FADED,
+        ENDED
+    }
 
     /// @param opened a time before anything was read from the cluster
     StandingFailures(Connection connection, Runs runs, InstantSource clock, Instant opened) {
@@ -52,9 +68,9 @@ final class StandingFailures {
 
     /// Reads the history, and compares it with a snapshot. Asks the nodes only about failures, and once for each reading. Blocks.
     synchronized void update(ClusterSnapshot snapshot) {
-        RecordedFailures recorded;
+        Ledger memory;
         try {
-            recorded = runs.failures(connection);
+            memory = runs.memory(connection.site(snapshot));
         } catch (JournalException e) {
             known =
                     new FailedReloads(
@@ -68,35 +84,41 @@ final class StandingFailures {
         }
         List<FailedReload> standing = new ArrayList<>();
         List<FailedReload> old = new ArrayList<>();
-        List<FailedReload> past = new ArrayList<>(recorded.replaced());
-        if (!recorded.open().isEmpty()) {
+        List<FailedReload> past = new ArrayList<>(memory.past());
+        List<FailedReload> unanswered = new ArrayList<>();
+        List<FailedReload> open = memory.open();
+        if (!open.isEmpty()) {
             FailureEvidence shown = new FailureEvidence(snapshot);
-            findEnds(recorded.open().stream().filter(shown::covers).toList(), shown, snapshot);
-            for (FailedReload f : recorded.open()) {
-                (ended.contains(f) || !shown.covers(f) ? past : recent(f) ? standing : old).add(f);
+            findChanges(open.stream().filter(shown::covers).toList(), shown, snapshot);
+            for (FailedReload f : open) {
+                if (change(f) == Change.ENDED || !shown.covers(f)) {
+                    past.add(f);
+                } else if (f.unanswered()) {
+                    unanswered.add(f);
+                } else {
+                    (stands(f) ? standing : old).add(f);
+                }
             }
         }
         past.sort(Comparator.comparing(FailedReload::at).reversed());
-        known =
-                new FailedReloads(
-                        standing, old, past, unanswered(recorded, snapshot), recorded.unread());
+        known = new FailedReloads(standing, old, past, unanswered, memory.unread(clock.instant()));
     }
 
-    private List<FailedReload> unanswered(RecordedFailures recorded, ClusterSnapshot snapshot) {
-        List<FailedReload> lost =
-                recorded.replaced().stream()
-                        .filter(f -> f.sign() == FailedReload.Sign.UNANSWERED && recent(f))
-                        .toList();
-        return lost.isEmpty()
-                ? lost
-                : lost.stream().filter(new FailureEvidence(snapshot)::runsTried).toList();
+    private Change change(FailedReload failure) {
+        return changes.getOrDefault(failure, Change.NONE);
     }
 
-    private boolean recent(FailedReload failure) {
-        return failure.at().plus(FailedReload.RECENT).isAfter(clock.instant());
+    private boolean stands(FailedReload failure) {
+        return change(failure) == Change.NONE
+                && !failure.unanswered()
+                && failure.at().plus(FailedReload.RECENT).isAfter(clock.instant());
     }
 
-    private void findEnds(
+    private void note(FailedReload failure, Change seen) {
+        changes.merge(failure, seen, BinaryOperator.maxBy(Comparator.naturalOrder()));
+    }
+
+    private void findChanges(
             List<FailedReload> open, FailureEvidence shown, ClusterSnapshot snapshot) {
         boolean whole = snapshot.complete() && !(snapshot.everywhere() instanceof Part.Awaited<?>);
         boolean newReading = whole && !snapshot.begunAt().equals(askedFor);
@@ -106,41 +128,62 @@ final class StandingFailures {
                         connection.cluster(), snapshot.nodes().known().orElse(List.of()), clock);
         Instant limit = clock.instant().plus(LONGEST);
         for (FailedReload f : open) {
-            if (ended.contains(f)) {
+            MountReading reading = shown.reading(f);
+            if (shown.nodeRemoved(f) || (f.ofConnection() && shown.connectionChanged(f))) {
+                note(f, Change.ENDED);
+            }
+            Optional<Probe> probe = shown.probe(f);
+            boolean down =
+                    probe.orElse(null) instanceof Probe.Down
+                            && !(reading instanceof MountReading.NoMount);
+            if (change(f) == Change.ENDED || down) {
                 continue;
             }
-            boolean looksEnded = shown.ends(f);
+            Change seen = change(f, reading, probe.orElse(NOT_PROBED), snapshot);
             // Parts of a snapshot are cached, so they can be older than a failure of this session.
-            if (looksEnded && f.at().isBefore(opened)) {
-                ended.add(f);
-            } else if (whole && !shown.down(f) && clock.instant().isBefore(limit)) {
+            if (f.at().isBefore(opened)) {
+                note(f, seen);
+            }
+            if (whole && clock.instant().isBefore(limit) && change(f) != Change.ENDED) {
                 boolean first = asked.add(f);
-                boolean due = first || (newReading && (looksEnded || recent(f)));
-                boolean unlisted = first && !f.mount().namespace().equals(snapshot.namespace());
-                if (due
-                        && (((looksEnded || unlisted || shown.needsProbe(f))
-                                        && endsNow(f, shown, snapshot))
-                                || restarts.since(f))) {
-                    ended.add(f);
+                boolean unsure =
+                        seen.compareTo(change(f)) > 0
+                                || (first && !shown.here(f))
+                                || (stands(f)
+                                        && f.sign() == FailedReload.Sign.DOWN
+                                        && probe.isEmpty());
+                if ((first || newReading) && unsure) {
+                    note(f, ask(f, snapshot));
+                }
+                if ((first || newReading) && stands(f) && restarts.since(f)) {
+                    note(f, Change.FADED);
                 }
             }
         }
     }
 
-    private boolean endsNow(FailedReload failure, FailureEvidence shown, ClusterSnapshot snapshot) {
-        Optional<Node> node = failure.node().in(snapshot);
+    private Change ask(FailedReload failure, ClusterSnapshot snapshot) {
+        Optional<NodeAddress> node = failure.node().in(snapshot).map(Node::asked);
         if (node.isEmpty()) {
-            return shown.nodeRemoved(failure);
+            return Change.NONE;
         }
         Cluster there =
                 failure.mount().namespace().equals(snapshot.namespace())
                         ? connection.cluster()
                         : connection.cluster().in(failure.mount().namespace());
-        return failure.endedBy(
-                        there.readMount(node.get().asked(), failure.mount().path()),
-                        snapshot.traits())
-                || (failure.sign() == FailedReload.Sign.DOWN
-                        && failure.endedBy(
-                                there.probe(node.get().asked(), failure.mount().path())));
+        MountPath path = failure.mount().path();
+        MountReading seen = there.readMount(node.get(), path);
+        boolean probes =
+                failure.sign() == FailedReload.Sign.DOWN
+                        && !failure.endedBy(seen, snapshot.traits());
+        return change(failure, seen, probes ? there.probe(node.get(), path) : NOT_PROBED, snapshot);
+    }
+
+    private static Change change(
+            FailedReload failure, MountReading seen, Probe probe, ClusterSnapshot snapshot) {
+        if (failure.endedBy(seen, snapshot.traits())) {
+            return Change.ENDED;
+        }
+        return failure.fadedBy(seen, probe, snapshot.traits()) ? Change.FADED : Change.NONE;
     }
 }

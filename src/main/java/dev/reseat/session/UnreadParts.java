@@ -10,6 +10,7 @@ import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.Databases;
 import dev.reseat.vault.snapshot.ExternalMounts;
+import dev.reseat.vault.snapshot.FailedReload;
 import dev.reseat.vault.snapshot.MountState;
 import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.snapshot.Raft;
@@ -125,6 +126,13 @@ final class UnreadParts {
     private void lostAnswers() {
         List<String> mounts =
                 now.failures().unanswered().stream()
+                        .filter(f -> f.at().plus(FailedReload.RECENT).isAfter(snapshot.begunAt()))
+                        .filter(f ->
+                                !f.mount().namespace().equals(snapshot.namespace())
+                                        || now.mount(f.mount().path())
+                                                .map(a -> a.mount().running())
+                                                .filter(f::tried)
+                                                .isPresent())
                         .map(f -> f.mount().seenFrom(snapshot.namespace()))
                         .distinct()
                         .toList();

@@ -81,6 +81,16 @@ public final class TextFile {
         }
     }
 
+    /// Returns true only if the system says that there is no such file. One in a folder that can't be entered may exist.
+    public static boolean absent(Path file) {
+        Path folder = file.toAbsolutePath().getParent();
+        // Nothing lies below a device or a regular file, although the system reports another error.
+        while (folder != null && !Files.exists(folder)) {
+            folder = folder.getParent();
+        }
+        return Files.notExists(file) || (folder != null && !Files.isDirectory(folder));
+    }
+
     /// Decodes UTF-8 and UTF-16, with or without a byte-order mark. Anything else is text of an older Windows.
     public static String decode(byte[] content) {
         String text = new String(content, charset(content));

@@ -122,15 +122,20 @@ class CommandRunsTest {
     }
 
     @Test
-    void afterAFailureOnAStandbyItWarnsOfWritesAndOfContinuing() {
+    void afterAFailureOnAStandbyItWarnsOfWritesAndOffersNoRestThatWouldFail() {
         CommandUser user = at(SimulatedServer.OPENBAO_2_7_2, BadDay.ONE_NODE_FAILING);
         String warning = "Don’t write to a mount that is down. That can crash bao-3.";
         assertFalse(user.run("status").out().contains("Don’t write"));
 
-        user.run("reload --due --yes --accept FAILS_ON_NODE")
-                .ends(3)
-                .says(warning)
-                .says("Or: Remove the cause, then continue with the rest:");
+        Result failed =
+                user.json("reload --due --yes --accept FAILS_ON_NODE").ends(3).says(warning);
+        assertEquals(
+                List.of("HEAL", "GO_BACK"),
+                failed.json()
+                        .path("next")
+                        .valueStream()
+                        .map(n -> n.path("kind").asString())
+                        .toList());
 
         user.run("status").says(warning);
     }

@@ -109,8 +109,7 @@ class OtherNodeAddressTest {
                         new ClusterIdentity(now, ""),
                         "");
 
-        assertEquals(follows, other.mayFollow(plan, true));
-        assertFalse(other.mayFollow(plan, false), "a variable may lead to a copy");
+        assertEquals(follows, other.reachesOtherNode(plan, snapshot));
         assertFalse(other.reaches(plan), "the plan itself stays with its address");
     }
 

@@ -15,11 +15,12 @@ import dev.reseat.reload.state.RulesVersion;
 import dev.reseat.reload.state.StepState;
 import dev.reseat.reload.verdict.Verdicts;
 import dev.reseat.session.Connection;
-import dev.reseat.session.RecordedFailures;
+import dev.reseat.session.Ledger;
 import dev.reseat.session.Refusal;
 import dev.reseat.session.RunHistory;
 import dev.reseat.session.Runs;
 import dev.reseat.session.StartResult;
+import dev.reseat.vault.address.Site;
 import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.answer.Probe;
 import dev.reseat.vault.plugins.PluginBuild;
@@ -45,7 +46,7 @@ public final class FakeRuns implements Runs {
     private String notRecorded = "";
     private RehearsalResult rehearsal = RehearsalResult.NONE;
     private int nodesAsked;
-    private volatile RecordedFailures failures = RecordedFailures.NONE;
+    private volatile Ledger memory = Ledger.of();
     private boolean recording;
     private RehearsalResult rows = RehearsalResult.NONE;
 
@@ -124,18 +125,18 @@ public final class FakeRuns implements Runs {
     }
 
     @Override
-    public RecordedFailures failures(Connection on) {
-        return failures;
+    public Ledger memory(Site cluster) {
+        return memory;
     }
 
     @Override
-    public List<ReloadRun> before(Connection on, ReloadPlan plan) {
+    public List<ReloadRun> before(ReloadPlan plan) {
         return List.of();
     }
 
     /// Sets what the history knows.
-    public FakeRuns remembering(RecordedFailures recorded) {
-        failures = recorded;
+    public FakeRuns remembering(Ledger recorded) {
+        memory = recorded;
         return this;
     }
 

@@ -25,12 +25,14 @@ import dev.reseat.vault.snapshot.NodeRole;
 import dev.reseat.vault.snapshot.TokenFacts;
 import dev.reseat.vault.traits.ServerTraits;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -47,7 +49,9 @@ public final class LivingCluster extends PartialCluster {
         WORKS,
         HANGS,
         MISSING,
-        GIVES_NO_SIGN
+        GIVES_NO_SIGN,
+        /// It starts and responds. Only the answer to a reload tells the failure.
+        FAILS_TO_INITIALIZE
     }
 
     private final ServerTraits traits;
@@ -60,6 +64,8 @@ public final class LivingCluster extends PartialCluster {
     private final Map<String, UnaryOperator<Node>> troubles = new HashMap<>();
     private final Map<Integer, Runnable> afterRequest = new HashMap<>();
     private final Map<Integer, Answer> instead = new HashMap<>();
+    private final Set<Integer> lost = new HashSet<>();
+    private final Map<String, Instant> started = new HashMap<>();
     private final List<String> requests = new ArrayList<>();
     private String active = "bao-0";
     private boolean tokenEnded;
@@ -99,12 +105,14 @@ public final class LivingCluster extends PartialCluster {
     /// Starts a node again, and with it every mount as it is set.
     public synchronized void bringBack(String node) {
         troubles.remove(node);
+        started.put(node, clock.now());
         set.keySet().forEach(mount -> start(node, mount, false));
     }
 
     /// Makes a node active, which starts every mount as it is set.
     public synchronized void lead(String node) {
         active = node;
+        started.put(node, clock.now());
         unsaved.clear();
         set.keySet().forEach(mount -> start(node, mount, false));
     }
@@ -127,6 +135,21 @@ public final class LivingCluster extends PartialCluster {
     public synchronized LivingCluster refuse(int request, Answer answer) {
         instead.put(request, answer);
         return this;
+    }
+
+    /// Carries a request out, and loses its answer.
+    public synchronized LivingCluster lose(int request) {
+        lost.add(request);
+        return this;
+    }
+
+    /// Returns true if a mount does its job on every node that runs plugins.
+    public synchronized boolean works(String mount) {
+        return nodes().stream()
+                .filter(n -> n.active() || traits.othersRunPlugins())
+                .allMatch(n ->
+                        !dead.contains(n.name() + mount)
+                                && program(n.name(), runs(n.name(), mount)) == Program.WORKS);
     }
 
     /// The requests so far: `set docs-0/` or `reload docs-0/ docs-1/`.
@@ -168,10 +191,17 @@ public final class LivingCluster extends PartialCluster {
         return build.equals(Plans.NEW) ? programs.getOrDefault(node, Program.WORKS) : Program.WORKS;
     }
 
-    /// @return false if the program is missing
+    /// @return false if the program is missing, or fails
     private boolean start(String node, String mount, boolean reload) {
         PluginBuild build = Example.build(Objects.requireNonNull(set.get(mount)));
-        boolean starts = program(node, build) != Program.MISSING;
+        Program program = program(node, build);
+        if (program == Program.FAILS_TO_INITIALIZE
+                && !(reload && node.equals(active) && traits.othersRunPlugins())) {
+            running.put(node + mount, build);
+            dead.remove(node + mount);
+            return false;
+        }
+        boolean starts = program != Program.MISSING && program != Program.FAILS_TO_INITIALIZE;
         if (!starts && reload && traits.afterFailure() == ServerTraits.AfterFailure.HEALS) {
             return false;
         }
@@ -229,7 +259,7 @@ public final class LivingCluster extends PartialCluster {
             }
         }
         afterRequest.getOrDefault(requests.size(), () -> {}).run();
-        return answer;
+        return lost.contains(requests.size()) ? RecordedCalls.LOST : answer;
     }
 
     @Override
@@ -269,7 +299,7 @@ public final class LivingCluster extends PartialCluster {
                 yield new Probe.Down(0, "no answer within 10 s");
             }
             case GIVES_NO_SIGN -> RecordedCalls.CANNOT_TELL;
-            case WORKS, MISSING ->
+            case WORKS, MISSING, FAILS_TO_INITIALIZE ->
                     unsaved.contains(node + mount) ? new Probe.CannotSave() : RecordedCalls.SERVES;
         };
     }
@@ -303,6 +333,17 @@ public final class LivingCluster extends PartialCluster {
     @Override
     public ServerTraits traits() {
         return traits;
+    }
+
+    @Override
+    public NodeAddress entry() {
+        return Plans.CONNECTION.address();
+    }
+
+    @Override
+    public synchronized Optional<Duration> readUptime(NodeAddress node) {
+        return Optional.ofNullable(started.get(name(node)))
+                .map(at -> Duration.between(at, clock.now()));
     }
 
     @Override

@@ -9,11 +9,12 @@ import dev.reseat.reload.journal.Journal.Summary;
 import dev.reseat.reload.journal.JournalException;
 import dev.reseat.reload.journal.TouchedItem;
 import java.io.IOException;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A journal that keeps one run in memory and can simulate a full disk.
@@ -111,13 +112,24 @@ public final class MemoryJournal implements Journal {
     }
 
     @Override
-    public String revision() {
-        return "";
+    public synchronized String revision() {
+        return written.size() + " events";
     }
 
     @Override
-    public List<Outline> sinceFirstFailure(Instant from) {
-        return List.of();
+    public synchronized List<Outline> sinceFirstTrouble() {
+        return Stream.ofNullable(plan)
+                .map(p ->
+                        new Outline(
+                                p.id(),
+                                p.origin().madeAt(),
+                                p.origin().site(),
+                                p.origin().namespace(),
+                                false,
+                                false,
+                                Map.of(),
+                                0))
+                .toList();
     }
 
     @Override

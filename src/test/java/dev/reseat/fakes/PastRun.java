@@ -43,7 +43,8 @@ public final class PastRun {
                         "",
                         null,
                         "",
-                        ""));
+                        "",
+                        List.of()));
     }
 
     /// The same run on another cluster.
@@ -61,7 +62,8 @@ public final class PastRun {
                         "",
                         null,
                         "",
-                        ""));
+                        "",
+                        List.of()));
     }
 
     /// A rehearsal that found a node without the program.

@@ -90,7 +90,8 @@ final class Samples {
                         "",
                         null,
                         "",
-                        ""),
+                        "",
+                        List.of()),
                 new ReloadChoice(
                         new ReloadTarget.OfMounts(List.of(kv)), ReloadScope.GLOBAL, Pace.CAREFUL),
                 List.of(
@@ -314,7 +315,8 @@ final class Samples {
                                                         "v1.0.0",
                                                         "v1.0.0",
                                                         false,
-                                                        null)),
+                                                        null,
+                                                        false)),
                                         true),
                                 ReloadScope.LOCAL,
                                 Pace.CAREFUL),

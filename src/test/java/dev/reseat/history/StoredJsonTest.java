@@ -339,7 +339,7 @@ class StoredJsonTest {
                         """
                         Trouble OTHER NO_MOUNT ANOTHER_MOUNT NOT_TOLD FORWARDED DENIED UNWATCHED\
                         """,
-                        "Topic OTHER NOT_RELOADED LEFTOVERS DOWN CONNECTIONS LOGS LASTING",
+                        "Topic OTHER NOT_RELOADED LEFTOVERS DOWN CONNECTIONS LOGS HALF_STARTED LASTING",
                         "Says RESTART CORE_RESTART ERROR WARNING OTHER",
                         "Level PASS NOTE WARNING STOP",
                         "NodeRole ACTIVE STANDBY PERFORMANCE_STANDBY UNKNOWN",
@@ -411,7 +411,8 @@ class StoredJsonTest {
                         "",
                         new Tunnel.Kubernetes("prod", "vault", "bao-0"),
                         "cluster-id",
-                        "jump"),
+                        "jump",
+                        List.of()),
                 p.interrupted(),
                 p.checks());
     }

@@ -21,12 +21,16 @@ import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.Answer;
+import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.plugins.Catalog;
 import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.signin.Environment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.DatabaseConnection;
+import dev.reseat.vault.snapshot.Databases;
 import dev.reseat.vault.snapshot.ExternalMounts;
 import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.traits.ServerTraits;
@@ -54,6 +58,8 @@ final class FailureRig implements AutoCloseable {
     private final Map<String, Mount> mounts = new TreeMap<>();
     private List<Node> nodes = Example.threeNodes();
     private UnaryOperator<ExternalMounts.Row> rows = UnaryOperator.identity();
+    private Catalog catalog = new Catalog(Plans.ROWS, List.of());
+    private List<DatabaseConnection> connections = List.of();
     String clusterId = "cluster-a";
     NodeAddress address = Plans.CONNECTION.address();
 
@@ -84,6 +90,31 @@ final class FailureRig implements AutoCloseable {
         cluster.become(snapshot());
     }
 
+    void databases(Catalog newCatalog, DatabaseConnection... now) {
+        catalog = newCatalog;
+        connections = List.of(now);
+        cluster.become(snapshot());
+    }
+
+    /// Connects at an address to nodes that reach each other in a network, such as `10.0.1.`.
+    void enter(NodeAddress at, String network) {
+        address = at;
+        nodes(
+                nodes.stream()
+                        .map(n ->
+                                new Node(
+                                        n.name(),
+                                        n.apiAddress(),
+                                        n.asked(),
+                                        n.role(),
+                                        n.seal(),
+                                        n.version(),
+                                        n.lastEcho(),
+                                        null,
+                                        network + nodes.indexOf(n) + ":8201"))
+                        .toList());
+    }
+
     /// Changes what each node reports about each mount.
     void rows(UnaryOperator<ExternalMounts.Row> change) {
         rows = change;
@@ -106,7 +137,16 @@ final class FailureRig implements AutoCloseable {
                 }
             }
         }
-        return Example.snapshot(traits, List.copyOf(mounts.values()), Plans.ROWS)
+        ClusterSnapshot usual = Example.snapshot(traits, List.copyOf(mounts.values()), Plans.ROWS);
+        return ClusterSnapshot.awaited(traits, usual.clusterName(), Namespace.ROOT, clock.now())
+                .withCatalog(Example.known(catalog))
+                .withSecrets(usual.secrets())
+                .withAuths(usual.auths())
+                .withToken(usual.token())
+                .withRights(usual.rights())
+                .withRaft(usual.raft())
+                .withDatabases(
+                        new Part.Known<>(new Databases(connections, List.of(), false), clock.now()))
                 .withNodes(Example.known(nodes))
                 .withExternal(Example.known(new ExternalMounts(all, List.of())));
     }
@@ -123,8 +163,8 @@ final class FailureRig implements AutoCloseable {
         return Session.open(connection(), runs, clock::now, (_, _) -> Optional.empty());
     }
 
-    RecordedFailures recorded() throws JournalException {
-        return runs(() -> journal).failures(connection());
+    Ledger recorded() throws JournalException {
+        return runs(() -> journal).memory(connection().site());
     }
 
     private Runs runs(JournaledRuns.Opening opening) {
@@ -176,6 +216,7 @@ final class FailureRig implements AutoCloseable {
 
     void pass(Duration time) {
         clock.set(time);
+        cluster.become(snapshot());
     }
 
     static Answer failed(String path) {

@@ -19,6 +19,7 @@ import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.Step;
 import dev.reseat.reload.journal.JournalException;
 import dev.reseat.reload.rehearsal.RehearsalResult;
+import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.PluginType;
 import java.nio.file.Path;
@@ -182,6 +183,37 @@ class PlanAfterFailureTest {
         assertEquals(
                 Optional.empty(),
                 session.objection(approval.despite(Set.of(HistoryCheck.Code.LEFT_SET))));
+    }
+
+    private List<HistoryCheck.Code> checksOfDue() throws JournalException {
+        Session session = rig.session();
+        String[] due = session.chooseDue().stream().map(MountPath::value).toArray(String[]::new);
+        return session.historyChecks(rig.plan(due)).stream().map(HistoryCheck::code).toList();
+    }
+
+    @Test
+    void whatAnUnconfirmedRunHasLeftSetFadesNeitherByAgeNorByARestart() throws JournalException {
+        assertEquals(List.of(), checksOfDue());
+        ReloadRun run =
+                rig.record(
+                        rig.plan("crm/"),
+                        r -> r.sent(0).done(0).givenUp(0, 0, "no answer").closed());
+        assertEquals("unconfirmed", run.verdict().orElseThrow().shown());
+        rig.pass(Duration.ofDays(400));
+        rig.cluster.upFor("bao-0", Duration.ofSeconds(5));
+        assertEquals(List.of(HistoryCheck.Code.LEFT_SET), checksOfDue());
+
+        rig.succeeds(rig.plan("crm/"), NEW);
+        assertEquals(List.of(), checksOfDue());
+    }
+
+    @Test
+    void onlyARecommendedRepairIsNoAlarm() {
+        Session session = rig.session();
+        session.read();
+        assertFalse(session.alarming(rig.plan("payroll/"), true));
+        assertTrue(session.alarming(rig.plan("payroll/"), false), "made by hand");
+        assertTrue(session.alarming(rig.plan(ALL), true), "mounts that work would get the build");
     }
 
     @Test

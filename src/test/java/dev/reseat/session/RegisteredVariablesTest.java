@@ -19,8 +19,10 @@ import dev.reseat.reload.journal.Journal;
 import dev.reseat.reload.journal.JournalException;
 import dev.reseat.reload.plan.PluginChange;
 import dev.reseat.reload.state.RulesVersion;
+import dev.reseat.vault.address.Site;
 import dev.reseat.vault.plugins.PluginType;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class RegisteredVariablesTest {
@@ -33,8 +35,7 @@ class RegisteredVariablesTest {
                     () -> journal, new FakeClock(), Runnable::run, new MemoryTemporaryMounts());
 
     /// Records a registration, and returns its origin.
-    private Journal.Where registered(List<String> variables, Verdict.Word word)
-            throws JournalException {
+    private Site registered(List<String> variables, Verdict.Word word) throws JournalException {
         CatalogEntry entry =
                 new CatalogEntry(
                         PluginType.SECRET, "docs", Plans.NEW, false, "docs", 0, variables, "");
@@ -51,17 +52,17 @@ class RegisteredVariablesTest {
                             RulesVersion.CURRENT.version()),
                     true);
         }
-        return Journal.Where.of(plan);
+        return plan.origin().site();
     }
 
     @Test
     void theyCountForThatBuildAtThatAddress() throws JournalException {
-        Journal.Where where = registered(List.of("HTTPS_PROXY"), Verdict.Word.VERIFIED);
+        Site where = registered(List.of("HTTPS_PROXY"), Verdict.Word.VERIFIED);
         assertTrue(RegisteredVariables.has(history, where, CHANGE));
         assertFalse(
                 RegisteredVariables.has(
                         history,
-                        new Journal.Where("", "https://other.example.com", where.namespace(), null),
+                        new Site("", "", "https://other.example.com", "", Set.of()),
                         CHANGE));
         assertFalse(
                 RegisteredVariables.has(

@@ -10,10 +10,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.FakeRuns;
 import dev.reseat.fakes.RecordedCalls;
+import dev.reseat.reload.Check;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadEvent;
+import dev.reseat.reload.ReloadEvent.DownMount;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
@@ -54,7 +56,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// A failure stands until something has changed.
+/// Only a success ends a failure silently.
 class StandingFailuresTest {
     private static final String BILLING = "billing/";
     private static final List<String> STANDS = List.of("billing/ on bao-0");
@@ -98,6 +100,14 @@ class StandingFailuresTest {
                                 .seen(0, 0, OLD)
                                 .down(0, 0)
                                 .closed());
+    }
+
+    private void isOnlyANote() {
+        Assessment now = rig.session().read();
+        assertEquals(0, now.failed());
+        assertEquals(
+                List.of(BILLING),
+                now.failures().old().stream().map(f -> f.mount().fullPath()).toList());
     }
 
     private ReloadEvent.CheckedAgain checkAgain(ReloadRun run) {
@@ -164,7 +174,106 @@ class StandingFailuresTest {
     void anotherBuildEndsIt() throws JournalException {
         rig.failsToInitialize(BILLING);
         rig.runs(BILLING, OLD);
+        assertEquals(List.of(), rig.session().read().failures().open().toList());
+    }
+
+    @Test
+    void theBuildThatFailedIsNoOtherBuildIfARestartStartsIt() throws JournalException {
+        rig.record(
+                rig.plan(BILLING),
+                r -> r.sent(0).answered(0, FailureRig.failed(BILLING)).seen(0, 0, OLD).closed());
+        rig.runs(BILLING, NEW);
+        isOnlyANote();
+    }
+
+    @Test
+    void noAgeEndsIt() throws JournalException {
+        rig.failsToInitialize(BILLING);
+        rig.pass(Duration.ofDays(400));
+        isOnlyANote();
+    }
+
+    @Test
+    void aNeighborThatWentDownIsRememberedUntilItsOwnReload() throws JournalException {
+        DownMount crm =
+                new DownMount(
+                        new MountLocation(Namespace.ROOT, new MountPath("crm/")),
+                        "bao-0",
+                        "backend is nil");
+        rig.record(
+                rig.plan(BILLING), r -> r.sent(0).done(0).seen(0, 0, NEW).alsoDown(crm).closed());
+
+        FailedReloads known = rig.session().read().failures();
+        assertTrue(
+                FailedReloads.sentence(known.old())
+                        .startsWith("During the reload of other mounts, it failed on bao-0"));
+        assertEquals(List.of(), rig.plan("crm/").failedBefore());
+        rig.succeeds(rig.plan("crm/"), NEW);
+        assertEquals(FailedReloads.NONE, rig.session().read().failures());
+    }
+
+    @Test
+    void aNeighborWhoseStartFailedIsRememberedAfterAGreenVerdict() throws JournalException {
+        List<DownMount> crm =
+                List.of(
+                        new DownMount(
+                                new MountLocation(Namespace.ROOT, new MountPath("crm/")),
+                                "bao-0",
+                                FailureRig.CAUSE));
+        ReloadRun run =
+                rig.record(
+                        rig.plan(BILLING),
+                        r ->
+                                r.sent(0)
+                                        .done(0)
+                                        .seen(0, 0, NEW)
+                                        .then(i ->
+                                                new ReloadEvent.Surveyed(
+                                                        i,
+                                                        rig.clock.now(),
+                                                        2,
+                                                        List.of(),
+                                                        List.of("crm/"),
+                                                        List.of(),
+                                                        crm))
+                                        .closed());
+
+        assertTrue(run.verdict().orElseThrow().confirmed());
+        assertEquals(List.of("crm/ on bao-0"), rig.standing());
+    }
+
+    @Test
+    void aRestoredCopyNeitherWarnsNorClears() throws JournalException {
+        NodeAddress production = rig.address;
+        rig.enter(production, "10.0.1.");
+        rig.failsToInitialize(BILLING);
+
+        rig.enter(new NodeAddress("https://staging.example.com:8200"), "10.9.1.");
         assertEquals(List.of(), rig.standing());
+        rig.succeeds(rig.plan(BILLING), NEW);
+
+        rig.enter(production, "10.0.1.");
+        assertEquals(STANDS, rig.standing());
+        rig.enter(production, "10.0.2.");
+        assertEquals(STANDS, rig.standing(), "new nodes behind the same address are no copy");
+    }
+
+    @Test
+    void aRunIsFollowedOnlyOnItsOwnCluster() throws JournalException {
+        NodeAddress production = rig.address;
+        NodeAddress other = new NodeAddress("https://other.example.com:8200");
+        rig.enter(production, "10.0.1.");
+        ReloadPlan plan = rig.plan(BILLING);
+        assertTrue(rig.session().mayFollow(plan, false));
+
+        rig.enter(other, "10.0.1.");
+        assertTrue(rig.session().mayFollow(plan, true));
+        assertFalse(rig.session().mayFollow(plan, false), "a forgotten variable names no address");
+        rig.enter(other, "10.9.1.");
+        assertFalse(rig.session().mayFollow(plan, true), "a restored copy");
+        rig.enter(production, "10.0.1.");
+        rig.clusterId = "cluster-b";
+        assertFalse(rig.session().mayFollow(plan, true), "a forward leads elsewhere today");
     }
 
     @Test
@@ -175,18 +284,18 @@ class StandingFailuresTest {
     }
 
     @Test
-    void aMountThatWasDownHasToAnswer() throws JournalException {
+    void aMountThatWasDownAndAnswersLeavesANote() throws JournalException {
         goesDown();
         rig.rows(row -> row.withDown("no such file"));
         assertEquals(STANDS, rig.standing());
         rig.rows(row -> row.withUnanswered("rate limited"));
         assertEquals(STANDS, rig.standing());
         rig.rows(row -> row);
-        assertEquals(List.of(), rig.standing());
+        isOnlyANote();
     }
 
     @Test
-    void aBuiltinThatWasDownEndsByItsAnswerToo() throws JournalException {
+    void aBuiltinThatWasDownIsProbedToo() throws JournalException {
         rig.put(Example.mount(BILLING, "kv", Example.builtin()));
         rig.record(
                 rig.plan(BILLING),
@@ -249,12 +358,13 @@ class StandingFailuresTest {
     }
 
     @Test
-    void aRestartOfThatNodeEndsIt() throws JournalException {
+    void aRestartOfThatNodeLeavesANote() throws JournalException {
         rig.failsToInitialize(BILLING);
         rig.cluster.upFor("bao-0", Duration.ofMinutes(2)).upFor("bao-1", Duration.ofSeconds(5));
         assertEquals(STANDS, rig.standing());
         rig.cluster.upFor("bao-0", Duration.ofSeconds(5));
-        assertEquals(List.of(), rig.standing());
+        isOnlyANote();
+        assertEquals(Check.Level.NOTE, rig.plan("crm/").failedBefore().getFirst().level());
     }
 
     @Test
@@ -517,9 +627,17 @@ class StandingFailuresTest {
 
     @Test
     void aLongHistoryCostsFewReadsAndARefreshNone() throws JournalException {
-        for (int i = 0; i < 10; i++) {
-            rig.runs(BILLING, NEW);
-            rig.failsToInitialize(BILLING);
+        on(Example.BAO_2_6);
+        rig.runs(BILLING, NEW);
+        for (int i = 0; i < 5; i++) {
+            rig.record(
+                    at("bao-2"),
+                    r ->
+                            r.sent(0)
+                                    .answered(0, FailureRig.failed(BILLING))
+                                    .seen(0, 0, NEW)
+                                    .closed());
+            rig.succeeds(at("bao-1"), NEW);
             rig.succeeds(rig.plan("crm/"), NEW);
         }
         List<String> calls = Collections.synchronizedList(new ArrayList<>());
@@ -533,13 +651,13 @@ class StandingFailuresTest {
                                     return method.invoke(rig.journal, arguments);
                                 });
         Session window = rig.session(() -> counting);
-        calls.clear();
         assertEquals(1, window.read().failed());
         IntStream.range(0, 2).forEach(_ -> window.read());
         assertEquals(
-                List.of("revision", "sinceFirstFailure", "read", "revision", "revision"), calls);
+                List.of("sinceFirstTrouble", "read", "read"),
+                calls.stream().filter(call -> !call.equals("revision")).toList());
 
-        rig.succeeds(rig.plan(BILLING), NEW);
+        rig.succeeds(at("bao-2"), NEW);
         assertEquals(0, window.read().failed());
     }
 

@@ -46,7 +46,7 @@ public final class JsonFile {
     /// Reads a list of objects in the same way.
     public List<JsonFields> readList(Consumer<String> trouble) {
         aside = null;
-        if (!Files.exists(file)) {
+        if (TextFile.absent(file)) {
             return List.of();
         }
         try {

@@ -47,13 +47,17 @@ public record ExposedNeighbors(Set<MountLocation> mounts, Set<MountLocation> bes
                 PlannedMount mount = at.mount();
                 NodeAddress node = standbysRun ? at.node().asked() : null;
                 CellState state = at.cell().state();
-                boolean bad = state.bad() && !run.cannotSave(at.place());
+                boolean bad =
+                        (state.bad() && !run.cannotSave(at.place()))
+                                || run.mayHideFailure(at.place());
                 PluginProcess joined =
                         process(node, mount, ReloadPlan.starts(run.plan().choice(), mount));
                 if (bad) {
                     failed.add(joined);
                     culprits.add(run.plan().locate(mount));
-                    if (mayHold(joined, at.cell(), run.plan().traits())) {
+                    // A lost answer is too little reason to fear for mounts that nobody has seen.
+                    boolean lost = !state.bad() && run.errorBeforeFailover(at.place()).isEmpty();
+                    if (!lost && mayHold(joined, at.cell(), run.plan().traits())) {
                         holders.add(new Holder(run.plan().locate(mount), at.node().name(), joined));
                     }
                 } else if (state instanceof CellState.Verified

@@ -86,6 +86,10 @@ public record NextConnectionMove(Kind kind, Connections target, Optional<Config>
                                     move.back()),
                             Optional.empty()));
         }
+        // Beside a pin, a connection that can't open the new version goes down. So the rest follows
+        // only that one's success.
+        boolean pinned = plan.connections().stream().anyMatch(c -> !c.pinned().isEmpty());
+        List<Config> skipped = pinned ? List.of() : stoppedAt;
         if (!rest.isEmpty()) {
             moves.add(
                     new NextConnectionMove(
@@ -93,11 +97,11 @@ public record NextConnectionMove(Kind kind, Connections target, Optional<Config>
                             new Connections(
                                     move.plugin(),
                                     move.version(),
-                                    rest,
-                                    joined(move.leftOut(), stoppedAt),
+                                    pinned ? joined(stoppedAt, rest) : rest,
+                                    joined(move.leftOut(), skipped),
                                     earlier,
                                     move.back()),
-                            stoppedAt.stream().findFirst()));
+                            skipped.stream().findFirst()));
         }
         if (!move.back() && catalog.isPresent()) {
             goBack(earlier, catalog.get(), moves);

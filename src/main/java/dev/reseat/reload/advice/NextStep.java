@@ -35,12 +35,12 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -73,11 +73,11 @@ public record NextStep(
         HEAL,
         /// Makes another node active, so that mounts can save again.
         STEP_DOWN,
-        /// Reloads again what failed without being down.
+        /// Reloads again what failed without being down, or what has no answer.
         RETRY,
         /// Sets the version that ran before, and reloads.
         GO_BACK,
-        /// Reloads what the run didn't get to.
+        /// Reloads what the run didn't get to. Begins with the mounts that haven't succeeded.
         CONTINUE
     }
 
@@ -240,10 +240,10 @@ public record NextStep(
                             List.of(active.orElseGet(() -> PlannedNode.activeOf(run.nodes()))),
                             null));
         }
-        addNewest(steps, Kind.RETRY, series, r -> stillFailed(series, r, now), now);
+        retry(steps, series, now);
         healHalfStarted(steps, series, now);
         goBack(steps, series, now);
-        addNewest(steps, Kind.CONTINUE, series, series::stillPending, now);
+        continueRest(steps, series, now);
         List<PlannedMount> moved = steps.isEmpty() ? List.of() : WayBack.moved(series);
         Set<MountPath> down = Set.copyOf(down(run, _ -> true));
         return steps.stream().map(s -> s.following(moved, down)).toList();
@@ -268,29 +268,79 @@ public record NextStep(
                                 null));
     }
 
-    /// Adds the steps of one kind for the newest run that needs any. Older runs follow once those are done.
-    private static void addNewest(
-            List<NextStep> steps,
-            Kind kind,
-            RunSeries series,
-            Function<ReloadRun, List<BitSet>> work,
-            Assessment now) {
+    /// Retries what the newest run with failures has left. Older runs follow once that is done.
+    private static void retry(List<NextStep> steps, RunSeries series, Assessment now) {
+        Set<MountPath> repaired = new HashSet<>(down(series.last(), _ -> true));
+        steps.forEach(s -> repaired.addAll(s.mounts()));
         int before = steps.size();
-        List<ReloadRun> runs = kind == Kind.CONTINUE ? series.runs() : series.current();
-        for (ReloadRun run : runs.reversed()) {
-            List<BitSet> needed = work.apply(run);
-            BitSet skipped = notWorthReloading(run, now, series.isLast(run));
-            needed.forEach(mounts -> mounts.andNot(skipped));
-            addAll(steps, kind, run, needed);
+        for (ReloadRun run : series.current().reversed()) {
+            List<BitSet> needed = worthReloading(stillFailed(series, run, now), run, series, now);
+            String id = run.plan().id().value();
+            for (int n = 0; n < needed.size(); n++) {
+                PlannedNode node = run.plan().nodes().get(n);
+                needed.get(n)
+                        .or(
+                                unsettled(
+                                        run.plan(),
+                                        now,
+                                        f ->
+                                                f.run().equals(id)
+                                                        && !repaired.contains(f.mount().path())
+                                                        && (!f.node().alone()
+                                                                || f.node()
+                                                                        .is(
+                                                                                node.name(),
+                                                                                node.asked()))));
+            }
+            addAll(steps, Kind.RETRY, run, needed);
             if (steps.size() > before) {
                 return;
             }
         }
     }
 
-    /// Finds the tainted mounts, which no reload helps. For an earlier run,
-    /// also finds those that have been moved or replaced since.
-    private static BitSet notWorthReloading(ReloadRun run, Assessment now, boolean last) {
+    /// Continues the newest run that has left mounts. Older runs follow once those are done.
+    private static void continueRest(List<NextStep> steps, RunSeries series, Assessment now) {
+        for (ReloadRun run : series.runs().reversed()) {
+            List<BitSet> needed = worthReloading(series.stillPending(run), run, series, now);
+            if (needed.stream().anyMatch(mounts -> !mounts.isEmpty())) {
+                BitSet first = unsettled(run.plan(), now, series::caused);
+                needed.stream()
+                        .filter(mounts -> !mounts.isEmpty())
+                        .forEach(mounts -> mounts.or(first));
+                addAll(steps, Kind.CONTINUE, run, needed);
+                return;
+            }
+        }
+    }
+
+    /// Finds the mounts of a plan whose build has failed or got no answer, by the memory, and hasn't succeeded since.
+    private static BitSet unsettled(
+            ReloadPlan plan, Assessment now, Predicate<FailedReload> which) {
+        Map<MountLocation, List<FailedReload>> open =
+                now.failures()
+                        .open()
+                        .filter(which)
+                        .collect(Collectors.groupingBy(FailedReload::mount));
+        BitSet found = new BitSet();
+        for (int m = 0; m < plan.mounts().size() && !open.isEmpty(); m++) {
+            PlannedMount then = plan.mounts().get(m);
+            PluginBuild build = ReloadPlan.starts(plan.choice(), then);
+            found.set(
+                    m,
+                    open.getOrDefault(plan.locate(then), List.of()).stream()
+                                    .anyMatch(f -> f.tried(build))
+                            && now.mount(then.path())
+                                    .filter(is -> !is.tainted() && isAsLeft(plan, then, is.mount()))
+                                    .isPresent());
+        }
+        return found;
+    }
+
+    /// Removes the tainted mounts, which no reload helps. For an earlier run, also removes those that have been moved or replaced
+    /// since.
+    private static List<BitSet> worthReloading(
+            List<BitSet> needed, ReloadRun run, RunSeries series, Assessment now) {
         BitSet skipped = new BitSet();
         ReloadPlan plan = run.plan();
         for (int m = 0; m < plan.mounts().size(); m++) {
@@ -299,9 +349,11 @@ public record NextStep(
             skipped.set(
                     m,
                     is.filter(Assessed::tainted).isPresent()
-                            || (!last && is.filter(a -> waits(plan, then, a)).isEmpty()));
+                            || (!series.isLast(run)
+                                    && is.filter(a -> waits(plan, then, a)).isEmpty()));
         }
-        return skipped;
+        needed.forEach(mounts -> mounts.andNot(skipped));
+        return needed;
     }
 
     private static boolean waits(ReloadPlan plan, PlannedMount then, Assessed is) {
@@ -310,8 +362,12 @@ public record NextStep(
                 then.expectation() instanceof ExpectedBuild.Changes(var to)
                         && to.equals(mount.running())
                         && is.state() instanceof MountState.InOrder;
-        return !arrived
-                && mount.accessor().equals(then.accessor())
+        return !arrived && isAsLeft(plan, then, mount);
+    }
+
+    /// Returns false if somebody else has replaced a mount, or set it to a third version.
+    private static boolean isAsLeft(ReloadPlan plan, PlannedMount then, Mount mount) {
+        return mount.accessor().equals(then.accessor())
                 && List.of(then.configuredVersion(), plan.startsAfter(then))
                         .contains(mount.configuredVersion());
     }

@@ -1,21 +1,65 @@
 package dev.reseat.reload.advice;
 
 import dev.reseat.reload.PlannedNode;
+import dev.reseat.reload.ReloadPlan;
+import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Assessment.Assessed;
+import dev.reseat.vault.snapshot.FailedReload;
+import dev.reseat.vault.snapshot.FailedReloads;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Joins the reloads that repair single mounts.
+/// Joins the reloads that repair single mounts, and tells a repair from a reload that spreads a failure.
 public final class Repair {
     private Repair() {}
 
     /// Returns the mounts that are down, and that a reload may cure.
     public static Stream<Assessed> curable(List<Assessed> mounts) {
         return mounts.stream().filter(a -> a.down() && a.needsReload());
+    }
+
+    /// Finds a failure whose build a plan starts on a mount that works. Empty if the plan only repairs.
+    ///
+    /// @param counts selects among the notes and lost answers. A standing failure always counts.
+    public static Optional<FailedReload> spreadBy(
+            ReloadPlan plan, Assessment now, Predicate<FailedReload> counts) {
+        FailedReloads known = now.failures();
+        List<FailedReload> open =
+                Stream.concat(known.standing().stream(), known.open().filter(counts)).toList();
+        if (open.isEmpty()) {
+            return Optional.empty();
+        }
+        Set<MountLocation> failed =
+                open.stream().map(FailedReload::mount).collect(Collectors.toSet());
+        Set<Start> onWorking =
+                plan.mounts().stream()
+                        .filter(m -> m.external() && !failed.contains(plan.locate(m)))
+                        .filter(m -> now.mount(m.path()).filter(Assessed::down).isEmpty())
+                        .map(m ->
+                                new Start(
+                                        m.path().type(),
+                                        m.plugin(),
+                                        ReloadPlan.starts(plan.choice(), m)))
+                        .collect(Collectors.toSet());
+        return open.stream()
+                .filter(f -> onWorking.stream().anyMatch(start -> start.isOf(f)))
+                .findFirst();
+    }
+
+    private record Start(PluginType type, String plugin, PluginBuild build) {
+        boolean isOf(FailedReload failure) {
+            return type == failure.type()
+                    && plugin.equals(failure.plugin())
+                    && failure.tried(build);
+        }
     }
 
     /// Returns one reload that repairs all these mounts. Empty if they need different nodes, or the whole cluster.

@@ -9,17 +9,18 @@ import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.RunId;
 import dev.reseat.reload.Verdict;
-import dev.reseat.reload.state.CellState;
 import dev.reseat.reload.state.Damage;
 import dev.reseat.reload.state.PendingVersions;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.reload.verdict.AttentionNeeded;
+import dev.reseat.reload.verdict.ReloadResults;
 import dev.reseat.vault.answer.Probe;
 import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.ExternalMounts;
+import dev.reseat.vault.snapshot.FailedReload;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
@@ -343,48 +344,27 @@ public record RunSeries(List<ReloadRun> runs) {
         }
     }
 
-    /// Returns true if the last run has reloaded a mount that had failed before, and it has failed with the same words.
+    /// Returns true if one of these runs has recorded a failure.
+    public boolean caused(FailedReload failure) {
+        return runs.stream().anyMatch(r -> r.plan().id().value().equals(failure.run()));
+    }
+
+    /// Returns true if the last run has reloaded a mount without success, and an earlier one had none there either.
     public boolean failedAgain() {
-        ReloadRun last = last();
-        Set<Spot> now = failures(last, true);
-        Set<String> words = causes(last);
+        Set<Spot> now = spots(last(), f -> !f.ofNeighbor());
         return current().stream()
-                .filter(r -> !isLast(r))
-                .filter(r -> !Collections.disjoint(failures(r, false), now))
-                .map(RunSeries::causes)
-                // A standby often reports no cause at first.
-                .anyMatch(then ->
-                        then.isEmpty() || words.isEmpty() || !Collections.disjoint(then, words));
+                .anyMatch(r -> !isLast(r) && !Collections.disjoint(spots(r, _ -> true), now));
     }
 
-    /// @param node empty if only the active node runs plugins
-    private record Spot(MountPath mount, String node) {}
+    /// @param node empty if the result is about whichever node serves
+    private record Spot(MountLocation mount, String connection, String node) {}
 
-    private static Set<Spot> failures(ReloadRun run, boolean onlyReloaded) {
-        boolean named = run.plan().traits().othersRunPlugins();
-        Set<Spot> spots = new HashSet<>();
-        Damage.of(run).places().stream()
-                .filter(p -> !onlyReloaded || p.part() == Damage.Part.RELOADED)
-                .forEach(p -> spots.add(new Spot(p.mount().path(), named ? p.node() : "")));
-        for (int n = 0; n < run.nodes().size(); n++) {
-            boolean any = run.cells().countsOf(n).failed() > 0;
-            for (int m = 0; any && m < run.plan().mounts().size(); m++) {
-                CellRef place = new CellRef(m, n);
-                if (run.cells().at(place).state() instanceof CellState.Failed
-                        && !run.cannotSave(place)) {
-                    spots.add(
-                            new Spot(
-                                    run.plan().mounts().get(m).path(),
-                                    named ? run.nodes().get(n).name() : ""));
-                }
-            }
-        }
-        return spots;
-    }
-
-    /// Leaves out numbers, because process IDs, ports and temporary files differ at each start.
-    private static Set<String> causes(ReloadRun run) {
-        return new RunFailures(run, Damage.of(run))
-                .causes().stream().map(w -> w.replaceAll("\\d+", "")).collect(Collectors.toSet());
+    private static Set<Spot> spots(ReloadRun run, Predicate<FailedReload> which) {
+        return ReloadResults.of(run).failed().stream()
+                .filter(which)
+                .map(f ->
+                        new Spot(
+                                f.mount(), f.connection(), f.node().alone() ? f.node().name() : ""))
+                .collect(Collectors.toSet());
     }
 }

@@ -68,7 +68,10 @@ public final class CheckAgain {
 
     private CheckAgain(
             Cluster cluster, EventRecorder recorder, RunClock clock, List<FailedReload> failed) {
-        this.failed = failed.stream().collect(Collectors.groupingBy(FailedReload::mount));
+        this.failed =
+                failed.stream()
+                        .filter(f -> !f.unanswered() && !f.ofConnection())
+                        .collect(Collectors.groupingBy(FailedReload::mount));
         this.cluster = cluster;
         this.recorder = recorder;
         this.clock = clock;
@@ -326,7 +329,7 @@ public final class CheckAgain {
                     .filter(f -> !f.node().alone() || f.node().is(node.name(), node.asked()))
                     .filter(f ->
                             !f.endedBy(seen, run.plan().traits())
-                                    && !f.endedBy(probe)
+                                    && !f.fadedBy(seen, probe, run.plan().traits())
                                     && !restarts.since(f))
                     .findFirst()
                     .map(f -> f.suspected() ? " may have failed" : " failed")

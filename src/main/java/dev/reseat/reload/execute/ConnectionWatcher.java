@@ -36,12 +36,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Checks the connections of reloaded database engines.
 ///
 /// A reading shows on Vault whether a versioned plugin runs, and otherwise nothing. Only a *reset* shows more. It closes a
-/// connection and opens it, so it is sent only right after a reload has closed them all, and only for one of each plugin version.
+/// connection and opens it, so it is sent only right after a reload has closed them all, and only for one of each plugin version
+/// and for those that have failed before.
 final class ConnectionWatcher {
     /// Limits the connections that are read of one engine. On Vault, each reading can start a process.
     static final int MOST = 256;
@@ -226,7 +228,10 @@ final class ConnectionWatcher {
                 results.add(was);
             } else if (runs(c)) {
                 // A new version can run and still fail to connect. Only a reset shows that.
-                results.add(shown.isPresent() || !changes(c) ? started(c) : untried(c, last, was));
+                results.add(
+                        (shown.isPresent() && !failedBefore(c)) || !changes(c)
+                                ? started(c)
+                                : untried(c, last, was));
             } else if (shown.isPresent()) {
                 results.add(
                         shown.get().state() == State.CANNOT_START
@@ -256,18 +261,22 @@ final class ConnectionWatcher {
         return result(c, State.UNKNOWN, why);
     }
 
-    /// Opens one of these connections, and another one if only its database fails. Skips those that are seen to run as before.
+    /// Opens each of these connections that has failed before. Of the others it opens one, and another one if only its database
+    /// fails. Skips those that are seen to run as before.
     private Map<DatabaseConnection, ConnectionResult> open(
             List<DatabaseConnection> same, PlannedNode node, BooleanSupplier mayReset) {
         Map<DatabaseConnection, ConnectionResult> opened = new LinkedHashMap<>();
         List<DatabaseConnection> toReset =
-                same.stream()
-                        .filter(c -> !runs(c) || changes(c))
-                        .sorted(Comparator.comparing(c -> !c.verifies()))
-                        .limit(TRIES)
+                Stream.concat(
+                                same.stream().filter(this::failedBefore),
+                                same.stream()
+                                        .filter(c -> !failedBefore(c) && (!runs(c) || changes(c)))
+                                        .sorted(Comparator.comparing(c -> !c.verifies()))
+                                        .limit(TRIES))
                         .toList();
+        boolean works = false;
         for (DatabaseConnection c : toReset) {
-            if (!mayReset.getAsBoolean()) {
+            if (!mayReset.getAsBoolean() || (works && !failedBefore(c))) {
                 break;
             }
             PlannedRequest wire = PlannedRequests.ofReset(config(c), plan.origin().namespace());
@@ -288,11 +297,17 @@ final class ConnectionWatcher {
                         case Answer.Lost l -> result(c, State.UNKNOWN, l.why());
                     };
             opened.put(c, result);
-            if (result.state() != State.CANNOT_CONNECT) {
+            if (result.state() == State.CANNOT_START || result.state() == State.UNKNOWN) {
                 break;
             }
+            works |= !result.down();
         }
         return opened;
+    }
+
+    private boolean failedBefore(DatabaseConnection c) {
+        PlannedConnection then = planned.get(config(c));
+        return then != null && then.failed();
     }
 
     private static String whyRefused(Answer.Refused refused, PlannedRequest request) {
@@ -346,10 +361,10 @@ final class ConnectionWatcher {
         return then != null && !then.running().isEmpty() && !version(c).isEmpty();
     }
 
-    /// Returns true unless the plan has seen it with the same version.
+    /// Returns true unless the plan has seen it work with the same version.
     private boolean changes(DatabaseConnection c) {
         PlannedConnection then = planned.get(config(c));
-        return then == null || !then.read() || !then.before().equals(version(c));
+        return then == null || !then.read() || then.failed() || !then.before().equals(version(c));
     }
 
     private boolean builtin(DatabaseConnection c) {
@@ -366,7 +381,10 @@ final class ConnectionWatcher {
     }
 
     private ConnectionResult started(DatabaseConnection c) {
-        return result(c, changes(c) && !c.verifies() ? State.UNTESTED : State.STARTS, "");
+        return result(
+                c,
+                changes(c) && !failedBefore(c) && !c.verifies() ? State.UNTESTED : State.STARTS,
+                "");
     }
 
     private ConnectionResult result(DatabaseConnection c, State state, String words) {

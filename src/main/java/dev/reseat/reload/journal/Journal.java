@@ -6,6 +6,7 @@ import dev.reseat.reload.RunId;
 import dev.reseat.reload.Verdict;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.address.Site;
 import dev.reseat.vault.address.Tunnel;
 import dev.reseat.vault.plugins.MountPath;
 import java.time.Instant;
@@ -38,10 +39,8 @@ public interface Journal extends AutoCloseable {
     /// Returns a text that changes whenever any process begins, continues or ends a run. Costs the same for any number of ended runs.
     String revision() throws JournalException;
 
-    /// Lists the runs from the first one that may have failed, oldest first. Reads no events.
-    ///
-    /// @param from earlier runs don't count
-    List<Outline> sinceFirstFailure(Instant from) throws JournalException;
+    /// Lists the runs from the first one that wasn't good, oldest first. Folds no events.
+    List<Outline> sinceFirstTrouble() throws JournalException;
 
     /// Reads one complete run. Empty if there is none with this id.
     Optional<Stored> read(RunId run) throws JournalException;
@@ -112,11 +111,6 @@ public interface Journal extends AutoCloseable {
             return kubernetes == null ? "" : kubernetes.context();
         }
 
-        /// Returns true for the same address in the same context, in any namespace.
-        public boolean sharesCluster(Where other) {
-            return address.equals(other.address) && context().equals(other.context());
-        }
-
         /// Names the connection in a list. Adds `context/namespace/set` in Kubernetes, in place of a name that tells no more.
         ///
         /// @param shortened shortens a context
@@ -133,26 +127,21 @@ public interface Journal extends AutoCloseable {
         }
     }
 
-    /// The cluster of a run.
-    ///
-    /// @param id its `cluster_id`; empty if unknown
-    /// @param place `context/namespace` in Kubernetes; empty elsewhere
-    record Site(String id, String place, String name, String address) {}
-
     /// Enough about a run to decide whether its events have to be read.
     ///
-    /// @param mayHaveFailed false if its verdict rules out that a mount failed
-    /// @param mounts the version that each should start; empty if it has none, or if that is unknown
-    /// @param fingerprint equal for runs that did the same on the same nodes, and ended alike
+    /// @param good true if its verdict rules out that it has left anything behind
+    /// @param mounts the version that each should start; empty if it has none, or if that is unknown. Has the engines of its
+    ///     database connections too.
+    /// @param kind equal for runs that did the same at the same place, and ended alike
     record Outline(
             RunId run,
             Instant begunAt,
             Site site,
             Namespace namespace,
             boolean closed,
-            boolean mayHaveFailed,
+            boolean good,
             Map<MountPath, String> mounts,
-            String fingerprint) {}
+            int kind) {}
 
     /// One row of the history.
     ///

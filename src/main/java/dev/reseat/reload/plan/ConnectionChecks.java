@@ -117,7 +117,7 @@ record ConnectionChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList fou
 
     /// Checks a move of connections to another version.
     void move(Connections move) {
-        ConnectionPlanner planner = new ConnectionPlanner(snapshot);
+        ConnectionPlanner planner = new ConnectionPlanner(snapshot, List.of());
         if (snapshot.catalog().known().isPresent() && planner.row(move).isEmpty()) {
             found.stop(
                     Code.NOT_IN_CATALOG,

@@ -16,6 +16,7 @@ import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.DatabaseConnection;
 import dev.reseat.vault.snapshot.Databases;
+import dev.reseat.vault.snapshot.FailedReload;
 import dev.reseat.vault.snapshot.NextStart;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -30,7 +31,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /// Finds the database connections that a plan closes, and the requests that move them.
-record ConnectionPlanner(ClusterSnapshot snapshot) {
+///
+/// @param failed as `Assessment.failedConnections`
+record ConnectionPlanner(ClusterSnapshot snapshot, List<FailedReload> failed) {
     List<PlannedConnection> connections(ReloadTarget target, List<PlannedMount> mounts) {
         List<DatabaseConnection> all =
                 snapshot.databases().known().orElse(Databases.NONE).connections();
@@ -70,6 +73,7 @@ record ConnectionPlanner(ClusterSnapshot snapshot) {
     }
 
     private PlannedConnection planned(DatabaseConnection c, Optional<Plugin> starts) {
+
         return new PlannedConnection(
                 new Config(c.engine(), c.name()),
                 c.plugin(),
@@ -77,7 +81,9 @@ record ConnectionPlanner(ClusterSnapshot snapshot) {
                 Objects.requireNonNullElse(c.running(), ""),
                 pinned(c.plugin()),
                 c.verifies(),
-                starts.map(Plugin::build).orElse(null));
+                starts.map(Plugin::build).orElse(null),
+                starts.filter(row -> failed.stream().anyMatch(f -> f.tried(c, row.build())))
+                        .isPresent());
     }
 
     /// The version that a database plugin is pinned to; empty if none.
@@ -89,8 +95,8 @@ record ConnectionPlanner(ClusterSnapshot snapshot) {
                 .orElse("");
     }
 
-    /// Servers refuse a version beside a pin. So the pin moves, and each connection is opened again. Those that the server tests go
-    /// first, so that a bad version stops the move before it reaches the others.
+    /// Servers refuse a version beside a pin. So the pin moves, and each connection is opened again. Those that have failed go first,
+    /// then those that the server tests, so that a bad version stops the move before it reaches the others.
     List<Step> steps(Connections move, List<PlannedConnection> connections, NodeAddress asked) {
         List<Step> steps = new ArrayList<>();
         String pinned = pinned(move.plugin());
@@ -103,12 +109,14 @@ record ConnectionPlanner(ClusterSnapshot snapshot) {
                             asked,
                             List.of(0)));
         }
-        List<Integer> verifyingFirst =
+        List<Integer> ordered =
                 IntStream.range(0, connections.size())
                         .boxed()
-                        .sorted(Comparator.comparing(i -> !connections.get(i).verifies()))
+                        .sorted(
+                                Comparator.comparing((Integer i) -> !connections.get(i).failed())
+                                        .thenComparing(i -> !connections.get(i).verifies()))
                         .toList();
-        for (int i : verifyingFirst) {
+        for (int i : ordered) {
             Config config = connections.get(i).config();
             PlannedRequest wire =
                     pinned.isEmpty()

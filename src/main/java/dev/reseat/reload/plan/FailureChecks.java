@@ -2,6 +2,7 @@ package dev.reseat.reload.plan;
 
 import dev.reseat.reload.Check;
 import dev.reseat.reload.Check.Code;
+import dev.reseat.reload.PlannedConnection;
 import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadPlan;
@@ -13,6 +14,8 @@ import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Assessment.Assessed;
+import dev.reseat.vault.snapshot.DatabaseConnection;
+import dev.reseat.vault.snapshot.Databases;
 import dev.reseat.vault.snapshot.FailedReload;
 import dev.reseat.vault.snapshot.FailedReloads;
 import dev.reseat.vault.snapshot.MountState;
@@ -37,16 +40,19 @@ final class FailureChecks {
 
     private record PluginKey(PluginType type, String name) {
         static PluginKey of(FailedReload failure) {
-            return new PluginKey(failure.mount().path().type(), failure.plugin());
+            return new PluginKey(failure.type(), failure.plugin());
         }
     }
 
-    FailureChecks(Assessment now, ReloadChoice choice, List<PlannedMount> mounts) {
+    FailureChecks(
+            Assessment now,
+            ReloadChoice choice,
+            List<PlannedMount> mounts,
+            List<PlannedConnection> connections) {
         this.now = now;
         this.here = now.snapshot().namespace();
         FailedReloads known = now.failures();
-        List<FailedReload> open =
-                Stream.concat(known.standing().stream(), known.old().stream()).toList();
+        List<FailedReload> open = known.open().toList();
         if (open.isEmpty() && known.past().isEmpty()) {
             return;
         }
@@ -62,13 +68,19 @@ final class FailureChecks {
                         ReloadPlan.starts(choice, m));
             }
         }
+        for (PlannedConnection c : connections) {
+            PluginBuild starts = c.starts();
+            if (starts != null) {
+                add(started, new PluginKey(PluginType.DATABASE, c.plugin()), starts);
+            }
+        }
         Map<PluginKey, Set<PluginBuild>> working = working();
         Set<FailedReload> past = new HashSet<>(known.past());
         for (FailedReload f : Stream.concat(open.stream(), known.past().stream()).toList()) {
             boolean over = past.contains(f);
             PlannedMount own =
                     f.mount().namespace().equals(here) ? planned.get(f.mount().path()) : null;
-            boolean failed = f.sign() != FailedReload.Sign.UNANSWERED;
+            boolean failed = !f.unanswered();
             if (own != null
                     && f.isAbout(own.accessor())
                     && f.tried(ReloadPlan.starts(choice, own))) {
@@ -82,17 +94,30 @@ final class FailureChecks {
                 }
             } else if (failed && has(started, f) && !(over && has(working, f))) {
                 repeated.add(f);
+                if (own != null && f.ofConnection()) {
+                    selected.add(f);
+                }
             }
         }
     }
 
-    /// Collects the builds that a mount runs without a known fault.
+    /// Collects the builds that a mount or a database connection runs without a known fault.
     private Map<PluginKey, Set<PluginBuild>> working() {
         Map<PluginKey, Set<PluginBuild>> builds = new HashMap<>();
         for (Assessed a : now.mounts()) {
             PluginBuild running = a.mount().running();
             if (running != null && a.state() instanceof MountState.InOrder) {
                 add(builds, new PluginKey(a.mount().path().type(), a.mount().plugin()), running);
+            }
+        }
+        for (DatabaseConnection c :
+                now.snapshot().databases().known().orElse(Databases.NONE).connections()) {
+            String running = c.running();
+            if (running != null && !running.isEmpty()) {
+                add(
+                        builds,
+                        new PluginKey(PluginType.DATABASE, c.plugin()),
+                        new PluginBuild(running, ""));
             }
         }
         return builds;
@@ -144,7 +169,7 @@ final class FailureChecks {
                                 f.run().equals(newest.run()) && f.suspected() == newest.suspected())
                         .toList();
         List<String> nodes = same.stream().map(f -> f.node().name()).distinct().sorted().toList();
-        List<String> mounts = same.stream().map(f -> f.mount().seenFrom(here)).distinct().toList();
+        List<String> mounts = same.stream().map(f -> f.subject(here)).distinct().toList();
         String text =
                 "%s %s failed on %s, %s %s on %s: %s"
                         .formatted(
@@ -157,7 +182,12 @@ final class FailureChecks {
                                 Plurals.some(mounts),
                                 Plurals.some(nodes),
                                 newest.words());
-        boolean recent = newest.at().plus(FailedReload.RECENT).isAfter(time);
+        Set<FailedReload> notes = Set.copyOf(now.failures().old());
+        boolean recent =
+                all.stream()
+                        .anyMatch(f ->
+                                f.at().plus(FailedReload.RECENT).isAfter(time)
+                                        && !notes.contains(f));
         return new Check(
                 recent ? Check.Level.WARNING : Check.Level.NOTE,
                 Code.FAILED_BEFORE,

@@ -103,7 +103,10 @@ public final class Planner {
         if (!choice.nodes().isEmpty() && mounts.stream().anyMatch(PlannedMount::changes)) {
             nodes.replaceAll(n -> ExpectedNodes.forChange(n, traits));
         }
-        FailureChecks failures = new FailureChecks(assessment, choice, mounts);
+        ConnectionPlanner databases =
+                new ConnectionPlanner(snapshot, assessment.failedConnections());
+        List<PlannedConnection> connections = databases.connections(choice.target(), mounts);
+        FailureChecks failures = new FailureChecks(assessment, choice, mounts, connections);
         List<MountPath> canaries = failures.canaries();
         if (!canaries.isEmpty() && canBeListed(choice, chosen, traits)) {
             // One request by name has no canary.
@@ -111,8 +114,7 @@ public final class Planner {
         }
         StepSplitter.Cut cut =
                 StepSplitter.cut(mounts, canaries, choice, traits, nodes, snapshot.namespace());
-        ConnectionPlanner databases = new ConnectionPlanner(snapshot);
-        List<PlannedConnection> connections = databases.connections(choice.target(), cut.mounts());
+
         ReloadPlan bare =
                 new ReloadPlan(
                         RunId.fresh(),
@@ -128,7 +130,8 @@ public final class Planner {
                                 "",
                                 connection.tunnel() instanceof Tunnel.Kubernetes pods ? pods : null,
                                 connection.clusterId(),
-                                connection.tunnel() instanceof Tunnel.Ssh ssh ? ssh.bastion() : ""),
+                                connection.tunnel() instanceof Tunnel.Ssh ssh ? ssh.bastion() : "",
+                                List.copyOf(snapshot.nodeAddresses())),
                         choice,
                         cut.mounts(),
                         nodes,

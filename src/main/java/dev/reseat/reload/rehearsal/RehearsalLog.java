@@ -56,7 +56,8 @@ final class RehearsalLog implements AutoCloseable {
                                 "",
                                 from.kubernetes(),
                                 from.clusterId(),
-                                from.bastion()),
+                                from.bastion(),
+                                from.nodeAddresses()),
                         new ReloadChoice(
                                 new ReloadTarget.Rehearsal(
                                         change.type(), change.plugin(), change.to(), mount.path()),

@@ -132,7 +132,8 @@ public final class Judge {
         return switch (how) {
             case StepState.Pending _ -> new CellState.Waiting();
             case StepState.Out _ -> new CellState.Reloading();
-            case StepState.Ended _ when activeChanged -> afterDone(planned, cell, false);
+            case StepState.Ended(_, Answer answer) when activeChanged ->
+                    afterFailover(planned, cell, step, answer);
             case StepState.Ended(_, Answer.Done _) ->
                     afterDone(planned, cell, node == plan.askedNode(step));
             case StepState.Ended(_, Answer.Failed f) ->
@@ -159,6 +160,19 @@ public final class Judge {
         boolean verified = state instanceof CellState.Verified;
         return good && !cell.responds() && rules.needsProbe(verified, asked, plan.followsActive())
                 ? new CellState.Reloading()
+                : state;
+    }
+
+    /// The new active node has started the mount by itself, and tells nobody if its initialization has failed again.
+    private CellState afterFailover(PlannedMount planned, Cell cell, Step step, Answer answer) {
+        CellState state = afterDone(planned, cell, false);
+        boolean failedBefore =
+                rules.keepsErrorAfterFailover()
+                        && answer instanceof Answer.Failed failed
+                        && facts.failures(step.number()).about(planned, failed).isPresent();
+        PluginBuild seen = cell.seen();
+        return failedBefore && seen != null && state.settled() && !state.bad()
+                ? looksAlike(seen)
                 : state;
     }
 

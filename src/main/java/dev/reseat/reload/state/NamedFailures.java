@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -18,6 +19,10 @@ import java.util.stream.Stream;
 /// @param complete true if the text names mounts, and each name fits exactly one; only then were the others reloaded
 record NamedFailures(Map<String, String> causes, boolean complete) {
     static final NamedFailures NONE = new NamedFailures(Map.of(), false);
+
+    /// Raft's words when a former active node can't store the mount table.
+    private static final Pattern LEAD_LOST =
+            Pattern.compile("node is not the leader|leadership lost");
 
     NamedFailures {
         causes = Map.copyOf(causes);
@@ -51,5 +56,13 @@ record NamedFailures(Map<String, String> causes, boolean complete) {
 
     Optional<String> cause(PlannedMount mount) {
         return Optional.ofNullable(causes.get(mount.path().value()));
+    }
+
+    /// Returns the words of an error that may be about a mount. Empty if the server has named all that failed and not this one, or
+    /// if it only says that it has lost its lead.
+    Optional<String> about(PlannedMount mount, Answer.Failed failed) {
+        Optional<String> words =
+                complete ? cause(mount) : cause(mount).or(() -> Optional.of(failed.words()));
+        return words.filter(text -> !LEAD_LOST.matcher(text).find());
     }
 }

@@ -338,6 +338,20 @@ public final class ReloadRun {
                 : Optional.empty();
     }
 
+    /// Returns the error with which a former active node has answered, if it may be about this mount. No later reading refutes it.
+    public Optional<String> errorBeforeFailover(CellRef place) {
+        int step = stepOf(place);
+        return activeChanged() && answer(step).orElse(null) instanceof Answer.Failed failed
+                ? facts.failures(step).about(plan.mounts().get(place.mount()), failed)
+                : Optional.empty();
+    }
+
+    /// Returns true if a cell may look well although its reload has failed, because the answer is lost or came from a former
+    /// active node.
+    public boolean mayHideFailure(CellRef place) {
+        return steps.get(stepOf(place)).unanswered() || errorBeforeFailover(place).isPresent();
+    }
+
     /// Number of mounts whose step was never sent, or was refused, at every node.
     public int mountsNotTouched() {
         return plan.mounts().size() - mountsTouched(plan.steps()).cardinality();

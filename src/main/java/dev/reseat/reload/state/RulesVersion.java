@@ -4,7 +4,7 @@ package dev.reseat.reload.state;
 /// stored with its verdict, so its report never changes. Every method returns true for [#CURRENT].
 public record RulesVersion(int version) {
     /// Raise this whenever the same events would give another cell or verdict.
-    public static final RulesVersion CURRENT = new RulesVersion(11);
+    public static final RulesVersion CURRENT = new RulesVersion(12);
 
     /// Returns true if a reading counts only together with a probe that answers. Earlier rules trusted more and more readings.
     ///
@@ -46,5 +46,10 @@ public record RulesVersion(int version) {
     /// Returns true if the mounts that an error names are matched to the step. Earlier rules took each name as it stands.
     boolean matchesNamedMounts() {
         return version >= 11;
+    }
+
+    /// Returns true if the error of a reload still counts after another node has become active.
+    boolean keepsErrorAfterFailover() {
+        return version >= 12;
     }
 }

@@ -1,20 +1,32 @@
 package dev.reseat.reload.verdict;
 
+import dev.reseat.reload.ConnectionResult;
+import dev.reseat.reload.ConnectionResult.State;
+import dev.reseat.reload.PlannedConnection;
+import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadEvent;
+import dev.reseat.reload.ReloadEvent.DownMount;
 import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.ReloadTarget;
+import dev.reseat.reload.ReloadTarget.Connections.Config;
+import dev.reseat.reload.Step;
 import dev.reseat.reload.Verdict;
 import dev.reseat.reload.state.CellState;
 import dev.reseat.reload.state.Cells;
+import dev.reseat.reload.state.ConnectionResults;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.reload.state.ReloadRun.Placed;
 import dev.reseat.vault.PluginErrorGuide;
+import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.answer.Probe;
 import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.snapshot.FailedReload;
 import dev.reseat.vault.snapshot.FailedReload.Sign;
+import dev.reseat.vault.snapshot.NodeRole;
 import dev.reseat.vault.traits.ServerTraits;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -26,30 +38,47 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The reloads of a run that failed, and those that succeeded. An unseen node is neither. Pure.
+/// What a run adds to the memory of failures: everything that its verdict calls down or failed, its lost answers, and its
+/// successes. An unseen node is none of these. Pure.
 ///
-/// @param unanswered changes of build whose answer was lost, so that a failed initialization would be unseen
+/// @param rejected moves of database connections that have failed, and left the connection as it was
 public record ReloadResults(
-        List<FailedReload> failed, List<FailedReload> unanswered, List<Success> succeeded) {
+        List<FailedReload> failed, List<FailedReload> rejected, List<Success> succeeded) {
     /// Limits the server's words. A program that doesn't start can cause pages of them.
     private static final int WORDS = 400;
 
-    /// A good reload of one mount at one node.
+    /// A good reload of one mount at one node, or a database connection that connects.
     ///
+    /// @param connection empty for a mount
     /// @param everywhere true if the mount was reloaded well on every node of the cluster
     public record Success(
-            MountLocation mount, FailedReload.At node, boolean everywhere, PluginBuild build) {
+            MountLocation mount,
+            String connection,
+            FailedReload.At node,
+            boolean everywhere,
+            PluginBuild build) {
         /// Returns true if this reload has replaced the process of an earlier one of the same mount.
-        public boolean reaches(FailedReload.At other) {
-            return everywhere || sameNode(node, other);
+        public boolean reaches(FailedReload earlier) {
+            return connection.equals(earlier.connection())
+                    && (everywhere
+                            || !earlier.node().alone()
+                            || earlier.node().is(node.name(), node.asked()));
         }
     }
 
-    public static boolean sameNode(FailedReload.At later, FailedReload.At earlier) {
-        return !earlier.alone() || earlier.is(later.name(), later.asked());
+    public static ReloadResults of(ReloadRun run) {
+        ReloadResults results =
+                new ReloadResults(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+        results.addCells(run);
+        results.addNeighbors(run);
+        results.addConnections(run);
+        return new ReloadResults(
+                List.copyOf(results.failed),
+                List.copyOf(results.rejected),
+                List.copyOf(results.succeeded));
     }
 
-    public static ReloadResults of(ReloadRun run) {
+    private void addCells(ReloadRun run) {
         List<Placed> cells = run.placedCells().filter(p -> run.touched(p.place())).toList();
         Set<Integer> explained =
                 cells.stream()
@@ -59,33 +88,121 @@ public record ReloadResults(
                                         && !tainted(p))
                         .map(p -> run.stepOf(p.place()))
                         .collect(Collectors.toSet());
-        List<FailedReload> failed = new ArrayList<>();
-        List<FailedReload> unanswered = new ArrayList<>();
-        List<Success> succeeded = new ArrayList<>();
         Map<Integer, FailedReload> uninitialized = uninitialized(run, cells, explained);
         for (Placed p : cells) {
             FailedReload followed = uninitialized.get(p.place().mount());
             if (followed != null && hidesFailure(run, p)) {
-                failed.add(followed.suspectedAt(at(run, p)));
+                failed.add(followed.suspectedAt(at(run, p.node())));
             } else if (succeeded(run, p)) {
                 succeeded.add(
                         new Success(
                                 run.plan().locate(p.mount()),
-                                at(run, p),
+                                "",
+                                at(run, p.node()),
                                 everywhere(run, p.place().mount()),
                                 ReloadPlan.starts(run.plan().choice(), p.mount())));
             } else if (!p.cell().state().bad()
                     && run.steps().get(run.stepOf(p.place())).unanswered()) {
-                if (p.mount().changes() && asked(run, p)) {
-                    unanswered.add(failure(run, p, Sign.UNANSWERED, p.cell().state().detail()));
+                if (asked(run, p)) {
+                    failed.add(failure(run, p, Sign.UNANSWERED, p.cell().state().detail()));
                 }
             } else if (!run.cannotSave(p.place()) && !tainted(p)) {
                 // No reload helps a mount that can't save or is tainted.
                 failure(run, p, explained.contains(run.stepOf(p.place()))).ifPresent(failed::add);
             }
         }
-        return new ReloadResults(
-                List.copyOf(failed), List.copyOf(unanswered), List.copyOf(succeeded));
+    }
+
+    private void addNeighbors(ReloadRun run) {
+        Set<MountLocation> reloaded =
+                succeeded.stream().map(Success::mount).collect(Collectors.toSet());
+        run.otherMounts().down().stream()
+                .filter(d -> !Probe.Down.tainted(d.words()))
+                .forEach(d -> failed.add(neighbor(run, d, Sign.DOWN)));
+        run.otherMounts().halfStarted().stream()
+                .filter(d -> !reloaded.contains(d.mount()))
+                .forEach(d -> failed.add(neighbor(run, d, Sign.NAMED)));
+    }
+
+    private static FailedReload neighbor(ReloadRun run, DownMount down, Sign sign) {
+        PlannedNode node =
+                run.nodes().stream()
+                        .filter(n -> n.name().equals(down.node()))
+                        .findFirst()
+                        .orElseGet(() ->
+                                new PlannedNode(
+                                        down.node(), new NodeAddress(""), NodeRole.UNKNOWN, null));
+        return new FailedReload(
+                down.mount(),
+                "",
+                "",
+                "",
+                at(run, node),
+                new PluginBuild("", ""),
+                Set.of(),
+                sign,
+                end(run),
+                sentence(down.words()),
+                run.plan().id().value());
+    }
+
+    private void addConnections(ReloadRun run) {
+        ReloadPlan plan = run.plan();
+        Set<Config> untested =
+                plan.connections().stream()
+                        .filter(c -> !c.verifies())
+                        .map(PlannedConnection::config)
+                        .collect(Collectors.toSet());
+        for (ConnectionResults.AtNode at : ConnectionResults.of(run).all()) {
+            ConnectionResult result = at.result();
+            // A server that doesn't test a connection can only show that its plugin starts.
+            boolean starts =
+                    result.state() == State.STARTS && untested.contains(result.connection());
+            FailedReload about = ofConnection(run, result, at.node());
+            if (result.down()) {
+                failed.add(about);
+            } else if (result.state() == State.CONNECTS || starts) {
+                succeeded.add(
+                        new Success(
+                                about.mount(),
+                                about.connection(),
+                                about.node(),
+                                true,
+                                about.tried()));
+            }
+        }
+        for (Step step : plan.steps()) {
+            if (step instanceof Step.MoveConnection move
+                    && plan.choice().target() instanceof ReloadTarget.Connections to
+                    && run.answer(step.number()).orElse(null) instanceof Answer.Failed error
+                    && failed.isEmpty()) {
+                Config config = to.connections().get(move.connection());
+                ConnectionResult result =
+                        new ConnectionResult(
+                                config,
+                                to.plugin(),
+                                to.version(),
+                                State.CANNOT_CONNECT,
+                                error.words());
+                rejected.add(ofConnection(run, result, plan.nodes().getFirst().name()));
+            }
+        }
+    }
+
+    /// Only the active node opens connections, whichever that is.
+    private static FailedReload ofConnection(ReloadRun run, ConnectionResult result, String node) {
+        return new FailedReload(
+                new MountLocation(run.plan().origin().namespace(), result.connection().engine()),
+                result.connection().name(),
+                "",
+                result.plugin(),
+                new FailedReload.At(node, run.plan().nodes().getFirst().asked(), false),
+                new PluginBuild(result.version(), ""),
+                Set.of(),
+                Sign.NAMED,
+                end(run),
+                sentence(result.words().isBlank() ? result.state().shown() : result.words()),
+                run.plan().id().value());
     }
 
     /// Finds the mounts whose new build may have started at the asked node, and failed afterwards. Standbys follow such a reload.
@@ -116,7 +233,7 @@ public record ReloadResults(
     private static boolean hidesFailure(ReloadRun run, Placed p) {
         return run.plan().traits().hazards().failureRestartsNode()
                 && !asked(run, p)
-                && at(run, p).alone()
+                && at(run, p.node()).alone()
                 && !p.cell().state().bad();
     }
 
@@ -126,10 +243,17 @@ public record ReloadResults(
     }
 
     private static boolean succeeded(ReloadRun run, Placed p) {
-        if (run.verdict().filter(v -> v.word() == Verdict.Word.NOTHING_MATCHED).isPresent()) {
+        if (run.mayHideFailure(p.place())
+                || run.verdict()
+                        .filter(v -> v.word() == Verdict.Word.NOTHING_MATCHED)
+                        .isPresent()) {
             return false;
         }
         boolean done = run.answer(run.stepOf(p.place())).orElse(null) instanceof Answer.Done;
+        if (run.cannotSave(p.place())) {
+            // The plugin has started. Only the server can't write for it.
+            return done && asked(run, p);
+        }
         return p.cell().state() instanceof CellState.Unknown
                 // With this token or route, the server's answer may be the only evidence.
                 ? done && asked(run, p) && p.cell().responds() && !run.behind(p.place())
@@ -152,21 +276,22 @@ public record ReloadResults(
         boolean single = run.plan().steps().get(step).mounts().size() == 1;
         if (asked(run, p)
                 && run.answer(step).orElse(null) instanceof Answer.Failed answer
-                && answer.items().isEmpty()) {
-            return explained
-                    ? Optional.empty()
-                    : Optional.of(
-                            failure(run, p, single ? Sign.NAMED : Sign.SUSPECTED, answer.words()));
+                && answer.items().isEmpty()
+                && !explained) {
+            return Optional.of(
+                    failure(run, p, single ? Sign.NAMED : Sign.SUSPECTED, answer.words()));
         }
-        return p.cell().state() instanceof CellState.Failed(String words)
-                ? Optional.of(failure(run, p, Sign.NAMED, words))
-                : Optional.empty();
+        if (p.cell().state() instanceof CellState.Failed(String words)) {
+            return Optional.of(failure(run, p, Sign.NAMED, words));
+        }
+        return run.errorBeforeFailover(p.place()).map(words -> failure(run, p, Sign.NAMED, words));
     }
 
     private static FailedReload failure(ReloadRun run, Placed p, Sign sign, String words) {
         ReloadPlan plan = run.plan();
         PluginBuild tried = ReloadPlan.starts(plan.choice(), p.mount());
         PluginBuild seen = p.cell().seen();
+        boolean byFormer = run.activeChanged() && !p.cell().state().bad();
         Set<PluginBuild> showed = new HashSet<>();
         if (seen != null && !plan.traits().failed(seen)) {
             showed.add(seen);
@@ -177,16 +302,21 @@ public record ReloadResults(
         }
         return new FailedReload(
                 plan.locate(p.mount()),
+                "",
                 p.mount().accessor(),
                 p.mount().plugin(),
-                at(run, p),
+                at(run, byFormer ? plan.nodes().getFirst() : p.node()),
                 tried,
                 showed,
                 sign,
-                // A standby can restart its plugins as a part of the failure.
-                run.endedAt().or(() -> run.newest().map(ReloadEvent::at)).orElseThrow(),
+                end(run),
                 sentence(words),
                 plan.id().value());
+    }
+
+    /// A failure counts from the end of its run, because a standby can restart its plugins as a part of it.
+    private static Instant end(ReloadRun run) {
+        return run.endedAt().or(() -> run.newest().map(ReloadEvent::at)).orElseThrow();
     }
 
     private static boolean asked(ReloadRun run, Placed p) {
@@ -194,15 +324,15 @@ public record ReloadResults(
         return p.place().node() == plan.askedNode(plan.steps().get(run.stepOf(p.place())));
     }
 
-    private static FailedReload.At at(ReloadRun run, Placed p) {
+    private static FailedReload.At at(ReloadRun run, PlannedNode node) {
         return new FailedReload.At(
-                p.node().name(),
-                p.node().asked(),
+                node.name(),
+                node.asked(),
                 run.plan().traits().standbys() == ServerTraits.Standbys.ANSWER_FOR_THEMSELVES
-                        && p.node().unseen() == null);
+                        && node.unseen() == null);
     }
 
-    private static String sentence(String words) {
+    static String sentence(String words) {
         String line = words.strip().replaceAll("\\s+", " ");
         return line.length() > WORDS
                 ? line.substring(0, WORDS) + "…"

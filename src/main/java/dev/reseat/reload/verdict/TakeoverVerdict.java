@@ -13,7 +13,8 @@ import java.util.function.Predicate;
 ///
 /// @param touched the cells of all requests that were sent
 record TakeoverVerdict(ReloadRun run, List<CellRef> touched, VerdictSentences sentences) {
-    /// Returns the word and the sentence. Empty if the active node is the same as before, or all is well on the new one.
+    /// Returns the word and the sentence. Empty if the active node is the same as before, or if no reload failed and all is well on
+    /// the new one.
     Optional<Verdict> decide() {
         if (!run.activeChanged() || touched.isEmpty()) {
             return Optional.empty();
@@ -42,7 +43,9 @@ record TakeoverVerdict(ReloadRun run, List<CellRef> touched, VerdictSentences se
                 touched.stream()
                         .filter(p ->
                                 run.cells().at(p).state() instanceof CellState.Unknown
-                                        && !run.confirmed(p))
+                                        && !run.confirmed(p)
+                                        && !(run.errorBeforeFailover(p).isPresent()
+                                                && run.cells().at(p).responds()))
                         .toList();
         if (!unknown.isEmpty()) {
             return said(
@@ -55,7 +58,17 @@ record TakeoverVerdict(ReloadRun run, List<CellRef> touched, VerdictSentences se
                     Verdict.Word.PARTIAL,
                     node + " has become the active node, and other mounts are down there.");
         }
-        return Optional.empty();
+        if (sentences.errorBeforeFailover().isEmpty()) {
+            return Optional.empty();
+        }
+        String sentence =
+                "The reload failed on %s. Then %s became the active node, where a failed initialization can’t be seen."
+                        .formatted(run.plan().nodes().getFirst().name(), node);
+        return run.finished()
+                ? Optional.of(
+                        new Verdict(
+                                Verdict.Word.ACCEPTED, Verdict.Detail.UNCONFIRMED, sentence, ""))
+                : said(Verdict.Word.PARTIAL, sentence);
     }
 
     private static Optional<Verdict> said(Verdict.Word word, String sentence) {

@@ -253,6 +253,18 @@ final class VerdictSentences {
                 .orElse("");
     }
 
+    /// Quotes the error of a node that is no longer active, because no cell has it any more. Empty without one.
+    Optional<String> errorBeforeFailover() {
+        for (CellRef place : touched) {
+            Optional<String> error = run.errorBeforeFailover(place);
+            if (error.isPresent()) {
+                String former = plan.nodes().getFirst().name();
+                return Optional.of(former + " answered: " + ReloadResults.sentence(error.get()));
+            }
+        }
+        return Optional.empty();
+    }
+
     /// Says first what wasn't seen.
     String unconfirmed() {
         String first = whyUnconfirmed();
@@ -417,6 +429,7 @@ final class VerdictSentences {
     List<Remark> beside(Verdict.Word word, Verdict.Detail detail) {
         List<Remark> lines = new ArrayList<>();
         Consumer<String> other = text -> lines.add(Remark.other(text));
+        errorBeforeFailover().ifPresent(other);
         NotReloadedSentences.of(run)
                 .forEach(text -> lines.add(new Remark(Topic.NOT_RELOADED, text)));
         lines.add(new Remark(Topic.LEFTOVERS, PendingVersions.of(run).sentences()));
@@ -435,7 +448,13 @@ final class VerdictSentences {
         unmounted().ifPresent(other);
         Optional.ofNullable(run.otherMounts().now())
                 .filter(s -> !s.untold().isEmpty() && !plan.stepsDown())
-                .ifPresent(s -> other.accept("Unclear: " + Plurals.some(s.untold()) + "."));
+                .ifPresent(s ->
+                        lines.add(
+                                new Remark(
+                                        s.halfStarted().isEmpty()
+                                                ? Topic.OTHER
+                                                : Topic.HALF_STARTED,
+                                        "Unclear: " + Plurals.some(s.untold()) + ".")));
         if (word == Verdict.Word.PARTIAL || word == Verdict.Word.FAILED) {
             uncheckedNodes().ifPresent(other);
         }
@@ -548,6 +567,7 @@ final class VerdictSentences {
         Set<String> unseen = new LinkedHashSet<>();
         touched.stream()
                 .filter(p -> !run.confirmed(p) && !bad(p) && !run.behind(p))
+                .filter(p -> run.errorBeforeFailover(p).isEmpty())
                 .map(p -> run.nodes().get(p.node()))
                 .filter(n -> !n.needsRestart())
                 .forEach(n -> unseen.add(n.name()));

@@ -76,7 +76,8 @@ public final class Verdicts {
         }
         Optional<Verdict> takeover = new TakeoverVerdict(run, touched, sentences).decide();
         if (takeover.isPresent()) {
-            return verdict(takeover.get().word(), takeover.get().sentence());
+            return verdict(
+                    takeover.get().word(), takeover.get().detail(), takeover.get().sentence());
         }
         if (nothingMatched()) {
             return verdict(NOTHING_MATCHED, "The server didn’t reload any mounts.");

@@ -14,9 +14,11 @@ import dev.reseat.vault.plugins.Catalog;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.Plugin;
 import dev.reseat.vault.plugins.PluginType;
+import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.DatabaseConnection;
 import dev.reseat.vault.snapshot.Databases;
+import dev.reseat.vault.snapshot.FailedReload;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -32,15 +34,18 @@ import java.util.stream.Stream;
 /// @param said why the list may be incomplete, one sentence each
 /// @param since when the oldest connection was read, if it is cached from an earlier read
 /// @param pins decide what the connections of a plugin start
+/// @param failed a move of the plugin begins with these connections
 record ConnectionFacts(
         boolean relevant,
         List<DatabaseConnection> connections,
         List<String> said,
         Optional<Instant> since,
-        List<Catalog.Pin> pins) {
+        List<Catalog.Pin> pins,
+        List<FailedReload> failed) {
     private static final Duration NOTICEABLE = Duration.ofSeconds(3);
     static final ConnectionFacts NONE =
-            new ConnectionFacts(false, List.of(), List.of(), Optional.empty(), List.of());
+            new ConnectionFacts(
+                    false, List.of(), List.of(), Optional.empty(), List.of(), List.of());
 
     static ConnectionFacts ofEngine(ClusterSnapshot snapshot, MountPath engine) {
         Databases databases = snapshot.databases().known().orElse(Databases.NONE);
@@ -52,6 +57,7 @@ record ConnectionFacts(
                         databases.closed().stream().filter(c -> c.engine().equals(engine)).toList(),
                         databases.cut()),
                 since(snapshot.databases(), Stream.of(engine)),
+                List.of(),
                 List.of());
     }
 
@@ -62,7 +68,8 @@ record ConnectionFacts(
                 .filter(at -> newest.filter(n -> n.isAfter(at.plus(NOTICEABLE))).isPresent());
     }
 
-    static ConnectionFacts ofPlugin(ClusterSnapshot snapshot, String plugin) {
+    static ConnectionFacts ofPlugin(Assessment now, String plugin) {
+        ClusterSnapshot snapshot = now.snapshot();
         Databases databases = snapshot.databases().known().orElse(Databases.NONE);
         List<String> said =
                 new ArrayList<>(said(snapshot.databases(), databases.closed(), databases.cut()));
@@ -77,7 +84,8 @@ record ConnectionFacts(
                 since(
                         snapshot.databases(),
                         databases.connections().stream().map(DatabaseConnection::engine)),
-                snapshot.catalog().known().map(Catalog::pins).orElse(List.of()));
+                snapshot.catalog().known().map(Catalog::pins).orElse(List.of()),
+                now.failedConnections());
     }
 
     private static List<String> said(
@@ -139,7 +147,7 @@ record ConnectionFacts(
                         .filter(p -> p.type() == row.type() && p.name().equals(row.name()))
                         .map(Catalog.Pin::version)
                         .findFirst();
-        ReloadTarget.Connections moved = ChoiceBuilder.move(row, connections, pin);
+        ReloadTarget.Connections moved = ChoiceBuilder.move(row, connections, pin, failed);
         if (version.isEmpty() || moved.connections().isEmpty()) {
             return Optional.empty();
         }

@@ -117,7 +117,7 @@ record PluginFacts(
                         mounts,
                         MissingItem.unreadable(assessment.snapshot().catalog()).orElse(""),
                         plugin.type() == PluginType.DATABASE
-                                ? ConnectionFacts.ofPlugin(assessment.snapshot(), plugin.name())
+                                ? ConnectionFacts.ofPlugin(assessment, plugin.name())
                                 : ConnectionFacts.NONE,
                         Repair.of(assessment, Repair.curable(mounts).toList(), _ -> true),
                         assessment.down() == 0 || mounts.stream().anyMatch(Assessed::down),

@@ -51,7 +51,7 @@ public final class ClusterNotices {
                         .filter(failure -> !isDown(failure, now))
                         .findFirst()
                         .orElseThrow();
-        String mount = newest.mount().seenFrom(now.snapshot().namespace());
+        String mount = newest.subject(now.snapshot().namespace());
         return Optional.of(
                 new Notice(
                         Messages.text("notice.failed", mount, now.failed() - 1),

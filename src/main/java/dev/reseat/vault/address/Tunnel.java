@@ -41,6 +41,11 @@ public sealed interface Tunnel {
             return setOf(pod).orElse(pod);
         }
 
+        /// Returns `context/namespace`, which tells a restored copy from its source.
+        public String place() {
+            return context + "/" + namespace;
+        }
+
         /// Names the cluster for people, such as `Kubernetes eu / secrets / vault`. Its address is invented, and equal in all contexts.
         public String label() {
             return "Kubernetes " + String.join(" / ", context, namespace, cluster());

@@ -323,6 +323,13 @@ public final class Assessment {
         return failuresByMount.getOrDefault(mount, List.of());
     }
 
+    /// The failures of this namespace's database connections that haven't connected since. Includes the notes.
+    public List<FailedReload> failedConnections() {
+        return failures.open()
+                .filter(f -> f.ofConnection() && f.mount().namespace().equals(snapshot.namespace()))
+                .toList();
+    }
+
     /// Counts the mounts whose failure stands and that aren't down, also in the namespaces below.
     public int failed() {
         return failed;

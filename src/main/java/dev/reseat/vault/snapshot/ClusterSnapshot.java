@@ -16,6 +16,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /// Everything that was read from a cluster, when, and why parts are missing. Parts arrive one by one; a newer snapshot
@@ -178,6 +179,15 @@ public record ClusterSnapshot(
     /// Raft members that are missing from the nodes, if both could be read. See [Raft#unlisted(List)].
     public List<Raft.Server> unlisted() {
         return raft.known().flatMap(r -> nodes.known().map(r::unlisted)).orElse(List.of());
+    }
+
+    /// Returns the addresses at which the nodes reach each other. No route or load balancer changes them. Empty if they are unknown.
+    public Set<String> nodeAddresses() {
+        Set<String> addresses = new TreeSet<>();
+        nodes.known().orElse(List.of()).forEach(n -> addresses.add(n.clusterAddress()));
+        raft.known().ifPresent(r -> r.servers().forEach(s -> addresses.add(s.address())));
+        addresses.remove("");
+        return addresses;
     }
 
     public ClusterSnapshot withDatabases(Part<Databases> part) {

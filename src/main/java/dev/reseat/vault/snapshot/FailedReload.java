@@ -1,10 +1,12 @@
 package dev.reseat.vault.snapshot;
 
+import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.MountReading;
 import dev.reseat.vault.answer.Probe;
 import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.traits.ServerTraits;
 import java.time.Duration;
 import java.time.Instant;
@@ -17,13 +19,16 @@ import java.util.Set;
 /// A reload that failed for one mount at one node. Often only the history knows it: a plugin that couldn't initialize shows the
 /// new build and answers every probe.
 ///
+/// @param connection the name of the database connection that failed, below this mount; empty if the mount itself did
 /// @param accessor empty if the server reported none
+/// @param plugin empty for a neighbor, which failed during the reload of other mounts
 /// @param tried the build that should start; without a sha256 if that was unknown
 /// @param showed the builds that the mount may report while it is failed
 /// @param words the server's error text, on one line
 /// @param run the ID of the run
 public record FailedReload(
         MountLocation mount,
+        String connection,
         String accessor,
         String plugin,
         At node,
@@ -47,7 +52,7 @@ public record FailedReload(
         NAMED,
         /// A request failed, and nothing tells whether it did for this mount at this node.
         SUSPECTED,
-        /// The answer to a change of build was lost. That is no failure, and only decides which mount goes first next time.
+        /// The answer was lost. That is no failure, but no success either.
         UNANSWERED
     }
 
@@ -82,6 +87,7 @@ public record FailedReload(
     public FailedReload suspectedAt(At other) {
         return new FailedReload(
                 mount,
+                connection,
                 accessor,
                 plugin,
                 other,
@@ -97,22 +103,50 @@ public record FailedReload(
         return sign == Sign.SUSPECTED;
     }
 
-    /// Returns true if a node's own reading shows another mount, none, or another build.
-    public boolean endedBy(MountReading seen, ServerTraits traits) {
-        return switch (seen) {
-            case MountReading.NoMount _ -> true;
-            case MountReading.Own own ->
-                    !isAbout(own.accessor())
-                            || (!traits.failed(own.running()) && !showed.contains(own.running()));
-            case MountReading.Forwarded _, MountReading.NotTold _, MountReading.NotReadable _ ->
-                    false;
-        };
+    public boolean unanswered() {
+        return sign == Sign.UNANSWERED;
     }
 
-    /// Returns true if the mount was down and answers. Any other mount has answered while it was failed, too.
-    public boolean endedBy(Probe probe) {
-        return sign == Sign.DOWN
-                && (probe instanceof Probe.Serves || probe instanceof Probe.CannotSave);
+    public boolean ofNeighbor() {
+        return plugin.isEmpty();
+    }
+
+    public boolean ofConnection() {
+        return !connection.isEmpty();
+    }
+
+    public PluginType type() {
+        return ofConnection() ? PluginType.DATABASE : mount.path().type();
+    }
+
+    /// Names the mount or the connection.
+    ///
+    /// @param here the namespace from which the user looks
+    public String subject(Namespace here) {
+        return mount.seenFrom(here) + (ofConnection() ? DatabaseConnection.BELOW + connection : "");
+    }
+
+    /// Returns true if a node's own reading shows another mount, none, or a build that had no part in the failure.
+    public boolean endedBy(MountReading seen, ServerTraits traits) {
+        return seen instanceof MountReading.NoMount
+                || (seen instanceof MountReading.Own own
+                        && (!isAbout(own.accessor())
+                                || (restarted(own, traits) && !tried(own.running()))));
+    }
+
+    /// Returns true if the mount has started since, or was down and answers. It may have failed again then: a plugin that can't
+    /// initialize looks the same.
+    public boolean fadedBy(MountReading seen, Probe probe, ServerTraits traits) {
+        boolean answers = probe instanceof Probe.Serves || probe instanceof Probe.CannotSave;
+        return (sign == Sign.DOWN && answers)
+                || (seen instanceof MountReading.Own own && restarted(own, traits));
+    }
+
+    private boolean restarted(MountReading.Own seen, ServerTraits traits) {
+        return !ofNeighbor()
+                && !ofConnection()
+                && !traits.failed(seen.running())
+                && !showed.contains(seen.running());
     }
 
     /// Returns false if the accessor belongs to a later mount at the same path.
@@ -122,10 +156,18 @@ public record FailedReload(
 
     /// Returns true for the build that failed. Another binary under the same version hasn't failed.
     public boolean tried(PluginBuild build) {
-        return tried.version().equals(build.version())
+        return !ofNeighbor()
+                && tried.version().equals(build.version())
                 && (tried.sha256().isEmpty()
                         || build.sha256().isEmpty()
                         || tried.sha256().equals(build.sha256()));
+    }
+
+    /// Returns true if a connection of this namespace has failed with this build.
+    public boolean tried(DatabaseConnection other, PluginBuild build) {
+        return mount.path().equals(other.engine())
+                && connection.equals(other.name())
+                && tried(build);
     }
 
     /// Formats the time alike on every computer, because plans and reports keep it.

@@ -1,15 +1,17 @@
 package dev.reseat.vault.snapshot;
 
+import dev.reseat.text.Plurals;
 import dev.reseat.vault.plugins.MountLocation;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// The failed reloads of one cluster that this computer's history knows. Each list has the newest first.
 ///
 /// @param standing recent failures since which nothing has changed
-/// @param old the same, but older than [FailedReload#RECENT], so that they are only notes
+/// @param old failures that are only notes: they are older than [FailedReload#RECENT], or the mount has started again since
 /// @param past failures that say nothing about a mount here any more, although their version hasn't been reloaded there since
-/// @param unanswered recent changes of build whose answer is unknown, and whose mount runs that build now
+/// @param unanswered reloads whose answer was lost, and that no other one has followed
 /// @param unread why failures may be missing, as a sentence; empty if none is
 public record FailedReloads(
         List<FailedReload> standing,
@@ -25,6 +27,11 @@ public record FailedReloads(
         old = List.copyOf(old);
         past = List.copyOf(past);
         unanswered = List.copyOf(unanswered);
+    }
+
+    /// Returns the reloads that no success has followed: standing failures, notes, and lost answers.
+    public Stream<FailedReload> open() {
+        return Stream.of(standing, old, unanswered).flatMap(List::stream);
     }
 
     /// Adds the failures of a mount to its state. What the cluster shows itself keeps its name.
@@ -68,11 +75,27 @@ public record FailedReloads(
                         .distinct()
                         .sorted()
                         .toList();
-        return "Its last reload %s on %s on %s: %s"
+        return "%s on %s on %s: %s"
                 .formatted(
-                        newest.suspected() ? "may have failed" : "failed",
-                        NodeReports.joined(nodes),
-                        newest.when(),
-                        newest.words());
+                        what(failures), NodeReports.joined(nodes), newest.when(), newest.words());
+    }
+
+    private static String what(List<FailedReload> failures) {
+        FailedReload newest = failures.getFirst();
+        if (newest.ofConnection()) {
+            List<String> names =
+                    failures.stream()
+                            .filter(FailedReload::ofConnection)
+                            .map(FailedReload::connection)
+                            .distinct()
+                            .toList();
+            return (names.size() == 1 ? "Its connection " : "Its connections ")
+                    + Plurals.some(names)
+                    + " went down";
+        }
+        if (newest.ofNeighbor()) {
+            return "During the reload of other mounts, it failed";
+        }
+        return newest.suspected() ? "Its last reload may have failed" : "Its last reload failed";
     }
 }

@@ -5,7 +5,6 @@ import static dev.reseat.fakes.RecordedCalls.CANNOT_TELL;
 import static dev.reseat.fakes.RecordedCalls.DOWN;
 import static dev.reseat.fakes.RecordedCalls.SERVES;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -36,6 +35,7 @@ import dev.reseat.vault.answer.MountReading;
 import dev.reseat.vault.answer.Probe;
 import dev.reseat.vault.answer.RaftPosition;
 import dev.reseat.vault.plugins.PluginType;
+import dev.reseat.vault.snapshot.FailedReload;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -251,7 +251,7 @@ class LogProofTest {
     void aRestartingCoreIsAwaitedSoThatItsLaterAnswerEndsNoFailure() throws Exception {
         ReloadRun run = standbyAnswers(DOWN, CANNOT_TELL, CANNOT_TELL, CANNOT_TELL, SERVES);
 
-        assertFalse(ReloadResults.of(run).failed().getFirst().endedBy(SERVES));
+        assertEquals(FailedReload.Sign.NAMED, ReloadResults.of(run).failed().getFirst().sign());
     }
 
     @Test

@@ -132,7 +132,7 @@ class TakeoverTest {
 
     /// Vault answers so if its active node stood still and another one took over.
     @Test
-    void aFailureOfTheFormerNodeSaysNothingAboutTheNext() throws Exception {
+    void anErrorAboutTheLostLeadSaysNothingAboutTheNextNode() throws Exception {
         ScriptedCluster cluster =
                 cluster(plan)
                         .whenReloadArrives(() -> active.set("bao-1"))

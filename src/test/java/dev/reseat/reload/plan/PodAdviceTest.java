@@ -16,10 +16,12 @@ import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.shell.PodCommands;
+import dev.reseat.session.Connection;
 import dev.reseat.vault.PluginErrorGuide;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.address.Tunnel;
 import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.signin.Environment;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.Node;
@@ -123,9 +125,11 @@ class PodAdviceTest {
                 new FakeCluster(
                         new LivingCluster(Example.VAULT_1_20, 1, new FakeClock()).snapshot());
 
+        Connection connection = Example.connection(cluster, "prod", Environment.STAGING, SERVICE);
+
         cluster.through(PODS);
-        assertTrue(plan.origin().reachedBy(SERVICE, cluster));
+        assertTrue(connection.reaches(plan));
         cluster.through(new Tunnel.Kubernetes("restored", "vault", "bao-0"));
-        assertFalse(plan.origin().reachedBy(SERVICE, cluster));
+        assertFalse(connection.reaches(plan));
     }
 }

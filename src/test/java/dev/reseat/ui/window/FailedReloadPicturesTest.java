@@ -9,8 +9,7 @@ import dev.reseat.fakes.Plans;
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadScope;
-import dev.reseat.reload.verdict.ReloadResults;
-import dev.reseat.session.RecordedFailures;
+import dev.reseat.session.Ledger;
 import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.plugins.Mount;
@@ -52,8 +51,7 @@ class FailedReloadPicturesTest {
                 .seen(0, 0, Plans.NEW)
                 .closed();
         SampleWindow window = SampleWindow.staging(cluster(Plans.NEW));
-        window.runs.remembering(
-                new RecordedFailures(ReloadResults.of(earlier.run()).failed(), List.of(), ""));
+        window.runs.remembering(Ledger.of(earlier.run()));
         return window.show(cluster(Plans.NEW));
     }
 

@@ -153,7 +153,7 @@ public final class HistoryModel implements OpenedRun {
         return connection
                 .get()
                 .filter(c ->
-                        where.sharesCluster(c.where())
+                        where.place().equals(c.where().place())
                                 && where.namespace().equals(c.cluster().namespace()))
                 .isPresent();
     }

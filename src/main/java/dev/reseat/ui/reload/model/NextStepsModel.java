@@ -93,7 +93,7 @@ public final class NextStepsModel {
     }
 
     private void answer(Question q) {
-        show(q, q.session().nextSteps(q.session().series(q.run()), q.now()));
+        show(q, q.session().nextSteps(q.session().series(q.run()), q.now()).pressable(q.run()));
         threads.fx()
                 .execute(() ->
                         open &=

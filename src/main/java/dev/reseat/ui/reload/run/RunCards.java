@@ -297,7 +297,7 @@ final class RunCards {
                             ? !leftovers.isEmpty()
                             : remark.text().equals(leftovers);
             case DOWN, LASTING, CONNECTIONS, LOGS, NOT_RELOADED -> true;
-            case OTHER -> false;
+            case OTHER, HALF_STARTED -> false;
         };
     }
 

@@ -365,7 +365,7 @@ public class RunCardsTest {
                 .forEach(a -> a.run().run());
         assertEquals(List.of("check"), done);
         runs.checkedAgain();
-        assertEquals(List.of("Continue with 2 mounts…"), blue(cards()), "one check is enough");
+        assertFalse(blue(cards()).contains("Check again"), "one check is enough");
     }
 
     @Test

@@ -1,0 +1,132 @@
+package dev.reseat.session;
+
+import dev.reseat.reload.journal.Journal.Outline;
+import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.reload.verdict.ReloadResults;
+import dev.reseat.reload.verdict.ReloadResults.Success;
+import dev.reseat.vault.plugins.MountLocation;
+import dev.reseat.vault.snapshot.FailedReload;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/// The memory of one cluster: adds up its runs, oldest first, to what no later success has made up for. Knows nothing of how the
+/// cluster is now. Doesn't change once [RunMemory] has returned it.
+public final class Ledger {
+    private static final Comparator<FailedReload> NEWEST_FIRST =
+            Comparator.comparing(FailedReload::at)
+                    .reversed()
+                    .thenComparing(FailedReload::sign)
+                    .thenComparing(FailedReload::mount)
+                    .thenComparing(f -> f.node().name());
+
+    private final Map<MountLocation, List<FailedReload>> open = new HashMap<>();
+
+    /// The failures of builds that their mount has left since.
+    private final Map<MountLocation, List<FailedReload>> past = new HashMap<>();
+
+    private final LeftSet leftSet = new LeftSet();
+    private final List<ReloadRun> runs = new ArrayList<>();
+    private final List<Outline> unreadable = new ArrayList<>();
+
+    /// @param runs the oldest first
+    public static Ledger of(ReloadRun... runs) {
+        Ledger ledger = new Ledger();
+        List.of(runs).forEach(ledger::add);
+        return ledger;
+    }
+
+    void add(ReloadRun run) {
+        ReloadResults results = ReloadResults.of(run);
+        results.succeeded().forEach(this::replaceBy);
+        for (FailedReload later : results.failed()) {
+            // Less knowledge doesn't replace the server's words about this mount.
+            if (!later.suspected() && !later.unanswered() && !later.ofNeighbor()) {
+                replaceBy(
+                        new Success(
+                                later.mount(),
+                                later.connection(),
+                                later.node(),
+                                false,
+                                later.tried()));
+            }
+        }
+        results.failed().forEach(f -> at(open, f.mount()).add(f));
+        results.rejected().forEach(f -> at(past, f.mount()).add(f));
+        leftSet.add(run);
+        runs.add(run);
+    }
+
+    void addUnreadable(Outline run) {
+        unreadable.add(run);
+        leftSet.addUnreadable(run);
+    }
+
+    /// A later reload replaces the earlier results of its mount, and of the build that it started there.
+    private void replaceBy(Success later) {
+        if (open.containsKey(later.mount()) || past.containsKey(later.mount())) {
+            List<FailedReload> stood = at(open, later.mount());
+            List<FailedReload> over = at(past, later.mount());
+            stood.stream().filter(f -> later.reaches(f) && !f.ofNeighbor()).forEach(over::add);
+            stood.removeIf(later::reaches);
+            over.removeIf(f -> later.reaches(f) && f.tried(later.build()));
+        }
+    }
+
+    private static List<FailedReload> at(
+            Map<MountLocation, List<FailedReload>> all, MountLocation mount) {
+        return all.computeIfAbsent(mount, _ -> new ArrayList<>());
+    }
+
+    /// Returns true if a good run could change anything here.
+    boolean waitsFor(Outline run) {
+        return run.mounts().entrySet().stream()
+                        .anyMatch(m ->
+                                waitsFor(
+                                        new MountLocation(run.namespace(), m.getKey()),
+                                        m.getValue()))
+                || leftSet.waitsFor(run);
+    }
+
+    private boolean waitsFor(MountLocation mount, String version) {
+        return !open.getOrDefault(mount, List.of()).isEmpty()
+                || past.getOrDefault(mount, List.of()).stream()
+                        .anyMatch(f -> version.isEmpty() || f.tried().version().equals(version));
+    }
+
+    /// Returns the last reload of each mount at each node, if that was no success. The newest comes first.
+    List<FailedReload> open() {
+        return sorted(open);
+    }
+
+    List<FailedReload> past() {
+        return sorted(past);
+    }
+
+    private static List<FailedReload> sorted(Map<MountLocation, List<FailedReload>> all) {
+        return all.values().stream().flatMap(List::stream).sorted(NEWEST_FIRST).toList();
+    }
+
+    /// Says why a standing failure may be missing, as [FailedReloads#unread()].
+    String unread(Instant now) {
+        return unreadable.reversed().stream()
+                .filter(run -> run.begunAt().plus(FailedReload.RECENT).isAfter(now))
+                .map(run ->
+                        "The reload %s can’t be read from the history, and may have failed."
+                                .formatted(run.run()))
+                .findFirst()
+                .orElse("");
+    }
+
+    LeftSet leftSet() {
+        return leftSet;
+    }
+
+    /// Returns the runs that were read: those with trouble, and some good ones.
+    List<ReloadRun> runs() {
+        return runs;
+    }
+}

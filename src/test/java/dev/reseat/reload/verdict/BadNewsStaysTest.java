@@ -1,0 +1,226 @@
+package dev.reseat.reload.verdict;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.reseat.fakes.EndedRuns;
+import dev.reseat.fakes.Example;
+import dev.reseat.fakes.FakeClock;
+import dev.reseat.fakes.FakeRuns;
+import dev.reseat.fakes.LivingCluster;
+import dev.reseat.fakes.LivingCluster.Program;
+import dev.reseat.fakes.MemoryJournal;
+import dev.reseat.fakes.Plans;
+import dev.reseat.fakes.RecordedCalls;
+import dev.reseat.reload.Pace;
+import dev.reseat.reload.ReloadEvent;
+import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.SecretValues;
+import dev.reseat.reload.Verdict;
+import dev.reseat.reload.advice.FollowUp;
+import dev.reseat.reload.advice.NextStep.Kind;
+import dev.reseat.reload.advice.RunSeries;
+import dev.reseat.reload.execute.RunExecution;
+import dev.reseat.reload.execute.Runner;
+import dev.reseat.reload.state.CellState;
+import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.session.ChoiceBuilder;
+import dev.reseat.session.Ledger;
+import dev.reseat.session.NextSteps;
+import dev.reseat.session.Session;
+import dev.reseat.vault.answer.Answer;
+import dev.reseat.vault.signin.Environment;
+import dev.reseat.vault.traits.ServerTraits;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+/// Less knowledge never cancels a failure. The seed is fixed, so each run of this test plays the same bad days.
+class BadNewsStaysTest {
+    private static final int DAYS = 120;
+    private static final int STEPS = 3;
+    private static final String[] NODES = {"bao-0", "bao-1", "bao-2"};
+
+    /// A move sets the version of its first mount, and then reloads that.
+    private static final int CANARY = 2;
+
+    /// A cluster whose new version can't initialize, and an administrator who takes the recommended steps.
+    private static final class Day {
+        final FakeClock clock = new FakeClock();
+        final LivingCluster cluster;
+        final List<ReloadRun> runs = new ArrayList<>();
+        MemoryJournal journal = new MemoryJournal();
+
+        Day(ServerTraits traits, int mounts) {
+            cluster =
+                    new LivingCluster(traits, mounts, clock)
+                            .with(Program.FAILS_TO_INITIALIZE, NODES);
+        }
+
+        Verdict run(ReloadPlan plan) throws Exception {
+            journal = new MemoryJournal();
+            RunExecution running =
+                    new Runner(cluster, journal, clock, clock.threads())
+                            .start(plan, SecretValues.NONE, _ -> {});
+            running.awaitEnd();
+            runs.add(running.progress().run());
+            clock.set(Duration.ofMinutes(1));
+            return runs.getLast().verdict().orElseThrow();
+        }
+
+        Session session() {
+            Session session =
+                    Session.open(
+                            Example.connection(
+                                    cluster,
+                                    "prod",
+                                    Environment.STAGING,
+                                    Plans.CONNECTION.address()),
+                            FakeRuns.willing()
+                                    .remembering(Ledger.of(runs.toArray(ReloadRun[]::new))),
+                            clock::now,
+                            (_, _) -> Optional.empty());
+            session.read();
+            return session;
+        }
+
+        NextSteps next() {
+            ReloadRun checked = runs.getLast();
+            for (ReloadEvent event :
+                    EndedRuns.checkAgain(checked, cluster, clock, clock.threads())) {
+                checked = checked.after(event);
+            }
+            Session session = session();
+            return session.nextSteps(
+                    RunSeries.of(runs.subList(0, runs.size() - 1), checked), session.read());
+        }
+
+        ReloadPlan plan(FollowUp step) {
+            return session().plan(ChoiceBuilder.of(step, Pace.CAREFUL));
+        }
+
+        ReloadPlan recommended(Kind kind) {
+            FollowUp step = next().recommended().orElseThrow().step();
+            assertEquals(kind, step.kind());
+            return plan(step);
+        }
+    }
+
+    private static List<String> paths(ReloadPlan plan) {
+        return plan.mounts().stream().map(m -> m.path().value()).toList();
+    }
+
+    @Test
+    void noFailoverLostAnswerOrRestartMakesAVerdictGreenOrSpreadsTheBuild() throws Exception {
+        Random random = new Random(20_261_227);
+        int steps = 0;
+        for (int number = 0; number < DAYS; number++) {
+            Day day =
+                    new Day(
+                            random.nextBoolean() ? Example.BAO_2_7 : Example.VAULT_1_20,
+                            1 + random.nextInt(4));
+            ReloadPlan plan = day.cluster.move();
+            for (int step = 0; ; step++) {
+                boolean fails =
+                        plan.mounts().stream()
+                                .anyMatch(m -> m.expected().equals(Optional.of(Plans.NEW)));
+                String what = "day %d after %s".formatted(number, day.cluster.requests());
+                if (step > 0 && fails) {
+                    assertEquals(
+                            List.of(),
+                            paths(plan).stream().filter(day.cluster::works).toList(),
+                            what);
+                    assertFalse(day.session().alarming(plan, true), what);
+                }
+                int reload = day.cluster.requests().size() + (step == 0 ? CANARY : 1);
+                if (random.nextInt(3) == 0) {
+                    day.cluster.lose(reload);
+                }
+                day.cluster.after(reload, disturbance(random, day.cluster));
+                Verdict verdict = day.run(plan);
+                assertFalse(fails && verdict.confirmed(), what);
+                disturbance(random, day.cluster).run();
+                Optional<NextSteps.Offer> next = day.next().recommended();
+                if (next.isEmpty() || step == STEPS) {
+                    break;
+                }
+                plan = day.plan(next.get().step());
+                steps++;
+            }
+        }
+        assertTrue(steps > DAYS, steps + " steps");
+    }
+
+    private static Runnable disturbance(Random random, LivingCluster cluster) {
+        String node = NODES[random.nextInt(NODES.length)];
+        return List.<Runnable>of(() -> {}, () -> cluster.lead(node), () -> cluster.bringBack(node))
+                .get(random.nextInt(3));
+    }
+
+    private static Day failsBeforeAFailover(int mounts) throws Exception {
+        Day day = new Day(Example.VAULT_1_20, mounts);
+        day.cluster.after(CANARY, () -> day.cluster.lead("bao-1"));
+        day.run(day.cluster.move());
+        return day;
+    }
+
+    @Test
+    void anErrorStaysInTheVerdictAndTheMemoryWhoeverLeadsAfterwards() throws Exception {
+        Day day = failsBeforeAFailover(1);
+        Verdict verdict = day.runs.getLast().verdict().orElseThrow();
+
+        String cause = ((Answer.Failed) RecordedCalls.failed("docs-0/")).items().getFirst().cause();
+        assertEquals("unconfirmed", verdict.shown());
+        assertTrue(verdict.beside().contains("bao-0 answered: " + cause), verdict::toString);
+        assertEquals(1, day.session().read().failed());
+    }
+
+    @Test
+    void aRunOfAnEarlierReleaseKeepsItsCells() throws Exception {
+        Day day = failsBeforeAFailover(1);
+        List<ReloadEvent> events = new ArrayList<>(day.journal.events());
+        ReloadEvent.Closed closed = (ReloadEvent.Closed) events.removeLast();
+        events.add(new ReloadEvent.Closed(closed.number(), closed.at(), closed.verdict(), 11));
+
+        assertEquals(
+                new CellState.Verified(Plans.NEW),
+                ReloadRun.of(day.runs.getLast().plan(), events).cells().at(0, 0).state());
+    }
+
+    @Test
+    void afterALostAnswerThatMountIsRetriedAloneAndTheRestFollowsItsSuccess() throws Exception {
+        Day day = new Day(Example.VAULT_1_20, 3);
+        day.cluster.with(Program.WORKS, NODES).lose(CANARY);
+        day.run(day.cluster.move());
+
+        ReloadPlan retry = day.recommended(Kind.RETRY);
+        assertEquals(List.of("docs-0/"), paths(retry));
+        day.run(retry);
+        assertEquals(List.of("docs-1/", "docs-2/"), paths(day.recommended(Kind.CONTINUE)));
+    }
+
+    @Test
+    void afterASecondLostAnswerTheWayBackIsRecommended() throws Exception {
+        Day day = new Day(Example.VAULT_1_20, 2);
+        day.cluster.lose(CANARY).lose(CANARY + 1);
+        day.run(day.cluster.move());
+        day.run(day.recommended(Kind.RETRY));
+
+        assertTrue(day.run(day.recommended(Kind.GO_BACK)).confirmed());
+    }
+
+    @Test
+    void continuingAllTheSameBeginsWithTheMountThatFailedAndStopsThere() throws Exception {
+        Day day = failsBeforeAFailover(2);
+
+        ReloadPlan rest = day.plan(day.next().of(Kind.CONTINUE).getFirst().step());
+        assertEquals(List.of("docs-0/", "docs-1/"), paths(rest));
+        assertTrue(day.session().alarming(rest, false));
+        day.run(rest);
+        assertTrue(day.cluster.works("docs-1/"));
+    }
+}

@@ -1,0 +1,198 @@
+package dev.reseat.session;
+
+import static dev.reseat.fakes.Plans.NEW;
+import static dev.reseat.fakes.Plans.OLD;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.reseat.fakes.Example;
+import dev.reseat.fakes.FakeRuns;
+import dev.reseat.reload.ConnectionResult;
+import dev.reseat.reload.ConnectionResult.State;
+import dev.reseat.reload.PlannedConnection;
+import dev.reseat.reload.ReloadEvent;
+import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.ReloadTarget.Connections;
+import dev.reseat.reload.Step;
+import dev.reseat.reload.advice.NextConnectionMove;
+import dev.reseat.reload.advice.NextStep;
+import dev.reseat.reload.journal.JournalException;
+import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.vault.answer.Answer;
+import dev.reseat.vault.plugins.Catalog;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.Plugin;
+import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.plugins.PluginType;
+import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.DatabaseConnection;
+import dev.reseat.vault.snapshot.Databases;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The pin of a database plugin has moved, and `payroll` can't connect with the new version. `billing` still runs the old one.
+class FailedConnectionTest {
+    private static final MountPath ENGINE = new MountPath("db/");
+    private static final String CAUSE = "password authentication failed";
+    private static final Connections.Config PAYROLL = new Connections.Config(ENGINE, "payroll");
+    private static final Connections.Config BILLING = new Connections.Config(ENGINE, "billing");
+
+    @TempDir private Path folder;
+    private FailureRig rig;
+    private ReloadRun failed;
+
+    private static Plugin row(PluginBuild build) {
+        return new Plugin(PluginType.DATABASE, "pg", build, false, "");
+    }
+
+    private static DatabaseConnection running(String name, PluginBuild build) {
+        return new DatabaseConnection(ENGINE, name, "pg", "", build.version());
+    }
+
+    private void pinned(PluginBuild pin, DatabaseConnection... connections) {
+        rig.databases(
+                new Catalog(
+                        List.of(row(OLD), row(NEW)),
+                        List.of(new Catalog.Pin(PluginType.DATABASE, "pg", pin.version()))),
+                connections);
+    }
+
+    private FakeRuns checked(FakeRuns run, State state, String words) {
+        ConnectionResult result = new ConnectionResult(PAYROLL, "pg", NEW.version(), state, words);
+        return run.then(i ->
+                new ReloadEvent.ConnectionsChecked(
+                        i, rig.clock.now(), ENGINE, "bao-0", List.of(result), ""));
+    }
+
+    @BeforeEach
+    void fail() throws JournalException {
+        rig = new FailureRig(folder, Example.VAULT_1_20);
+        Stream.of("billing/", "crm/", "payroll/").forEach(rig::remove);
+        rig.put(Example.mount(ENGINE.value(), Databases.ENGINE, Example.builtin()));
+        pinned(OLD, running("billing", OLD), running("payroll", OLD));
+        ReloadPlan move =
+                rig.plan(
+                        ChoiceBuilder.of(
+                                new Connections("pg", NEW.version(), List.of(PAYROLL, BILLING))));
+        Answer error = new Answer.Failed(500, CAUSE, List.of());
+        failed =
+                rig.record(
+                        move,
+                        r ->
+                                checked(
+                                                r.sent(0).done(0).sent(1).answered(1, error),
+                                                State.CANNOT_CONNECT,
+                                                CAUSE)
+                                        .closed());
+        // Vault opens it untested for a reading.
+        pinned(NEW, running("billing", OLD), running("payroll", NEW));
+    }
+
+    @AfterEach
+    void close() {
+        rig.close();
+    }
+
+    private void reloadFinds(State state) throws JournalException {
+        rig.record(
+                rig.plan(ENGINE.value()),
+                r -> checked(r.sent(0).done(0).seen(0, 0, Example.builtin()), state, "").closed());
+    }
+
+    private List<String> remembered() {
+        return rig.session().read().failedConnections().stream()
+                .map(f -> f.connection() + ": " + f.words())
+                .toList();
+    }
+
+    @Test
+    void theMemoryDecidesWhereAReadingShowsNothing() {
+        pinned(NEW, running("payroll", NEW));
+        Assessment now = rig.session().read();
+
+        assertEquals(List.of(Health.Concern.LAST_RELOAD_FAILED), new Health(now).concerns());
+        String state = now.mount(ENGINE).orElseThrow().state().toString();
+        assertTrue(
+                state.contains("Its connection payroll went down on bao-0")
+                        && state.contains(CAUSE),
+                state);
+    }
+
+    @Test
+    void theOtherConnectionIsLeftSetUntilThePinIsBack() throws JournalException {
+        rig.pass(Duration.ofDays(400));
+        Session job = rig.session();
+        assertEquals(List.of(ENGINE), job.chooseDue());
+
+        HistoryCheck check = job.historyChecks(rig.plan(ENGINE.value())).getFirst();
+        assertEquals(HistoryCheck.Code.LEFT_SET, check.code());
+        assertTrue(check.text().contains(BILLING.toString()), check::text);
+    }
+
+    @Test
+    void aReloadOfTheEngineNamesTheFailureAndOpensThatConnection() {
+        ReloadPlan plan = rig.plan(ENGINE.value());
+
+        assertTrue(plan.failedBefore().getFirst().text().contains("for " + PAYROLL));
+        assertEquals(
+                List.of(PAYROLL),
+                plan.connections().stream()
+                        .filter(PlannedConnection::failed)
+                        .map(PlannedConnection::config)
+                        .toList());
+    }
+
+    @Test
+    void theSameJobBeginsWithThatConnection() {
+        Assessment now = rig.session().read();
+        List<DatabaseConnection> all =
+                now.snapshot().databases().known().orElseThrow().connections();
+        ReloadPlan again =
+                rig.plan(
+                        ChoiceBuilder.of(
+                                ChoiceBuilder.move(
+                                        row(NEW),
+                                        all,
+                                        Optional.of(NEW.version()),
+                                        now.failedConnections())));
+
+        assertEquals(
+                PAYROLL.toString(),
+                ((Step.MoveConnection) again.steps().getFirst()).subject(again));
+    }
+
+    @Test
+    void continuingBeginsWithItToo() {
+        NextConnectionMove rest =
+                NextConnectionMove.after(failed, Optional.empty()).stream()
+                        .filter(m -> m.kind() == NextStep.Kind.CONTINUE)
+                        .findFirst()
+                        .orElseThrow();
+        assertEquals(List.of(PAYROLL, BILLING), rest.target().connections());
+    }
+
+    @Test
+    void itEndsWhenAReloadFindsItConnecting() throws JournalException {
+        reloadFinds(State.STARTS);
+        assertEquals(List.of("payroll: " + CAUSE + "."), remembered());
+        reloadFinds(State.CONNECTS);
+        assertEquals(List.of(), remembered());
+    }
+
+    @Test
+    void itEndsWithAnotherVersionOrWhenItIsGone() {
+        pinned(OLD, running("payroll", NEW));
+        assertEquals(1, remembered().size(), "a pin alone changes nothing");
+        pinned(OLD, running("payroll", OLD));
+        assertEquals(List.of(), remembered());
+        pinned(NEW, running("billing", OLD));
+        assertEquals(List.of(), remembered());
+    }
+}
