@@ -107,7 +107,7 @@ public class CommandWiring implements CommandEnvironment {
     @Override
     public Directories open(@Nullable Path data) {
         NativeLibraries.find();
-        defaults.applyProxy(System.getProperties());
+        defaults.applyProxy();
         Directories folders = UserFolders.open(data, environment);
         Logging.into(folders.logFile(), System.getProperty("reseat.log", "INFO"));
         return folders;

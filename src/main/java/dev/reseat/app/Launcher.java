@@ -51,7 +51,7 @@ final class Launcher {
     /// Returns an exit code of [ExitCode].
     int run() {
         NativeLibraries.find();
-        defaults.applyProxy(System.getProperties());
+        defaults.applyProxy();
         if (options.software || defaults.software()) {
             System.setProperty("prism.order", "sw");
         }

@@ -17,11 +17,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// An administrator's defaults for all users of a computer, from a properties file. The user's environment and input
@@ -38,9 +35,6 @@ public record Defaults(Map<String, String> values, List<String> trouble) {
 
     private static final Set<String> YES = Set.of("true", "yes", "on", "1");
     private static final Set<String> NO = Set.of("false", "no", "off", "0");
-
-    private static final Pattern NETWORK =
-            Pattern.compile("(\\d{1,3})\\.(\\d{1,3})\\.(\\d{1,3})\\.(\\d{1,3})/(\\d{1,2})");
 
     private static final Pattern COMMENT = Pattern.compile("^\\s*[#!]");
 
@@ -164,42 +158,12 @@ public record Defaults(Map<String, String> values, List<String> trouble) {
         return YES.contains(lower(values.getOrDefault("software", "false")));
     }
 
-    /// Sets the Java runtime's proxy, unless the user has set one.
-    ///
-    /// @param properties the system properties
-    public void applyProxy(Properties properties) {
-        InetSocketAddress at = proxy(values.getOrDefault("proxy", ""));
-        if (at == null || properties.containsKey("https.proxyHost")) {
-            return;
-        }
-        for (String scheme : List.of("http", "https")) {
-            properties.setProperty(scheme + ".proxyHost", at.getHostString());
-            properties.setProperty(scheme + ".proxyPort", String.valueOf(at.getPort()));
-        }
-        // Keep the addresses that Java excludes by default.
-        String own =
-                Stream.of(values.getOrDefault("no-proxy", "").split("[\\s\\p{Z},;]+", -1))
-                        .filter(host -> !host.isEmpty())
-                        .flatMap(Defaults::patterns)
-                        .collect(Collectors.joining("|"));
-        properties.setProperty(
-                "http.nonProxyHosts", "localhost|127.*|[::1]" + (own.isEmpty() ? "" : "|" + own));
+    /// Sets the proxy of this Java runtime, unless the user has set one.
+    public void applyProxy() {
+        applyProxy(new RuntimeProxy(System.getProperties(), System.getenv()));
     }
 
-    /// Translates an entry into those of the Java runtime, which only knows wildcards: `10.8.0.0/15` becomes `10.8.*` and
-    /// `10.9.*`. Unlike in `NO_PROXY`, a host doesn't include its subdomains, because existing files rely on that.
-    private static Stream<String> patterns(String entry) {
-        String host = entry.replaceFirst("^([^:]+):\\d+$", "$1");
-        Matcher network = NETWORK.matcher(host);
-        if (network.matches()) {
-            int bits = Math.clamp(Integer.parseInt(network.group(5)), 1, 32);
-            int parts = (bits + 7) / 8;
-            int size = 1 << (8 * parts - bits);
-            String before = host.substring(0, network.start(parts));
-            int first = Integer.parseInt(network.group(parts)) / size * size;
-            return IntStream.range(first, first + size)
-                    .mapToObj(part -> before + part + (parts < 4 ? ".*" : ""));
-        }
-        return Stream.of(host.startsWith(".") ? "*" + host : host);
+    void applyProxy(RuntimeProxy runtime) {
+        runtime.apply(proxy(values.getOrDefault("proxy", "")), values.getOrDefault("no-proxy", ""));
     }
 }

@@ -59,7 +59,8 @@ class DefaultsTest {
     @Test
     void aProxyIsForEveryServerButThisComputer() throws IOException {
         Properties runtime = new Properties();
-        of("proxy=http://proxy.corp:3128\nno-proxy=*.internal, 10.*").applyProxy(runtime);
+        of("proxy=http://proxy.corp:3128\nno-proxy=*.internal, 10.*")
+                .applyProxy(new RuntimeProxy(runtime, Map.of()));
         assertEquals("proxy.corp", runtime.getProperty("https.proxyHost"));
         assertEquals("3128", runtime.getProperty("http.proxyPort"));
         assertEquals(
@@ -70,7 +71,8 @@ class DefaultsTest {
     @ValueSource(strings = {"*.internal,10.*", ".internal; 10.*", " *.internal,\u00a010.*, "})
     void hostsWithoutAProxyHaveSeveralSpellings(String written) throws IOException {
         Properties runtime = new Properties();
-        of("proxy=http://proxy.corp:3128\nno-proxy=" + written).applyProxy(runtime);
+        of("proxy=http://proxy.corp:3128\nno-proxy=" + written)
+                .applyProxy(new RuntimeProxy(runtime, Map.of()));
         assertEquals(
                 "localhost|127.*|[::1]|*.internal|10.*", runtime.getProperty("http.nonProxyHosts"));
     }
@@ -89,7 +91,8 @@ class DefaultsTest {
     })
     void hostsNetworksAndPatternsNeedNoProxy(String written, String java) throws IOException {
         Properties runtime = new Properties();
-        of("proxy=HTTP://proxy.corp:3128\nno-proxy=" + written).applyProxy(runtime);
+        of("proxy=HTTP://proxy.corp:3128\nno-proxy=" + written)
+                .applyProxy(new RuntimeProxy(runtime, Map.of()));
         assertEquals("localhost|127.*|[::1]|" + java, runtime.getProperty("http.nonProxyHosts"));
     }
 
@@ -97,7 +100,57 @@ class DefaultsTest {
     void aPersonsOwnProxyStays() throws IOException {
         Properties runtime = new Properties();
         runtime.setProperty("https.proxyHost", "mine");
-        of("proxy=http://proxy.corp:3128").applyProxy(runtime);
+        of("proxy=http://proxy.corp:3128").applyProxy(new RuntimeProxy(runtime, Map.of()));
+        assertEquals("mine", runtime.getProperty("https.proxyHost"));
+    }
+
+    /// Returns the properties that Java starts with on a Mac with manual proxies.
+    private static Properties macWithProxies() {
+        Properties runtime = new Properties();
+        runtime.setProperty("os.name", "Mac OS X");
+        for (String proxy : List.of("http.proxy", "https.proxy", "socksProxy")) {
+            runtime.setProperty(proxy + "Host", "system");
+            runtime.setProperty(proxy + "Port", "8080");
+        }
+        runtime.setProperty("http.nonProxyHosts", "local|*.local");
+        runtime.setProperty("socksNonProxyHosts", "local|*.local");
+        return runtime;
+    }
+
+    @Test
+    void theDefaultsGoBeforeTheProxiesOfAMac() throws IOException {
+        Properties runtime = macWithProxies();
+        of("proxy=http://proxy.corp:3128\nno-proxy=10.*")
+                .applyProxy(new RuntimeProxy(runtime, Map.of()));
+        assertEquals("proxy.corp", runtime.getProperty("https.proxyHost"));
+        assertEquals("3128", runtime.getProperty("https.proxyPort"));
+        assertEquals("localhost|127.*|[::1]|10.*", runtime.getProperty("http.nonProxyHosts"));
+        assertFalse(runtime.containsKey("socksProxyHost"));
+    }
+
+    @Test
+    void noProxyAloneAddsExceptionsToTheProxiesOfAMac() throws IOException {
+        Properties runtime = macWithProxies();
+        of("no-proxy=10.*").applyProxy(new RuntimeProxy(runtime, Map.of()));
+        assertEquals("system", runtime.getProperty("https.proxyHost"));
+        assertEquals("local|*.local|10.*", runtime.getProperty("http.nonProxyHosts"));
+        assertEquals("local|*.local|10.*", runtime.getProperty("socksNonProxyHosts"));
+    }
+
+    @Test
+    void aMacWithoutDefaultsKeepsItsProxies() throws IOException {
+        Properties runtime = macWithProxies();
+        of("").applyProxy(new RuntimeProxy(runtime, Map.of()));
+        assertEquals(macWithProxies(), runtime);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"})
+    void aPersonsOwnProxyStaysOnAMac(String variable) throws IOException {
+        Properties runtime = macWithProxies();
+        runtime.setProperty("https.proxyHost", "mine");
+        Map<String, String> environment = Map.of(variable, "-Xmx2g -Dhttps.proxyHost=mine");
+        of("proxy=http://proxy.corp:3128").applyProxy(new RuntimeProxy(runtime, environment));
         assertEquals("mine", runtime.getProperty("https.proxyHost"));
     }
 
