@@ -10,7 +10,8 @@ public final class Messages {
     private static final ResourceBundle BUNDLE =
             ResourceBundle.getBundle("dev.reseat.ui.text.messages", Locale.ROOT);
 
-    private static final boolean MAC =
+    /// True on macOS, whose keys have other names and meanings.
+    public static final boolean MAC =
             System.getProperty("os.name", "").toLowerCase(Locale.ROOT).startsWith("mac");
 
     private Messages() {}
