@@ -17,7 +17,8 @@
     <properties>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
         <project.build.outputTimestamp>2026-12-26T00:00:00Z</project.build.outputTimestamp>
-        <maven.compiler.release>25</maven.compiler.release>
+        <!-- packaging/check-windows.sh has only Java 24 -->
+        <maven.compiler.release>24</maven.compiler.release>
 
         <!-- libraries of the program -->
         <javafx.version>26.0.2</javafx.version>
@@ -425,7 +426,7 @@
                     <skipAttach>true</skipAttach>
                 </configuration>
             </plugin>
-            <!-- mvn -q compile exec:exec starts Reseat; -Dreseat.args passes arguments -->
+            <!-- mvn compile exec:exec starts Reseat; -Dreseat.args passes arguments -->
             <plugin>
                 <groupId>org.codehaus.mojo</groupId>
                 <artifactId>exec-maven-plugin</artifactId>
@@ -447,19 +448,6 @@
                     </arguments>
                 </configuration>
                 <executions>
-                    <execution>
-                        <id>compiling</id>
-                        <phase>initialize</phase>
-                        <goals>
-                            <goal>exec</goal>
-                        </goals>
-                        <configuration>
-                            <arguments combine.self="override">
-                                <argument>-XX:TieredStopAtLevel=1</argument>
-                                <argument>packaging/Compiling.java</argument>
-                            </arguments>
-                        </configuration>
-                    </execution>
                     <execution>
                         <id>manual</id>
                         <phase>process-resources</phase>

@@ -44,10 +44,10 @@ maven() {
 }
 for user in 1000 0; do
     rm -rf "$here/target/tour"
-    maven $user -q compile exec:exec
+    maven $user compile exec:exec
     grep -E 'No pictures|^verdict' "$work/maven.log"
     [ -s "$here/target/tour/cells.json" ] || fail "the practice reload left no cells.json"
-    say "mvn -q compile exec:exec, user $user"
+    say "mvn compile exec:exec, user $user"
 done
 maven 1000 test
 sed -n '/^Skipped tests/,/^\[INFO\]/p' "$work/maven.log" | grep . || fail "nothing says what was skipped"

@@ -5,6 +5,9 @@ set -euo pipefail
 image=$(cd "$1" && pwd)
 cd "$(dirname "$0")/.."
 . packaging/java-25.sh
+. packaging/platform.sh
+# the tools of macOS stop at bytes that are no UTF-8
+grep() { LC_ALL=C command grep "$@"; }
 bad=0
 found() { if [ -n "$2" ]; then printf '%s:\n%s\n' "$1" "$(sed -n 1,5p <<< "$2")" >&2; bad=1; fi; }
 
@@ -15,14 +18,14 @@ found "sources" "$(grep -E '\.(java|kt)$' <<< "$listed" || true)"
 found "files of a JDK, or sources" \
     "$(find "$image" -name '*.jmod' -o -name '*.jar' -o -name '*.java' -o -name '*.class')"
 found "tools of a JDK" "$(find "$image/bin" -type f ! -name '*.dll' | grep -vE '/(javaw?(\.exe)?|reseat|.*\.jsa)$' || true)"
-case $(uname -s) in
-    Linux) others='*.dll *.exe *.dylib' ;;
-    Darwin) others='*.dll *.exe *.so' ;;
-    *) others='*.so *.dylib' ;;
+case $system in
+    linux) others='*.dll *.exe *.dylib' ;;
+    macos) others='*.dll *.exe *.so' ;;
+    windows) others='*.so *.dylib' ;;
 esac
-case $(uname -s) in
-    MINGW*) grep -q jdk.crypto.mscapi "$image/release" || found "a runtime" "without the authorities that Windows trusts" ;;
-esac
+if [ $system = windows ]; then
+    grep -q jdk.crypto.mscapi "$image/release" || found "a runtime" "without the authorities that Windows trusts"
+fi
 for other in $others; do found "other systems' files" "$(find "$image" -name "$other")"; done
 
 [ -e "$image/manual/guide.html" ] || found "the manual" "is missing"
@@ -35,11 +38,11 @@ for variable in BAO_TOKEN VAULT_TOKEN; do
     if [ -n "${!variable:-}" ]; then found "the value of $variable" "$(grep -rlaF -- "${!variable}" "$image" || true)"; fi
 done
 
-found "core dumps, which would hold the token" "$("$image/bin/java" -XX:+PrintFlagsFinal -version 2> /dev/null \
+found "core dumps, which would hold the token" "$(start "$image/bin/java" -XX:+PrintFlagsFinal -version 2> /dev/null \
     | grep 'CreateCoredumpOnCrash *= true' || true)"
 
 # Nehalem has no AVX, like the processors of many virtual machines
-if [ "$(uname -sm)" = "Linux x86_64" ]; then
+if [ "$platform" = linux-x86_64 ]; then
     if command -v qemu-x86_64 > /dev/null; then
         said=$(ulimit -c 0 && qemu-x86_64 -cpu Nehalem "$image/bin/java" -XX:AOTCache="$image/lib/reseat.aot" \
             -XX:ErrorFile=target/old-processor.log --module dev.reseat/dev.reseat.app.Main --version 2>&1) \
@@ -51,11 +54,11 @@ if [ "$(uname -sm)" = "Linux x86_64" ]; then
 fi
 
 for answer in version help; do
-    found "--$answer written down differs from the program's" "$(env -u JDK_JAVA_OPTIONS -u JAVA_TOOL_OPTIONS \
-        "$image/bin/java" --module dev.reseat/dev.reseat.app.Main --$answer | diff - "$image/lib/$answer.txt" 2>&1 || true)"
+    found "--$answer written down differs from the program's" "$(unset JDK_JAVA_OPTIONS JAVA_TOOL_OPTIONS
+        start "$image/bin/java" --module dev.reseat/dev.reseat.app.Main --$answer | diff - "$image/lib/$answer.txt" 2>&1 || true)"
 done
 
-if [ "$(uname -s)" = Linux ]; then
+if [ $system = linux ]; then
     work=$(mktemp -d)
     trap 'rm -rf "$work"' EXIT
     # the launcher switches off the logs that come before its own options
@@ -64,6 +67,15 @@ if [ "$(uname -s)" = Linux ]; then
     found "JavaFX in a command" "$(grep -E ' (com\.sun\.)?javafx\.' "$work/classes" || true)"
     for class in dev.reseat.cli.StatusCommand picocli.CommandLine sun.security.ssl.Finished okhttp3.internal.http2.Http2Reader; do
         grep -qF " $class source: shared" "$work/classes" || found "reseat status" "doesn't get $class from its start cache"
+    done
+    # options that CI images set for other programs; -Dreseat.log shows that the rest still arrives
+    for options in -XX:+UseG1GC -Xshare:auto -Xmx64m -verbose:gc '-Xlog:gc -XX:MaxPermSize=1g -XX:+PrintCommandLineFlags'; do
+        for variable in JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS; do
+            rm -rf "$work/options"
+            said=$(env "$variable=$options -Dreseat.log=DEBUG" "$image/bin/reseat" status --practice --json --data "$work/options" 2> /dev/null) \
+                && [[ $said == '{'*'"reseat-status/1"'*'}' ]] && grep -q ' DEBUG ' "$work/options/reseat.log" \
+                || found "reseat status --json with $variable=$options" "${said:-it printed nothing}"
+        done
     done
     # Java doesn't wait at its exit, so a command must have written everything. This pipe is full until after the verdict.
     said=$({

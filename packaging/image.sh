@@ -4,33 +4,21 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-target=$PWD/target
-jars=$target/image-jars
-image=$target/image
-work=$target/image-work
+# relative paths, which Git's bash needn't translate for Windows
+jars=target/image-jars
+image=target/image
+work=target/image-work
 rm -rf "$jars" "$image" "$work"
 mvn -q -B -DskipTests process-classes dependency:copy-dependencies \
-    -DincludeScope=runtime -DexcludeArtifactIds=annotations -DoutputDirectory=target/image-jars \
+    -DincludeScope=runtime -DexcludeArtifactIds=annotations -DoutputDirectory="$jars" \
     org.cyclonedx:cyclonedx-maven-plugin:makeBom
 . packaging/java-25.sh
+. packaging/platform.sh
 . packaging/epoch.sh
 mkdir -p "$work"
 
 "$JAVA_HOME/bin/jar" --create --file "$jars/reseat.jar" --main-class dev.reseat.app.Main \
     --date "$EPOCH_DATE" -C target/classes .
-
-# JavaFX prefers binary style sheets and reads them faster
-mkdir -p "$work/sheets"
-"$JAVA_HOME/bin/java" --module-path "$jars" --add-modules javafx.graphics packaging/Sheets.java target/classes "$work/sheets"
-"$JAVA_HOME/bin/jar" --update --file "$jars/reseat.jar" --date "$EPOCH_DATE" -C "$work/sheets" .
-
-# the theme without rules that Reseat doesn't need; start-benchmark.sh compares with the original
-theme=$(ls "$jars"/atlantafx-base-*.jar)
-cp "$theme" "$work/"
-mkdir -p "$work/theme"
-(cd "$work/theme" && "$JAVA_HOME/bin/jar" --extract --file "$theme" atlantafx/base/theme/primer-{light,dark}.css)
-"$JAVA_HOME/bin/java" --module-path "$jars" --add-modules javafx.graphics packaging/Sheets.java "$work/theme" "$work/theme"
-"$JAVA_HOME/bin/jar" --update --file "$theme" --date "$EPOCH_DATE" -C "$work/theme" .
 
 # jlink rejects automatic modules, so okio gets a module descriptor here
 okio=$(ls "$jars"/okio-jvm-*.jar)
@@ -49,35 +37,33 @@ OKIO
 
 # picocli's class files are too old for the AOT cache
 picocli=$(ls "$jars"/picocli-[0-9]*.jar)
-mkdir -p "$work/picocli"
-(cd "$work/picocli" && "$JAVA_HOME/bin/jar" --extract --file "$picocli" picocli)
+"$JAVA_HOME/bin/jar" --extract --file "$picocli" --dir "$work/picocli" picocli
 "$JAVA_HOME/bin/java" packaging/StackMaps.java "$work/picocli"
 "$JAVA_HOME/bin/jar" --update --file "$picocli" --date "$EPOCH_DATE" -C "$work/picocli" .
 
 grep -v '^#' packaging/jlink.args > "$work/jlink.args"
 # reads the certificate authorities that Windows trusts
-case "$(uname -s)" in MINGW*) echo '--add-modules jdk.crypto.mscapi' >> "$work/jlink.args" ;; esac
-"$JAVA_HOME/bin/jlink" @"$work/jlink.args" --module-path "$jars" --output "$image" \
-    --add-options="$(grep -v '^#' packaging/java.args | tr '\n' ' ' | sed 's/ $//')"
+[ $system != windows ] || echo '--add-modules jdk.crypto.mscapi' >> "$work/jlink.args"
+echo "\"--add-options=$(grep -v '^#' packaging/java.args | paste -s -d ' ' -)\"" >> "$work/jlink.args"
+"$JAVA_HOME/bin/jlink" @"$work/jlink.args" --module-path "$jars" --output "$image"
 
 # native libraries of SQLite, JNA and JavaFX for this system only
 native=$image/lib
-case "$(uname -s)-$(uname -m)" in
-    Linux-x86_64) sqlite=Linux/x86_64/libsqlitejdbc.so jna=linux-x86-64/libjnidispatch.so ;;
-    Linux-aarch64) sqlite=Linux/aarch64/libsqlitejdbc.so jna=linux-aarch64/libjnidispatch.so ;;
-    Darwin-x86_64) sqlite=Mac/x86_64/libsqlitejdbc.dylib jna=darwin-x86-64/libjnidispatch.jnilib ;;
-    Darwin-arm64) sqlite=Mac/aarch64/libsqlitejdbc.dylib jna=darwin-aarch64/libjnidispatch.jnilib ;;
-    MINGW*-x86_64) sqlite=Windows/x86_64/sqlitejdbc.dll jna=win32-x86-64/jnidispatch.dll native=$image/bin ;;
+case $platform in
+    linux-x86_64) sqlite=Linux/x86_64/libsqlitejdbc.so jna=linux-x86-64/libjnidispatch.so ;;
+    linux-aarch64) sqlite=Linux/aarch64/libsqlitejdbc.so jna=linux-aarch64/libjnidispatch.so ;;
+    macos-x86_64) sqlite=Mac/x86_64/libsqlitejdbc.dylib jna=darwin-x86-64/libjnidispatch.jnilib ;;
+    macos-arm64) sqlite=Mac/aarch64/libsqlitejdbc.dylib jna=darwin-aarch64/libjnidispatch.jnilib ;;
+    windows-x86_64) sqlite=Windows/x86_64/sqlitejdbc.dll jna=win32-x86-64/jnidispatch.dll native=$image/bin ;;
     *) echo "No SQLite library is known for this system." >&2; exit 1 ;;
 esac
-(cd "$work" && "$JAVA_HOME/bin/jar" --extract --file "$jars"/sqlite-jdbc-*.jar "org/sqlite/native/$sqlite")
-(cd "$work" && "$JAVA_HOME/bin/jar" --extract --file "$jars"/jna-jpms-*.jar "com/sun/jna/$jna")
+"$JAVA_HOME/bin/jar" --extract --file "$jars"/sqlite-jdbc-*.jar --dir "$work" "org/sqlite/native/$sqlite"
+"$JAVA_HOME/bin/jar" --extract --file "$jars"/jna-jpms-*.jar --dir "$work" "com/sun/jna/$jna"
 cp "$work/org/sqlite/native/$sqlite" "$work/com/sun/jna/$jna" "$native/"
-mkdir "$work/javafx"
-for jar in "$jars"/javafx-graphics-*-*.jar; do (cd "$work/javafx" && "$JAVA_HOME/bin/jar" --extract --file "$jar"); done
+"$JAVA_HOME/bin/jar" --extract --file "$jars"/javafx-graphics-*-*.jar --dir "$work/javafx"
 find "$work/javafx" -maxdepth 1 \( -name '*.so' -o -name '*.dll' -o -name '*.dylib' \) -exec cp {} "$native/" \;
 
-if [ "$(uname -s)" = Linux ]; then
+if [ $system = linux ]; then
     # debug symbols of the JVM
     command -v strip > /dev/null && find "$image/lib" -name '*.so' -exec strip --strip-unneeded {} +
     cp packaging/linux/launcher "$image/bin/reseat"
@@ -90,13 +76,13 @@ fi
 cp LICENSE "$image/legal/LICENSE"
 cp packaging/notices/* "$image/legal/"
 cp src/main/resources/dev/reseat/ui/kit/fonts/OFL.txt "$image/legal/"
-cp -R "$target/manual" "$image/manual"
+cp -R target/manual "$image/manual"
 "$JAVA_HOME/bin/java" --module-path "$jars" --add-modules tools.jackson.databind packaging/Bill.java \
     target/bom.json "$image/release" "$jars" "$image/legal/NOTICES.txt" > "$image/reseat.cdx.json"
 
 packaging/train.sh "$image"
 # output of --version and --help for the launcher; check-image.sh compares it with the program's
 for answer in version help; do
-    "$image/bin/java" --module dev.reseat/dev.reseat.app.Main --$answer > "$image/lib/$answer.txt"
+    start "$image/bin/java" --module dev.reseat/dev.reseat.app.Main --$answer > "$image/lib/$answer.txt"
 done
-du -sh "$image" | sed 's/\t.*/ in target\/image/'
+du -sh "$image"

@@ -6,18 +6,19 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 . packaging/java-25.sh
+. packaging/platform.sh
 . packaging/epoch.sh
 
 image=yes
 if [ "${1:-}" = --without-image ]; then image=no; shift; fi
-case $(uname -s) in
-    Linux)
-        system=linux kinds=(tar)
+case $system in
+    linux)
+        kinds=(tar)
         command -v dpkg-deb > /dev/null && kinds+=(deb)
         command -v rpmbuild > /dev/null && kinds+=(rpm)
         ;;
-    Darwin) system=macos kinds=(dmg) ;;
-    *) system=windows kinds=(zip msi msi-user) ;;
+    macos) kinds=(dmg) ;;
+    windows) kinds=(zip msi msi-user) ;;
 esac
 [ $# = 0 ] || kinds=("$@")
 if [ $image = yes ]; then packaging/image.sh; fi
@@ -34,10 +35,10 @@ case $system in
 esac
 
 packages=target/packages
-name=$packages/reseat-$version-$system-$(uname -m)
+name=$packages/reseat-$version-$platform
 rm -rf "$packages"
 mkdir -p "$packages"
-cp target/image/reseat.cdx.json "$packages/reseat-$version.cdx.json"
+cp target/image/reseat.cdx.json "$name.cdx.json"
 pack() {
     "$JAVA_HOME/bin/jpackage" @packaging/jpackage/common.args "@packaging/jpackage/$system.args" \
         --app-version "$number" --dest "$packages" "$@"
@@ -52,21 +53,22 @@ for kind in "${kinds[@]}"; do
         deb | rpm) SHELL=/bin/sh PROJECT=$PWD DPKG_DEB_COMPRESSOR_TYPE=xz pack --type "$kind" ;;
         dmg)
             pack --type dmg
-            mv "$packages"/Reseat-*.dmg "$name.dmg"
+            mv "$packages/Reseat-$number.dmg" "$name.dmg"
             ;;
         zip)
             pack --type app-image
             "$JAVA_HOME/bin/jar" --create --no-manifest --date "$EPOCH_DATE" --file "$name.zip" -C "$packages" Reseat
-            rm -r "$packages/Reseat"
+            rm -rf "$packages/Reseat"
             ;;
         msi)
             pack --type msi @packaging/jpackage/windows-msi.args --install-dir Reseat
-            mv "$packages"/Reseat-*.msi "$name.msi"
+            mv "$packages/Reseat-$number.msi" "$name.msi"
             ;;
         msi-user)
-            # not %LOCALAPPDATA%\Reseat: that has the reload history, and removing a package empties its folder
-            pack --type msi @packaging/jpackage/windows-msi.args --win-per-user-install --install-dir 'Programs\Reseat'
-            mv "$packages"/Reseat-*.msi "$name-user.msi"
+            # Not %LOCALAPPDATA%\Reseat: that has the reload history, and removing a package empties its folder.
+            # Not Programs\Reseat: jpackage writes no removal for a folder in between, which WiX refuses (ICE64).
+            pack --type msi @packaging/jpackage/windows-msi.args --win-per-user-install --install-dir ReseatApp
+            mv "$packages/Reseat-$number.msi" "$name-user.msi"
             ;;
         *) echo "no such kind of package: $kind" >&2; exit 2 ;;
     esac

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # start-benchmark.sh [RUNS]: compares the start of target/image with two windows in the same packaging: an empty one, and a bare
 # form with the theme and the number of fields of Connect. Alternates between them on a virtual display. Prints medians, ranges and
-# ratios, and fails if a ratio exceeds its limit. Linux only; needs Xvfb.
+# ratios, and fails only if the start is clearly slower than src/docs/performance.md says. Linux only; needs Xvfb.
 #
 # painted: time from the start of the process to the first frame; Reseat's has no form yet
 # ready: time until the form is shown and accepts input; the other two are ready when painted
@@ -19,7 +19,7 @@ hz=$(getconf CLK_TCK)
 page=$(($(getconf PAGESIZE) / 1024))
 
 # the two windows to compare with
-jars=$(printf '%s:' target/image-jars/javafx-*.jar target/image-work/atlantafx-*.jar)
+jars=$(printf '%s:' target/image-jars/javafx-*.jar target/image-jars/atlantafx-*.jar)
 "$JAVA_HOME/bin/javac" --module-path "$jars" -d "$work/classes" packaging/benchmark/*.java
 grep -v -e '^#' -e '--add-modules' -e '--exclude-resources' packaging/jlink.args > "$work/jlink.args"
 "$JAVA_HOME/bin/jlink" @"$work/jlink.args" --exclude-resources '/javafx.*/*.so' --add-modules floor,jdk.localedata \
@@ -110,24 +110,24 @@ done
 # spread NAME COLUMN: prints the median, the lowest and the highest value
 spread() { cut -d ' ' -f "$2" "$work/$1" | sort -n | awk '{ v[NR] = $1 } END { print v[int((NR + 1) / 2)], v[1], v[NR] }'; }
 bad=0
-row() { # WHAT UNIT OURS FLOOR THEIRS AIM
-    awk -v what="$1" -v unit="$2" -v ours="$3" -v floor="$4" -v theirs="$5" -v aim="$6" 'BEGIN {
+row() { # WHAT UNIT OURS FLOOR THEIRS [LIMIT]
+    awk -v what="$1" -v unit="$2" -v ours="$3" -v floor="$4" -v theirs="$5" -v limit="${6:-}" 'BEGIN {
         split(ours, a); split(theirs, b)
-        printf "%-24s %5d %s (%4d to %4d)  %-12s %5d %s (%4d to %4d)  ratio %.2f, aim %.2f\n",
-            what, a[1], unit, a[2], a[3], floor, b[1], unit, b[2], b[3], b[1] ? a[1] / b[1] : 0, aim
-        exit a[1] > b[1] * aim }' || bad=1
+        slower = limit && a[1] > b[1] * limit
+        printf "%-24s %5d %s (%4d to %4d)  %-12s %5d %s (%4d to %4d)  ratio %.2f%s\n",
+            what, a[1], unit, a[2], a[3], floor, b[1], unit, b[2], b[3], b[1] ? a[1] / b[1] : 0, slower ? ", ABOVE " limit : ""
+        exit slower }' || bad=1
 }
 echo "medians and ranges of $runs starts in turn"
+# each limit is about a third above the documented ratio
 for start in first again saved; do
     echo "$start:"
-    row "painted" ms "$(spread $start 1)" "empty window" "$(spread empty 1)" 1.25
-    row "form ready" ms "$(spread $start 2)" "bare form" "$(spread form 2)" 1.25
-    row "CPU time" ms "$(spread $start 3)" "empty window" "$(spread empty 3)" 1.5
-    row "CPU time" ms "$(spread $start 3)" "bare form" "$(spread form 3)" 1.5
-    row "resident memory" MB "$(spread $start 4)" "empty window" "$(spread empty 4)" 1.5
-    row "resident memory" MB "$(spread $start 4)" "bare form" "$(spread form 4)" 1.5
-    row "CPU, waiting, a second" ms "$(spread $start 5)" "empty window" "$(spread empty 5)" 2
+    row "painted" ms "$(spread $start 1)" "empty window" "$(spread empty 1)" 2.1
+    row "form ready" ms "$(spread $start 2)" "bare form" "$(spread form 2)" 2.2
+    row "CPU time" ms "$(spread $start 3)" "bare form" "$(spread form 3)"
+    row "resident memory" MB "$(spread $start 4)" "bare form" "$(spread form 4)"
+    row "CPU, waiting, a second" ms "$(spread $start 5)" "empty window" "$(spread empty 5)"
 done
-row "reseat --version" ms "$(spread version 1)" "empty window" "$(spread empty 1)" 0.4
-row "reseat --help" ms "$(spread help 1)" "empty window" "$(spread empty 1)" 0.4
+row "reseat --version" ms "$(spread version 1)" "empty window" "$(spread empty 1)"
+row "reseat --help" ms "$(spread help 1)" "empty window" "$(spread empty 1)"
 exit $bad

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# train.sh IMAGE: creates the image's AOT cache (lib/reseat.aot) from the practice tour. If Xvfb is installed, the tour follows a usual
+# train.sh IMAGE: creates the image's AOT cache (lib/reseat.aot) from the practice tour. If Linux has Xvfb, the tour follows a usual
 # start on a virtual display, so that the cache also has the classes of that start and of a real window.
 # The commands get a cache of their own (lib/commands.aot), from the practice cluster and from TrainingServer.java.
 # The cache contains loaded and linked classes, but no method profiles, because the JIT would compile the whole tour at each start.
@@ -7,20 +7,22 @@ set -euo pipefail
 image=$1
 packaging=$(dirname "$0")
 . "$packaging/java-25.sh"
+# shellcheck source=packaging/platform.sh
+. "$packaging/platform.sh"
 java=$image/bin/java
 walk=$(mktemp -d)
-trap 'kill ${xvfb:-} ${server:-} 2> /dev/null || true; wait; rm -rf "$walk"' EXIT
+trap 'kill ${xvfb:-} ${server:-} 2> /dev/null || true; wait; rm -rf "$walk" || true' EXIT
 screen=()
-platform=()
-if command -v Xvfb > /dev/null; then
+toolkit=()
+if [ $system = linux ] && command -v Xvfb > /dev/null; then
     Xvfb -displayfd 3 -screen 0 1400x900x24 -nolisten tcp 3> "$walk/display" > /dev/null 2>&1 &
     xvfb=$!
     until [ -s "$walk/display" ]; do
         kill -0 $xvfb || { echo "Xvfb does not start" >&2; exit 1; }
-        read -r -t 0.1 <> <(:) || true
+        sleep 0.1
     done
     screen=(DISPLAY=":$(cat "$walk/display")")
-    platform=(-Dglass.platform=gtk -Dreseat.train=true)
+    toolkit=(-Dglass.platform=gtk -Dreseat.train=true)
 fi
 # saved connections, as in a usual start; nothing answers there
 mkdir -p "$walk/data"
@@ -31,11 +33,11 @@ kept=(PATH="$PATH" HOME="$walk" LANG=C.UTF-8)
 for name in SYSTEMROOT TEMP TMP USERPROFILE; do [ -z "${!name:-}" ] || kept+=("$name=${!name}"); done
 if ! env -i "${kept[@]}" ${screen[@]+"${screen[@]}"} \
     "$java" -XX:AOTCacheOutput="$image/lib/reseat.aot" -XX:+UnlockDiagnosticVMOptions -XX:-AOTRecordTraining -Xlog:aot=off -Xlog:cds=off \
-    ${platform[@]+"${platform[@]}"} --module dev.reseat/dev.reseat.app.Main --tour "$walk/tour" --data "$walk/data" > "$walk/out" 2>&1; then
+    ${toolkit[@]+"${toolkit[@]}"} --module dev.reseat/dev.reseat.app.Main --tour "$walk/tour" --data "$walk/data" > "$walk/out" 2>&1; then
     cat "$walk/out"
     exit 1
 fi
-grep '^verdict' "$walk/out"
+grep -a '^verdict' "$walk/out"
 
 # a server with TLS; its keys end with this script
 keytool() { "$JAVA_HOME/bin/keytool" "$@" -keystore "$walk/key.p12" -storepass training >> "$walk/out" 2>&1 || { cat "$walk/out"; exit 1; }; }
@@ -48,7 +50,7 @@ keytool -delete -alias ca
 server=$!
 until [ -s "$walk/port" ]; do
     kill -0 $server || { echo "TrainingServer does not start" >&2; exit 1; }
-    read -r -t 0.1 <> <(:) || true
+    sleep 0.1
 done
 address=https://127.0.0.1:$(cat "$walk/port")
 
@@ -62,7 +64,7 @@ if ! env -i "${kept[@]}" RESEAT_SECRET=none VAULT_ADDR="$address" VAULT_TOKEN=no
     cat "$walk/out"
     exit 1
 fi
-grep -qF " at $address" "$walk/out" || { cat "$walk/out"; echo "no command has read the server with TLS" >&2; exit 1; }
+grep -aqF " at $address" "$walk/out" || { cat "$walk/out"; echo "no command has read the server with TLS" >&2; exit 1; }
 for cache in reseat commands; do
     rm -f "$image/lib/$cache.aot.config"
     [ -s "$image/lib/$cache.aot" ] || { cat "$walk/out"; echo "$cache.aot was not written" >&2; exit 1; }

@@ -52,13 +52,13 @@ class PackagingTest {
         ProcessBuilder start = new ProcessBuilder(launcher.toString(), "--data", "a b");
         start.environment().remove("GDK_GL");
         start.environment().put("LC_ALL", "C");
-        List<String> said = start.start().inputReader().readAllLines();
+        List<String> said = start.start().inputReader().lines().toList();
         Path few = Files.createDirectory(folder.resolve("few"));
         Path readlink = few.resolve("readlink");
         Files.writeString(readlink, "#!/bin/sh\nPATH=/usr/bin:/bin readlink \"$@\"\n");
         readlink.toFile().setExecutable(true);
         start.environment().put("PATH", few.toString());
-        assertEquals(said, start.start().inputReader().readAllLines(), "without `locale`");
+        assertEquals(said, start.start().inputReader().lines().toList(), "without `locale`");
         boolean card =
                 Stream.of("/dev/dri", "/dev/nvidiactl", "/dev/dxg")
                         .anyMatch(d -> Files.exists(Path.of(d)));

@@ -55,7 +55,7 @@ class SystemKeychainRealTest {
         session.environment().put("HOME", home.toString());
         session.environment().put("XDG_DATA_HOME", home.toString());
         session.environment().put("XDG_RUNTIME_DIR", home.toString());
-        return session.start().inputReader().readAllLines();
+        return session.start().inputReader().lines().toList();
     }
 
     @Test

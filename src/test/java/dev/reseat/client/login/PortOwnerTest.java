@@ -7,9 +7,12 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 class PortOwnerTest {
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "there is no lsof")
     void aProgramIsNamedWithItsProcess() throws IOException {
         Tool.LSOF.require();
         String server = Path.of(System.getProperty("java.home"), "bin", "jwebserver").toString();
