@@ -20,7 +20,11 @@ final class LogsBox extends VBox {
         box.setOnAction(_ -> model.readLogs(box.isSelected()));
         model.logsProperty().subscribe(box::setSelected);
         getStyleClass().add("reload-part");
-        getChildren().setAll(box, PanelWidgets.muted(about));
+        getChildren()
+                .setAll(
+                        PanelWidgets.section(Messages.text("logs.section")),
+                        box,
+                        PanelWidgets.muted(about));
     }
 
     void show(ReloadPlan plan) {
