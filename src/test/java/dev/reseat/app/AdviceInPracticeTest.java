@@ -7,6 +7,7 @@ import dev.reseat.practice.BadDay;
 import dev.reseat.practice.SimulatedServer;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.servers.Await;
+import dev.reseat.session.NextSteps;
 import dev.reseat.tour.ModelThread.Stuck;
 import dev.reseat.tour.TourStage;
 import dev.reseat.ui.reload.ListedSteps;
@@ -38,7 +39,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Reloads on each bad day of the practice cluster, and then presses only the blue button of each result.
+/// Reloads on each bad day of the practice cluster, and then presses only the blue button of each result, plan and confirmation.
 @Tag("slow") // waits for what a real server would take
 @Execution(ExecutionMode.CONCURRENT)
 @ResourceLock(value = "windows", mode = ResourceAccessMode.READ)
@@ -48,6 +49,10 @@ class AdviceInPracticeTest {
     /// A reload of a mount that hangs takes 90 s.
     private static final Duration RUN_ENDS = Duration.ofMinutes(4);
 
+    private static final String PANEL = "#reload-panel";
+    private static final String BLUE = ".primary";
+    private static final String REVIEW = "reload-review";
+    private static final String SEND = "reload-confirm-send";
     private static final String CHECK = "reload-check-again";
     private static final List<MountPath> MOUNTS =
             Stream.of("corp", "corp-partners", "corp-ci").map(MountPath::auth).toList();
@@ -91,16 +96,18 @@ class AdviceInPracticeTest {
             Toolkit.run(() -> app.model().connect().startPractice(server.id(), day.id()));
             user.stage.await("the cluster is read", () -> OpenProgram.hasRead(app.model()));
             user.stage.run(() -> app.model().selection().set(MOUNTS));
-            user.send();
+            user.sendWhateverTheColor();
 
             List<String> pressed = user.followAdvice(copies);
             List<String> broken = user.broken(day);
+            NextSteps left = Toolkit.on(() -> app.reload().nextSteps().listedProperty().get());
             // A window that stays after a failure would disturb the tests that click.
             Toolkit.run(window::hide);
             assertTrue(
                     pressed.stream().filter(id -> !id.equals(CHECK)).count() <= STEPS,
                     pressed::toString);
-            assertEquals(List.of(), broken, pressed::toString);
+            assertEquals(
+                    List.of(), broken, () -> "no blue button helps after " + pressed + ": " + left);
         }
     }
 
@@ -124,7 +131,7 @@ class AdviceInPracticeTest {
                     stage.await(
                             "the check", () -> !run().checkedAgain().equals(before.checkedAgain()));
                 } else {
-                    send();
+                    sendByBlueButtons();
                 }
             }
             return pressed;
@@ -137,7 +144,7 @@ class AdviceInPracticeTest {
         private void copyPrograms() throws Stuck {
             Optional<String> copy =
                     Toolkit.on(() ->
-                            buttons(".button")
+                            buttons(PANEL, ".button")
                                     .filter(id -> id.startsWith("copy-program-"))
                                     .findFirst());
             if (copy.isPresent()) {
@@ -149,7 +156,7 @@ class AdviceInPracticeTest {
         private Optional<String> blue() throws Stuck {
             read();
             stage.await("the steps are listed", () -> ListedSteps.areCurrent(app.reload()));
-            return Toolkit.on(() -> buttons(".primary").findFirst());
+            return Toolkit.on(() -> buttons(PANEL, BLUE).findFirst());
         }
 
         private Assessment read() throws Stuck {
@@ -167,9 +174,8 @@ class AdviceInPracticeTest {
             return Toolkit.on(() -> app.model().snapshots().shownProperty().get().orElseThrow());
         }
 
-        private Stream<String> buttons(String selector) {
-            Node panel = window.scene().lookup("#reload-panel");
-            return panel.lookupAll(selector).stream()
+        private Stream<String> buttons(String part, String selector) {
+            return window.scene().lookup(part).lookupAll(selector).stream()
                     .filter(n -> n instanceof ButtonBase && n.getId() != null && shown(n))
                     .map(Node::getId);
         }
@@ -178,14 +184,37 @@ class AdviceInPracticeTest {
             return Stream.iterate(node, n -> n != null, Node::getParent).allMatch(Node::isVisible);
         }
 
+        /// Sends the user's own plan, which may be red on a bad day.
+        void sendWhateverTheColor() throws Stuck {
+            send(() -> {}, () -> {});
+        }
+
+        private void sendByBlueButtons() throws Stuck {
+            send(() -> assertBlue(PANEL, REVIEW), () -> assertBlue("#reload-confirm", SEND));
+        }
+
+        private void assertBlue(String part, String id) {
+            assertEquals(
+                    List.of(id),
+                    buttons(part, BLUE).toList(),
+                    () -> "the blue buttons of " + state());
+        }
+
         /// Confirms the plan, again if the cluster has changed meanwhile.
-        void send() throws Stuck {
+        ///
+        /// @param inPlan runs right before the plan's button is pressed
+        /// @param inConfirmation the same for the confirmation's
+        private void send(Runnable inPlan, Runnable inConfirmation) throws Stuck {
             do {
                 stage.await(
                         "the plan",
                         () -> state() instanceof ReloadState.Planning && !app.reload().planning());
-                stage.press("reload-review");
-                stage.run(() -> {
+                Toolkit.run(inPlan::run);
+                stage.press(REVIEW);
+                Toolkit.run(() -> {
+                    if (state() instanceof ReloadState.Confirming c && c.newer().isEmpty()) {
+                        inConfirmation.run();
+                    }
                     if (window.scene().lookup("#reload-confirm-unseen") instanceof CheckBox box
                             && shown(box)) {
                         box.fire();
@@ -195,9 +224,8 @@ class AdviceInPracticeTest {
                         "it is sent",
                         () -> {
                             if (state() instanceof ReloadState.Confirming c) {
-                                String id = c.newer().isEmpty() ? "send" : "cancel";
-                                if (window.scene().lookup("#reload-confirm-" + id)
-                                        instanceof ButtonBase b) {
+                                String id = c.newer().isEmpty() ? SEND : "reload-confirm-cancel";
+                                if (window.scene().lookup("#" + id) instanceof ButtonBase b) {
                                     b.fire();
                                 }
                             }

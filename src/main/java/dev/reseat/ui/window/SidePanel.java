@@ -1,5 +1,6 @@
 package dev.reseat.ui.window;
 
+import dev.reseat.reload.Check;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.ui.kit.Icon;
 import dev.reseat.ui.kit.PanelWidgets;
@@ -9,6 +10,7 @@ import dev.reseat.ui.state.Preferences;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.NodeNames;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import javafx.beans.binding.Bindings;
 import javafx.beans.property.ObjectProperty;
@@ -123,7 +125,11 @@ public final class SidePanel extends StackPane {
     /// The button that shows the panel. Visible only while the panel isn't beside the screen.
     ///
     /// @param plan the plan in the panel, which nobody would find otherwise
-    Node button(ObservableValue<Optional<ReloadPlan>> plan, Supplier<NodeNames> names) {
+    /// @param alarming true for a plan that the user would have to reload anyway
+    Node button(
+            ObservableValue<Optional<ReloadPlan>> plan,
+            Predicate<ReloadPlan> alarming,
+            Supplier<NodeNames> names) {
         hidden.bind(
                 Bindings.createObjectBinding(
                         () -> shows() ? Optional.empty() : plan.getValue(),
@@ -138,7 +144,8 @@ public final class SidePanel extends StackPane {
             boolean ready =
                     p.filter(ReloadPlan::sendable)
                             .filter(r ->
-                                    r.checks().stream().noneMatch(c -> c.alarming() || c.denied()))
+                                    !alarming.test(r)
+                                            && r.checks().stream().noneMatch(Check::denied))
                             .isPresent();
             PanelWidgets.emphasize(button, ready ? "primary" : "");
             button.setAccessibleText(

@@ -50,6 +50,7 @@ final class Workspace extends StackPane {
                         model,
                         panel.button(
                                 reload.reload().stateProperty().map(Workspace::planned),
+                                reload.reload()::alarming,
                                 model.snapshots()::names),
                         panel.words(),
                         popovers);

@@ -34,13 +34,16 @@ record PlanInput(
     ///
     /// @param number increases with each request
     /// @param wholePlugin the plugin whose mounts are exactly the selected ones
+    /// @param alarming as in [Session#alarming]
     record Planned(
             long number,
             Optional<ReloadTarget.OfPlugin> wholePlugin,
             Optional<VersionOptions> versions,
-            ReloadPlan plan) {}
+            ReloadPlan plan,
+            boolean alarming) {}
 
-    Planned plan(long number, Assessment now, Session session) {
+    /// @param recommended true if this is the recommended step, unaltered
+    Planned plan(long number, Assessment now, Session session, boolean recommended) {
         Optional<ReloadTarget.OfPlugin> whole = ChoiceBuilder.wholePlugin(now, mounts);
         Optional<VersionOptions> versions = VersionOptions.of(now, mounts);
         VersionOptions.Wanted to = VersionOptions.possible(versions, version);
@@ -60,6 +63,7 @@ record PlanInput(
                                 to.byBatch(),
                                 to.pinning(),
                                 earlier);
-        return new Planned(number, whole, versions, session.draft(now, choice));
+        ReloadPlan plan = session.draft(now, choice);
+        return new Planned(number, whole, versions, plan, session.alarming(plan, recommended));
     }
 }

@@ -48,6 +48,9 @@ public final class PlanOptions {
     /// The mounts that earlier runs of the same move have changed.
     private List<PlannedMount> earlier = List.of();
 
+    /// The input that a recommended step has set. Any other one is the user's own.
+    private Optional<PlanInput> recommended = Optional.empty();
+
     /// The user's own pace while a verdict has set another one.
     private Optional<Pace> ownPace = Optional.empty();
 
@@ -90,6 +93,7 @@ public final class PlanOptions {
 
     /// Resets what must not silently become part of the next plan.
     void reset() {
+        recommended = Optional.empty();
         meant = Set.of();
         earlier = List.of();
         restorePace();
@@ -120,6 +124,7 @@ public final class PlanOptions {
 
     private void copy(PlanOptions from) {
         meant = from.meant;
+        recommended = from.recommended;
         earlier = from.earlier;
         change = from.change;
         version.set(from.version.get());
@@ -161,6 +166,7 @@ public final class PlanOptions {
 
     /// Shows a choice as options. The user's own pace stays, unless the choice reloads all mounts together.
     void follow(List<MountPath> mounts, ReloadChoice choice) {
+        recommended = Optional.empty();
         meant = Set.copyOf(mounts);
         earlier = choice.earlier();
         restorePace();
@@ -174,6 +180,15 @@ public final class PlanOptions {
         target.set(choice.target() instanceof ReloadTarget.OfPlugin ? BY_PLUGIN : BY_MOUNTS);
         scope.set(SCOPES.indexOf(Scope.of(choice)));
         nodes.set(choice.nodes());
+    }
+
+    /// Notes that the present options are those of a recommended step.
+    void recommend(Set<MountPath> mounts, ClusterSnapshot snapshot) {
+        recommended = Optional.of(wanted(mounts, snapshot));
+    }
+
+    boolean isRecommended(PlanInput input) {
+        return recommended.filter(input::equals).isPresent();
     }
 
     /// Sets the options of a plan for another cluster whose nodes have the same names.

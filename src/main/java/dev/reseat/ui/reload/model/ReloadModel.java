@@ -13,6 +13,7 @@ import dev.reseat.session.Approval;
 import dev.reseat.session.ChoiceBuilder;
 import dev.reseat.session.Connection;
 import dev.reseat.session.HistoryCheck;
+import dev.reseat.session.NextSteps;
 import dev.reseat.session.Refusal;
 import dev.reseat.session.Scope;
 import dev.reseat.session.Session;
@@ -147,7 +148,8 @@ public final class ReloadModel {
         PlanInput input = options.wanted(selection.mounts(), assessment.get().snapshot());
         long number = asked;
         Session on = session.get().get();
-        latest.ask(() -> input.plan(number, assessment.get(), on));
+        boolean recommended = options.isRecommended(input);
+        latest.ask(() -> input.plan(number, assessment.get(), on, recommended));
     }
 
     private void show(PlanInput.Planned newest) {
@@ -232,6 +234,12 @@ public final class ReloadModel {
                 && session.get()
                         .filter(s -> s.objection(approval(c.plan(), typed)).isEmpty())
                         .isPresent();
+    }
+
+    /// Returns true if a failure speaks against the shown plan, so that the user has to reload *anyway*.
+    public boolean alarming(ReloadPlan plan) {
+        return plan.alarming()
+                && offered.filter(o -> !o.alarming() && o.plan().doesTheSameAs(plan)).isEmpty();
     }
 
     public boolean needsName(ReloadPlan plan) {
@@ -375,8 +383,14 @@ public final class ReloadModel {
                 .ifPresent(plugin -> options.moveTo(plugin, version));
     }
 
-    /// Plans what the user chose to do after a verdict. Sends nothing. Does nothing during a reload.
+    /// Plans a step after a verdict, or a repair from the details. Sends nothing. Does nothing during a reload.
     public void follow(FollowUp step) {
+        NextSteps listed = nextSteps.listedProperty().get();
+        // The details offer only what they advise, unless the last verdict has passed that over.
+        boolean recommended =
+                listed.offers().stream()
+                        .filter(o -> o.step().equals(step))
+                        .allMatch(listed::recommends);
         ReloadChoice wanted = ChoiceBuilder.of(step, ChoiceBuilder.USUAL_PACE);
         if (!(wanted.target() instanceof ReloadTarget.OfMounts(var mounts))) {
             change(wanted.target());
@@ -384,6 +398,11 @@ public final class ReloadModel {
             state.set(new ReloadState.Nothing());
             selection.set(mounts);
             options.follow(mounts, wanted);
+            if (recommended) {
+                assessmentProperty()
+                        .get()
+                        .ifPresent(now -> options.recommend(selection.mounts(), now.snapshot()));
+            }
             plan();
         }
     }

@@ -133,7 +133,8 @@ public final class ConfirmView extends Overlay {
         PanelWidgets.shorten(
                 title, Messages.text("reload.confirm.title", PlanSummary.question(plan)), names);
         connection.ifPresent(c -> environment.show(c.environment()));
-        objections.show(PlanCards.objections(plan, outdated), names);
+        harmless = !model.alarming(plan);
+        objections.show(PlanCards.objections(plan, outdated, !harmless), names);
         place.show(plan, connection);
         List<String> plugins = plan.plugins();
         place.fact("reload.confirm.plugins", plugins.size() > 1 ? Plurals.some(plugins) : "");
@@ -150,7 +151,6 @@ public final class ConfirmView extends Overlay {
         PanelWidgets.shorten(unseen, PlanSummary.unseen(plan), names);
         Visibility.show(unseen, !plan.unseenNodeChecks().isEmpty());
         guard.askFor(connection.filter(_ -> model.needsName(plan)));
-        harmless = !plan.alarming();
         action = harmless ? PlanSummary.brief(plan) : Messages.text("reload.action.anyway");
         PanelWidgets.emphasize(send, harmless ? "primary" : "danger-button");
         allow();

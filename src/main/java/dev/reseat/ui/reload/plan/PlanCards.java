@@ -57,16 +57,22 @@ public final class PlanCards {
     }
 
     /// Returns the earlier failures of the plan's versions. Empty if there are none.
-    static Optional<Card> failedBefore(ReloadPlan plan) {
+    ///
+    /// @param alarming true if they speak against the plan
+    static Optional<Card> failedBefore(ReloadPlan plan, boolean alarming) {
         List<Check> failures = plan.failedBefore();
         if (failures.isEmpty()) {
             return Optional.empty();
         }
-        Tone tone = failures.stream().anyMatch(Check::alarming) ? Tone.DANGER : Tone.NEUTRAL;
-        String title = Messages.text("reload.failedBefore", failures.size());
+        String id = "reload-failed-before";
+        if (alarming && failures.stream().anyMatch(Check::alarming)) {
+            String title = Messages.text("reload.failedBefore", failures.size());
+            return Optional.of(
+                    Card.framed(id, Tone.DANGER, title)
+                            .with(lines(failures, c -> TextLine.plain(c.text()))));
+        }
         return Optional.of(
-                Card.framed("reload-failed-before", tone, title)
-                        .with(lines(failures, c -> TextLine.plain(c.text()))));
+                Card.section(id, "").with(lines(failures, c -> TextLine.muted(c.text()))));
     }
 
     /// @param rights checks for rights that the token lacks
@@ -172,14 +178,15 @@ public final class PlanCards {
     /// Returns what speaks against confirming.
     ///
     /// @param outdated true if the cluster has changed since
-    static List<Card> objections(ReloadPlan plan, boolean outdated) {
+    /// @param alarming true if failures speak against the plan
+    static List<Card> objections(ReloadPlan plan, boolean outdated, boolean alarming) {
         List<Card> cards = new ArrayList<>();
         if (outdated) {
             String newer = Messages.text("reload.confirm.newer");
             cards.add(Card.framed("reload-confirm-newer", Tone.DANGER, newer));
         }
         List<Check> fails = plan.checks().stream().filter(Check::alarming).toList();
-        if (!fails.isEmpty()) {
+        if (alarming) {
             cards.add(
                     Card.framed("reload-confirm-fails", Tone.DANGER, "")
                             .with(lines(fails, c -> new TextLine(TextLine.Mark.BAD, c.text()))));

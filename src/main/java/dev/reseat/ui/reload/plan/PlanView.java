@@ -63,9 +63,9 @@ public final class PlanView extends VBox {
                 new PlanOptionsView(model, new VersionOptionsView(model.options(), host::register));
         this.details = new Lazy<>(() -> new PlanDetails(model, host));
         this.fold = Fold.details("reload-details", details::get);
-        VBox body = PanelWidgets.column("reload-body", first, mounts, options, risks, logs, fold);
+        VBox body = PanelWidgets.column("reload-body", first, mounts, options, risks, fold);
         this.scroll = PanelWidgets.scroll(body);
-        VBox footer = PanelWidgets.column("reload-footer", reason, rehearse, send);
+        VBox footer = PanelWidgets.column("reload-footer", logs, reason, rehearse, send);
         model.rehearsal().newestProperty().addListener((_, _, _) -> onRehearsal.run());
         model.logsProperty().subscribe(() -> onRehearsal.run());
         tokenRefused.subscribe(_ -> onRehearsal.run());
@@ -124,11 +124,12 @@ public final class PlanView extends VBox {
                 Stream.of(denied, rehearsal.results(), plan.failedBefore(), unbegun)
                         .flatMap(List::stream)
                         .toList();
+        boolean alarming = model.alarming(plan);
         List<Card> notices = new ArrayList<>();
         if (!trouble.isEmpty()) {
             notices.add(PlanCards.notStarted(trouble));
         }
-        PlanCards.failedBefore(plan).ifPresent(notices::add);
+        PlanCards.failedBefore(plan, alarming).ifPresent(notices::add);
         PlanCards.stops(plan).ifPresent(notices::add);
         if (plan.steps().isEmpty() && !plan.leftOut().isEmpty()) {
             notices.add(PlanCards.skipped(plan));
@@ -170,11 +171,13 @@ public final class PlanView extends VBox {
         rehearse.setDisable(refused && !busy);
         // then the next step is another token
         String look = refused || !denied.isEmpty() ? "" : "primary";
-        PanelWidgets.emphasize(send, plan.alarming() ? "danger-button" : look);
+        PanelWidgets.emphasize(send, alarming ? "danger-button" : look);
         PanelWidgets.shorten(
-                send, busy ? Messages.text("reload.starting") : action(plan), model.names());
+                send,
+                busy ? Messages.text("reload.starting") : action(plan, alarming),
+                model.names());
         send.setDisable(busy || known.busy() || refused || !plan.sendable());
-        reason.setText(reason(plan, refused, known.busy()));
+        PanelWidgets.shorten(reason, reason(plan, refused, known.busy()), model.names());
     }
 
     /// Says why a button is disabled or missing. Empty if none is.
@@ -187,12 +190,12 @@ public final class PlanView extends VBox {
                 : model.rehearsal().cannotBegin(plan).orElse("");
     }
 
-    private static String action(ReloadPlan plan) {
+    private static String action(ReloadPlan plan, boolean alarming) {
         return plan.steps().isEmpty()
                 ? Messages.text("reload.review.nothing")
                 : Messages.text(
                         "reload.review",
-                        plan.alarming()
+                        alarming
                                 ? Messages.text("reload.action.anyway")
                                 : PlanSummary.action(plan));
     }
