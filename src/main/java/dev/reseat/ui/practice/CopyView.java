@@ -9,6 +9,7 @@ import dev.reseat.ui.practice.CopyModel.Asked;
 import dev.reseat.ui.state.Practice;
 import dev.reseat.ui.state.Practice.Entry;
 import dev.reseat.ui.text.Messages;
+import dev.reseat.ui.text.NodeNames;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -72,12 +73,12 @@ public final class CopyView extends Overlay {
         faults.clear();
         nodes.getChildren().clear();
         for (int i = 0; i < copy.nodes().size(); i++) {
-            addNode(copy.nodes().get(i), 2 * i);
+            addNode(copy.nodes().get(i), NodeNames.of(copy.nodes()), 2 * i);
         }
         open();
     }
 
-    private void addNode(String name, int row) {
+    private void addNode(String name, NodeNames names, int row) {
         Label sentence = PanelWidgets.label("", "muted");
         sentence.managedProperty().bind(sentence.textProperty().isNotEmpty());
         // takes no width from the names
@@ -97,7 +98,8 @@ public final class CopyView extends Overlay {
                         faults.put(name, fault.id());
                     }
                 });
-        Label label = PanelWidgets.label(name, "code");
+        Label label = PanelWidgets.label("", "code");
+        PanelWidgets.shorten(label, name, names);
         label.setLabelFor(choice);
         GridPane.setHgrow(choice, Priority.ALWAYS);
         nodes.addRow(row, label, choice);

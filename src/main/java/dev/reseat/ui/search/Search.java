@@ -4,6 +4,7 @@ import dev.reseat.ui.search.PaletteRow.Entry;
 import dev.reseat.ui.search.PaletteRow.Heading;
 import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.ui.text.MountBadge;
+import dev.reseat.ui.text.NodeNames;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Assessment.Assessed;
@@ -136,10 +137,12 @@ final class Search {
         items.put(Section.COMMANDS, question.commands().stream().map(this::item).toList());
         question.assessment()
                 .ifPresent(a -> {
-                    items.put(Section.MOUNTS, a.mounts().stream().map(this::item).toList());
+                    NodeNames names = NodeNames.of(question.assessment());
+                    items.put(
+                            Section.MOUNTS, a.mounts().stream().map(m -> item(m, names)).toList());
                     items.put(Section.PLUGINS, plugins(a.snapshot()));
                     List<Node> nodes = a.snapshot().nodes().known().orElse(List.of());
-                    items.put(Section.NODES, nodes.stream().map(this::item).toList());
+                    items.put(Section.NODES, nodes.stream().map(n -> item(n, names)).toList());
                 });
         question.things()
                 .forEach((section, things) ->
@@ -170,7 +173,7 @@ final class Search {
         return new Entry(i.id(), section.icon(), i.title(), i.detail(), i::detail, "", i.action());
     }
 
-    private Entry item(Assessed a) {
+    private Entry item(Assessed a, NodeNames names) {
         MountPath path = a.mount().path();
         String plugin = a.mount().plugin();
         return item(
@@ -178,17 +181,25 @@ final class Search {
                 new DetailsTarget.OfMount(path),
                 path.value(),
                 plugin,
-                () -> MountBadge.of(a.state()).map(m -> plugin + " · " + m.word()).orElse(plugin));
+                () ->
+                        MountBadge.of(a.state())
+                                .map(m -> plugin + " · " + names.shorten(m.word()))
+                                .orElse(plugin));
     }
 
     private Entry item(DetailsTarget.OfPlugin p) {
         return item(Section.PLUGINS, p, p.name(), p.type().word(), p.type()::word);
     }
 
-    private Entry item(Node n) {
+    private Entry item(Node n, NodeNames names) {
         DetailsTarget target = new DetailsTarget.OfNode(n.apiAddress());
         String role = n.role().label();
-        return item(Section.NODES, target, n.name(), role, () -> role + " · " + target.name());
+        return item(
+                Section.NODES,
+                target,
+                names.shorten(n.name()),
+                role + " " + names.wholeIn(n.name()),
+                () -> role + " · " + target.name());
     }
 
     /// @param detail more searchable text

@@ -81,8 +81,8 @@ public record RunView(
                 .isPresent();
     }
 
-    /// Finds the run's mounts that have gone down unknown to it. Ignores a snapshot from before its end, and nodes that a check
-    /// wouldn't ask.
+    /// Finds the run's mounts that have gone down since its end. After a good end, also those that can't save, without a node.
+    /// Ignores an older snapshot, and nodes that a check wouldn't ask.
     public Set<DownMount.Key> downSince(Assessment now) {
         if (run().endedAt().filter(end -> after(now.snapshot(), end)).isEmpty()) {
             return Set.of();
@@ -98,11 +98,14 @@ public record RunView(
                         .collect(Collectors.toSet());
         Set<DownMount.Key> found = new HashSet<>();
         for (PlannedMount mount : plan.mounts()) {
-            if (now.mount(mount.path()).map(Assessment.Assessed::state).orElse(null)
-                    instanceof MountState.Down down) {
+            MountState state = now.mount(mount.path()).map(Assessment.Assessed::state).orElse(null);
+            if (state instanceof MountState.Down down) {
                 down.nodes().stream()
                         .filter(node -> !unasked.contains(node))
                         .forEach(node -> found.add(new DownMount.Key(plan.locate(mount), node)));
+            } else if (state instanceof MountState.CannotSave
+                    && run().verdict().filter(Verdict::good).isPresent()) {
+                found.add(new DownMount.Key(plan.locate(mount), ""));
             }
         }
         found.removeAll(keys(damage));

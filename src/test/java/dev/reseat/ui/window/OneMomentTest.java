@@ -3,11 +3,15 @@ package dev.reseat.ui.window;
 import static dev.reseat.ui.window.LedgerSample.settled;
 import static dev.reseat.ui.window.LedgerSample.texts;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.Example;
 import java.util.List;
 import javafx.css.PseudoClass;
+import javafx.scene.Node;
+import javafx.scene.input.MouseButton;
+import javafx.scene.input.MouseEvent;
 import org.junit.jupiter.api.Test;
 
 /// A result says what was seen, and shows one moment.
@@ -86,5 +90,40 @@ class OneMomentTest {
                                 .getPseudoClassStates()
                                 .contains(PseudoClass.getPseudoClass("gray")))
                 .count();
+    }
+
+    @Test
+    void aStepThatReplacesAnotherIgnoresTheClickThatWasOnItsWay() {
+        Toolkit.run(() -> {
+            SampleWindow window = LedgerSample.shown(Example.BAO_2_7);
+            LedgerSample.reload(window);
+            LedgerSample.downLater(window, 1);
+            Node first = settled(window).lookup("#run-page .primary");
+            assertFalse(first.isMouseTransparent());
+            first.fireEvent(
+                    new MouseEvent(
+                            MouseEvent.MOUSE_MOVED,
+                            0,
+                            0,
+                            0,
+                            0,
+                            MouseButton.NONE,
+                            0,
+                            false,
+                            false,
+                            false,
+                            false,
+                            false,
+                            false,
+                            false,
+                            false,
+                            false,
+                            false,
+                            null));
+
+            LedgerSample.downLater(window, 5);
+
+            assertTrue(settled(window).lookup("#run-page .primary").isMouseTransparent());
+        });
     }
 }

@@ -18,6 +18,7 @@ import javafx.scene.control.Button;
 import javafx.scene.control.ContextMenu;
 import javafx.scene.input.Clipboard;
 import javafx.scene.input.ContextMenuEvent;
+import javafx.scene.layout.Region;
 import javafx.scene.text.Text;
 import javafx.stage.Stage;
 import javafx.stage.Window;
@@ -125,6 +126,22 @@ class ShortNamesTest {
                     Clipboard.getSystemClipboard()
                             .getString()
                             .startsWith("5 mounts are down on ip-10-42-33-118" + DOMAIN));
+        });
+    }
+
+    @Test
+    @Tag("layout")
+    void aListThatWasScrolledShowsAllItsMountsOnceThereIsRoom() {
+        Toolkit.run(() -> {
+            SampleWindow window = LedgerSample.shown(Example.BAO_2_7);
+            LedgerSample.planMove(window);
+            Region list = (Region) settled(window).lookup("#reload-mounts");
+            list.maxHeightProperty().unbind();
+            list.setMaxHeight(100);
+            settled(window);
+            list.setMaxHeight(400);
+            settled(window);
+            assertTrue(list.lookupAll(".scroll-bar").stream().noneMatch(Node::isVisible));
         });
     }
 }

@@ -57,12 +57,7 @@ public final class BoardState {
                 model.nodeCards(),
                 opened,
                 sizes,
-                e -> Math.max(least.applyAsDouble(e), sizes.height(e, lines(e))));
-    }
-
-    private int lines(Element element) {
-        int own = cards.of(element, this).lines().size();
-        return runBadge(element).isEmpty() ? own : Math.max(own, card(element).lines().size());
+                e -> Math.max(least.applyAsDouble(e), sizes.height(e, card(e).lines().size())));
     }
 
     /// Returns the status of an element, with its texts in lines that fit.

@@ -94,7 +94,7 @@ public final class MountList extends ListView<MountList.Item> {
         double height = snappedTopInset() + snappedBottomInset();
         if (lookup(".virtual-flow") instanceof VirtualFlow<?> flow) {
             for (int i = 0; i < Math.min(getItems().size(), MOST_ROWS); i++) {
-                height += flow.getCell(i).prefHeight(inner);
+                height += ((Row) flow.getCell(i)).heightAt(inner);
             }
         }
         return height;
@@ -146,8 +146,19 @@ public final class MountList extends ListView<MountList.Item> {
             }
         }
 
+        /// Includes the scroll bar, which lies in the row's margin. A bar that narrowed the rows could make them higher, and so
+        /// keep itself necessary.
+        private double fullWidth() {
+            ListView<Item> list = getListView();
+            return list.getWidth() - list.snappedLeftInset() - list.snappedRightInset();
+        }
+
         @Override
         protected double computePrefHeight(double width) {
+            return heightAt(fullWidth());
+        }
+
+        double heightAt(double width) {
             if (path.getSkin() == null) {
                 applyCss();
             }
@@ -162,7 +173,7 @@ public final class MountList extends ListView<MountList.Item> {
             pair.resizeRelocate(
                     x,
                     y,
-                    getWidth() - x - snappedRightInset(),
+                    fullWidth() - x - snappedRightInset(),
                     getHeight() - y - snappedBottomInset());
         }
     }

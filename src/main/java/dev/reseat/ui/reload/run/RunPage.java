@@ -81,6 +81,9 @@ public final class RunPage extends VBox {
     private @Nullable RunSituation now;
     private int selectedNode = -1;
 
+    /// The recommendation that the buttons showed last; null if the user expects a new one.
+    private @Nullable Recommendation offered;
+
     /// @param opened the past run that may be shown instead of the current one
     /// @param elsewhere true unless that screen is shown
     public RunPage(
@@ -152,6 +155,7 @@ public final class RunPage extends VBox {
         now = shown;
         if (before == null || !before.view().isSameRun(shown.view())) {
             selectedNode = -1;
+            offered = null;
             stopWords.setText("");
             details.open(false);
             scroll.setVvalue(0);
@@ -159,16 +163,18 @@ public final class RunPage extends VBox {
             scroll.setVvalue(0);
         }
         show();
-        if (before != null && replacesSteps(before.next(), shown.next())) {
-            guard.hold(List.copyOf(cards.lookupAll(".button")));
-        }
+        guardSteps(shown.next());
     }
 
-    /// A newer snapshot can put another step where the user is about to click.
-    private static boolean replacesSteps(NextSteps before, NextSteps now) {
-        boolean hadButton =
-                !before.offers().isEmpty() || before.best() instanceof Recommendation.Check;
-        return hadButton && !now.best().equals(before.best());
+    /// A newer snapshot or check can put another step where the user is about to click.
+    private void guardSteps(NextSteps next) {
+        if (next.offers().isEmpty() && next.best() instanceof Recommendation.Nothing) {
+            return;
+        }
+        if (offered != null && !offered.equals(next.best())) {
+            guard.hold(List.copyOf(cards.lookupAll(".button")));
+        }
+        offered = next.best();
     }
 
     private boolean holdsFocus(Parent part) {
@@ -253,14 +259,14 @@ public final class RunPage extends VBox {
         }
     }
 
-    /// @param offered true if a card already offers to check again
-    private void showButtons(RunSituation shown, boolean offered) {
+    /// @param inCard true if a card already offers to check again
+    private void showButtons(RunSituation shown, boolean inCard) {
         boolean running = shown.running();
         // without a record nothing more is sent, and only the report keeps what happened
         boolean recorded = shown.view().progress().notRecorded().isEmpty();
         Visibility.show(stop, running && recorded);
         Visibility.show(unwatch, running);
-        Visibility.show(check, shown.open() && !offered && CheckAgain.finds(shown.run()));
+        Visibility.show(check, shown.open() && !inCard && CheckAgain.finds(shown.run()));
         check.setText(
                 Messages.text(shown.checking() ? "reload.checkAgain.busy" : "reload.checkAgain"));
         Visibility.show(report, !running || !recorded);
@@ -300,6 +306,7 @@ public final class RunPage extends VBox {
     }
 
     private void checkAgain() {
+        offered = null;
         if (now != null) {
             model.checkAgain().of(now.view(), now.past() ? opened::show : model::showChecked);
         }

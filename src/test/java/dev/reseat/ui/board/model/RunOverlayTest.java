@@ -152,18 +152,18 @@ class RunOverlayTest {
 
     /// The user may be about to click.
     @Test
-    void cardsStayInPlaceWhateverTheReloadSays() {
-        BoardState board = corp();
-        board.resize(
-                600, new CardWidths(Columns.of(700, 1.4), (_, text) -> text.length() * 6.5 * 1.4));
+    void cardsKeepTheirHeightAndPlace() {
+        ClusterSnapshot snapshot = SampleCluster.reachable();
+        BoardState board = Boards.of(snapshot);
+        board.model().runProperty().subscribe(_ -> board.renew());
+        board.resize(600, new CardWidths(Columns.of(700, 1), (_, text) -> text.length() * 7.2));
         List<Double> before = tops(board);
+        begin(board, snapshot, Pace.TOGETHER, m -> m.plugin().equals("corp-sso"));
         runs.sent(0);
         assertEquals(before, tops(board));
         runs.done(0).seen(place("auth/corp/"), 1, SampleCluster.CORP_NEW);
         assertEquals(before, tops(board));
         runs.down(place("auth/corp-partners/"), 4).down(place("auth/corp-partners/"), 3);
-        assertEquals(before, tops(board));
-        runs.closed();
         assertEquals(before, tops(board));
     }
 

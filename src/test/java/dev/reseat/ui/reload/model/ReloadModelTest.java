@@ -329,6 +329,22 @@ class ReloadModelTest {
     }
 
     @Test
+    void aGoodRunWhoseMountCannotSaveLaterIsCheckedAgain() {
+        desk.begin();
+        desk.runs.verified().closed();
+        Instant later = SampleCluster.READ.plusSeconds(60);
+        ExternalMounts.Row row = corpDown(later).external().rows().getFirst().withCannotSave();
+
+        desk.snapshots.publish(
+                readAgain(later)
+                        .withExternal(
+                                new Part.Known<>(
+                                        new ExternalMounts(List.of(row), List.of()), later)));
+
+        assertEquals(List.of("check"), desk.runs.asked());
+    }
+
+    @Test
     void noStepIsOfferedBeforeTheMountsWereReadAgain() {
         desk.begin();
         desk.runs.sent(0).done(0).down(0, 4).closed();
