@@ -233,7 +233,10 @@ record NextCommands(
                 switch (form) {
                     case HEAL -> "Remove the cause, then reload what is down";
                     case STEP_DOWN -> "Make another node active, so that the mounts can save again";
-                    case RETRY -> "Remove the cause, then try again what failed";
+                    case RETRY ->
+                            offer.before().isEmpty()
+                                    ? "Reload again what hasn’t succeeded"
+                                    : "Remove the cause, then try again what failed";
                     case CONTINUE ->
                             steps.of(Kind.HEAL).isEmpty() && steps.of(Kind.RETRY).isEmpty()
                                     ? "Continue with the rest"

@@ -95,8 +95,8 @@ final class NextStepPlanner {
         if (failedAgain) {
             notes.add(
                     checks
-                            ? "The repair has failed too, so no reload helps until the cause is removed."
-                            : "The repair has failed too.");
+                            ? "The second attempt had no success either, so find the cause before another reload."
+                            : "The second attempt had no success either.");
         }
         if (checks) {
             offers.stream()
@@ -254,11 +254,17 @@ final class NextStepPlanner {
                 && NextStep.reopening(run).filter(reload::equals).isEmpty()) {
             // A successful repair shows that the cause is gone, unless a mount is down elsewhere.
             boolean mended = !AttentionNeeded.after(run) && noneDown(reload.mounts());
-            return mended ? List.of() : List.of(manualSteps.before(reload));
+            return mended || onlyUnanswered() ? List.of() : List.of(manualSteps.before(reload));
         }
         return connections.down().isEmpty()
                 ? List.of()
                 : List.of(manualSteps.before(connections.down()));
+    }
+
+    /// A lost answer has no cause that the user could remove.
+    private boolean onlyUnanswered() {
+        List<FailedReload> open = now.failures().open().filter(series::caused).toList();
+        return !open.isEmpty() && open.stream().allMatch(FailedReload::unanswered);
     }
 
     private static boolean reloads(ReloadPlan plan, MountLocation mount) {

@@ -53,9 +53,14 @@ public final class JsonFile {
             return JsonFields.parse(TextFile.read(file), MOST_ENTRIES);
         } catch (IOException e) {
             aside = free(e instanceof FileKind.Newer ? ".newer" : ".broken");
+            String renames =
+                    Files.exists(file)
+                            ? ", and renames it to %s before it writes a new one"
+                                    .formatted(aside.getFileName())
+                            : "";
             trouble.accept(
-                    "%s can’t be used: %s. Reseat starts without it, and renames it to %s before it writes a new one."
-                            .formatted(file.getFileName(), e.getMessage(), aside.getFileName()));
+                    "%s can’t be used: %s. Reseat starts without it%s."
+                            .formatted(file.getFileName(), e.getMessage(), renames));
             return List.of();
         }
     }

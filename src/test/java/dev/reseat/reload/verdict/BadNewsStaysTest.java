@@ -197,6 +197,8 @@ class BadNewsStaysTest {
         day.cluster.with(Program.WORKS, NODES).lose(CANARY);
         day.run(day.cluster.move());
 
+        assertEquals(
+                List.of(), day.next().recommended().orElseThrow().before(), "no cause is known");
         ReloadPlan retry = day.recommended(Kind.RETRY);
         assertEquals(List.of("docs-0/"), paths(retry));
         day.run(retry);
