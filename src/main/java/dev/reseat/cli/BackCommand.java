@@ -2,6 +2,8 @@ package dev.reseat.cli;
 
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.advice.NextStep;
+import dev.reseat.reload.advice.WayBack;
+import dev.reseat.session.CheckedRun;
 import dev.reseat.session.ChoiceBuilder;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -37,12 +39,14 @@ final class BackCommand extends Subcommand {
     @Override
     int run(Invocation call) throws CommandFailure {
         ChangeWorkflow change = ChangeWorkflow.connect(call, where, approval);
-        List<ReloadChoice> ways =
-                change.following(run, NextStep.Kind.GO_BACK, ChoiceBuilder.USUAL_PACE);
+        CheckedRun earlier = change.following(run);
+        List<ReloadChoice> ways = earlier.choices(NextStep.Kind.GO_BACK, ChoiceBuilder.USUAL_PACE);
         if (ways.isEmpty()) {
             throw new CommandFailure(
                     CommandFailure.Code.NO_SUCH_STEP,
-                    "This run has no way back. It changed no version, its mounts are set back already, or the catalog no longer has the old binary.");
+                    WayBack.withoutVersion(earlier.series())
+                            .orElse(
+                                    "This run has no way back. It changed no version, its mounts are set back already, or the catalog no longer has the old binary."));
         }
         List<String> versions = ways.stream().map(NextCommands::version).toList();
         if (version == null && ways.size() > 1) {

@@ -8,7 +8,6 @@ import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.SecretValues;
-import dev.reseat.reload.advice.NextStep;
 import dev.reseat.reload.journal.Journal;
 import dev.reseat.reload.journal.JournalException;
 import dev.reseat.reload.plan.PluginChange;
@@ -17,7 +16,6 @@ import dev.reseat.reload.state.Progress;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.session.Approval;
 import dev.reseat.session.CheckedRun;
-import dev.reseat.session.ChoiceBuilder;
 import dev.reseat.session.Connection;
 import dev.reseat.session.ExitCode;
 import dev.reseat.session.Health;
@@ -121,8 +119,8 @@ final class ChangeWorkflow {
         }
     }
 
-    /// Returns the changes of one kind that can follow a run of the history.
-    List<ReloadChoice> following(String id, NextStep.Kind kind, Pace pace) throws CommandFailure {
+    /// Reads a run of the history that this connection may follow, and the cluster since.
+    CheckedRun following(String id) throws CommandFailure {
         ReloadRun run = call.find(id).run();
         ReloadPlan.Origin origin = run.plan().origin();
         if (!session.mayFollow(run.plan(), where.address != null)) {
@@ -145,9 +143,7 @@ final class ChangeWorkflow {
                     CommandFailure.Code.STILL_RUNNING,
                     "Another Reseat is still carrying this run out. Wait for its verdict.");
         }
-        return CheckedRun.of(session, run, false).possible(kind).stream()
-                .map(step -> ChoiceBuilder.of(step, pace))
-                .toList();
+        return CheckedRun.of(session, run, false);
     }
 
     private String adviceToReach(Namespace namespace) {
@@ -392,7 +388,7 @@ final class ChangeWorkflow {
         if (refusal.isPresent()) {
             throw refused(refusal.get(), plan);
         }
-        last.get().result().left().lines().forEach(out::note);
+        out.note(last.get().result().left());
 
         session.read();
         ReloadPlan after = session.plan(plan.choice());
@@ -409,7 +405,7 @@ final class ChangeWorkflow {
     private int end(Progress progress, List<ReloadEvent> events) {
         ReloadRun run = progress.run();
         boolean done = CheckedRun.done(run);
-        progress.notRecorded().lines().forEach(out::note);
+        out.note(progress.notRecorded());
         RunText.print(run, true, now.snapshot().catalog().known(), out);
         List<ReloadEvent> all = new ArrayList<>(events);
         out.document().remove(List.of("accept", "confirm"));

@@ -81,8 +81,11 @@ final class Output {
         print(erased() + painted(tone, text), json);
     }
 
-    /// Prints a remark to standard error, and adds it to the document.
+    /// Prints a remark to standard error, and adds it to the document. Ignores an empty one.
     synchronized void note(String text) {
+        if (text.isEmpty()) {
+            return;
+        }
         notes.add(text);
         print(erased() + painted(Tone.PLAIN, text), true);
     }

@@ -240,10 +240,10 @@ final class ReloadCommand extends Subcommand {
     private ReloadChoice following(ChangeWorkflow change, String run, Pace speed)
             throws CommandFailure {
         List<ReloadChoice> steps =
-                change.following(
-                        run,
-                        continued == null ? NextStep.Kind.RETRY : NextStep.Kind.CONTINUE,
-                        speed);
+                change.following(run)
+                        .choices(
+                                continued == null ? NextStep.Kind.RETRY : NextStep.Kind.CONTINUE,
+                                speed);
         List<NodeAddress> at = new NameLookup(change.now()).nodes(nodes);
         return steps.stream()
                 .filter(step -> step.nodes().containsAll(at))

@@ -9,6 +9,7 @@ import dev.reseat.reload.state.ConnectionResults;
 import dev.reseat.reload.state.Damage;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.reload.verdict.AttentionNeeded;
+import dev.reseat.text.OneLine;
 import dev.reseat.text.Plurals;
 import dev.reseat.vault.PluginErrorGuide;
 import dev.reseat.vault.address.Namespace;
@@ -63,7 +64,9 @@ final class RunText {
                                 id(run.plan().id()),
                                 verdict.get().shown(),
                                 verdict.get().sentence()));
-        verdict.get().beside().lines().forEach(out::say);
+        if (!verdict.get().beside().isEmpty()) {
+            out.say(verdict.get().beside());
+        }
         run.plan()
                 .leftOut()
                 .forEach(l -> out.say(Tone.WARNING, "Left out: " + l.path() + ". " + l.why()));
@@ -95,10 +98,10 @@ final class RunText {
                 run.placedCells()
                         .anyMatch(p ->
                                 run.cannotSave(p.place())
-                                        && flat(p.cell().state().detail()).equals(words));
+                                        && OneLine.of(p.cell().state().detail()).equals(words));
         List<String> files =
                 run.placedCells()
-                        .filter(p -> flat(p.cell().state().detail()).equals(words))
+                        .filter(p -> OneLine.of(p.cell().state().detail()).equals(words))
                         .map(ReloadRun.Placed::mount)
                         .map(m ->
                                 catalog.flatMap(m::file)
@@ -114,15 +117,11 @@ final class RunText {
                 .map(PluginErrorGuide.Advice::sentences);
     }
 
-    private static String flat(String words) {
-        return words.strip().replaceAll("\\s+", " ");
-    }
-
     /// Returns the places that have failed or are down, by the server's message.
     private static Map<String, Set<String>> messages(ReloadRun run) {
         Map<String, Set<String>> places = new LinkedHashMap<>();
         Function<String, Set<String>> with =
-                words -> places.computeIfAbsent(flat(words), _ -> new LinkedHashSet<>());
+                words -> places.computeIfAbsent(OneLine.of(words), _ -> new LinkedHashSet<>());
         if (run.cells().counts().failed() > 0) {
             run.placedCells()
                     .filter(p -> p.cell().state() instanceof CellState.Failed)

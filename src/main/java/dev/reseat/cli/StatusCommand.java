@@ -5,11 +5,14 @@ import dev.reseat.session.ExitCode;
 import dev.reseat.session.Health;
 import dev.reseat.session.Session;
 import dev.reseat.text.Plurals;
+import dev.reseat.vault.PluginErrorGuide;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.MountState;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -53,6 +56,7 @@ final class StatusCommand extends Subcommand {
         if (!out.json()) {
             print(status, out);
         }
+        cures(now).forEach(out::note);
         new FailureReport(call, where, session.connection(), now).print();
         health.gaps().forEach(out::note);
         health.writeWarning().ifPresent(warning -> out.say(Tone.WARNING, warning));
@@ -61,6 +65,23 @@ final class StatusCommand extends Subcommand {
         return out.end(
                 "reseat-status/1",
                 check && !concerns.isEmpty() ? ExitCode.ATTENTION : ExitCode.DONE);
+    }
+
+    /// Explains the errors of the mounts that are down, each explanation once.
+    private static List<String> cures(Assessment now) {
+        Map<String, List<String>> mounts = new LinkedHashMap<>();
+        for (Assessment.Assessed a : now.mounts()) {
+            if (a.state() instanceof MountState.Down down && !down.tainted()) {
+                PluginErrorGuide.explain(down.why(), now.snapshot().traits().product())
+                        .ifPresent(advice ->
+                                mounts.computeIfAbsent(advice.sentences(), _ -> new ArrayList<>())
+                                        .add(a.mount().path().value()));
+            }
+        }
+        return mounts.entrySet().stream()
+                .limit(LISTED)
+                .map(e -> Plurals.some(e.getValue()) + ": " + e.getKey())
+                .toList();
     }
 
     private static String summary(Assessment now, List<Health.Concern> concerns) {

@@ -85,6 +85,7 @@ public final class HttpCluster implements Cluster {
     private static final int MOST_NAMESPACES = 5_000;
 
     private final HttpConnection connection;
+    private final boolean behindAgent;
     private final InstantSource clock;
     private final AtomicReference<ServerTraits> traits;
     private final NodesReader nodes;
@@ -98,8 +99,10 @@ public final class HttpCluster implements Cluster {
             HttpConnection connection,
             ServerTraits traits,
             InstantSource clock,
-            LogStreams.Shared openLogs) {
+            LogStreams.Shared openLogs,
+            boolean behindAgent) {
         this.connection = connection;
+        this.behindAgent = behindAgent;
         this.clock = clock;
         this.traits = new AtomicReference<>(traits);
         this.nodes =
@@ -119,6 +122,7 @@ public final class HttpCluster implements Cluster {
     /// Shares all but the caches. The list of nodes is read in the namespace of the sign-in.
     private HttpCluster(HttpCluster signedIn, Namespace namespace) {
         this.connection = signedIn.connection.in(namespace);
+        this.behindAgent = signedIn.behindAgent;
         this.clock = signedIn.clock;
         this.traits = signedIn.traits;
         this.nodes = signedIn.nodes;
@@ -254,6 +258,11 @@ public final class HttpCluster implements Cluster {
     @Override
     public Optional<Tunnel> tunnel() {
         return connection.http().network().transport().tunnel();
+    }
+
+    @Override
+    public boolean behindAgent() {
+        return behindAgent;
     }
 
     @Override

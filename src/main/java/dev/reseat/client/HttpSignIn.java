@@ -252,7 +252,8 @@ public final class HttpSignIn implements SignIn {
             throw new RequestFailedException(explained(u.why(), login));
         }
         return new Outcome.SignedIn(
-                new HttpCluster(connection, met.traits(), clock, openLogs), met.clusterId());
+                new HttpCluster(connection, met.traits(), clock, openLogs, agent || met.agent()),
+                met.clusterId());
     }
 
     /// Adds what the login tells about a token that the server doesn't accept. Vault has an internal error for a JWT.

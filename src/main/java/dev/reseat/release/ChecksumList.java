@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 /// A release's list of SHA-256 or SHA-512 sums, as `sha256sum`, BSD's `sha256` or PowerShell's `Get-FileHash` writes it.
 final class ChecksumList {
     /// In bytes; enough for 7,000 files.
-    private static final int LARGEST = 1_000_000;
+    static final int LARGEST = 1_000_000;
 
     /// In digits. Only its length tells the algorithm of a sum.
     private static final int SHA256_LENGTH = 64;
@@ -113,6 +113,15 @@ final class ChecksumList {
             return lines.isEmpty() ? Optional.empty() : Optional.of(new ChecksumList(name, lines));
         } catch (IOException _) {
             return Optional.empty();
+        }
+    }
+
+    /// Returns true if a file is too large to be read as a list.
+    static boolean tooLarge(Path file) {
+        try {
+            return Files.size(file) > LARGEST;
+        } catch (IOException _) {
+            return false;
         }
     }
 

@@ -122,6 +122,10 @@ public final class Release {
     }
 
     private static String noSums(ShippedFile list) {
+        if (list.format() == FileFormat.TEXT && ChecksumList.tooLarge(list.path())) {
+            return "%s is larger than %s MB, the limit for a checksum list. Choose a list with only the lines that you need."
+                    .formatted(list.name(), ChecksumList.LARGEST / 1_000_000);
+        }
         return "%s is %s, and Reseat finds no list of SHA-256 or SHA-512 sums in it. Choose such a list, or the program or archive alone."
                 .formatted(list.name(), list.format().noun());
     }

@@ -62,6 +62,8 @@ public record Check(
         REPLICATION_UNREAD,
 
         // Nodes that the requests reach
+        /// An agent or proxy in between can send a request again.
+        AGENT_MAY_REPEAT,
         NO_ACTIVE_NODE,
         NODES_UNREAD,
         NODES_PARTLY_READ,

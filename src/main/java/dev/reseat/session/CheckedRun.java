@@ -1,5 +1,7 @@
 package dev.reseat.session;
 
+import dev.reseat.reload.Pace;
+import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.advice.FollowUp;
 import dev.reseat.reload.advice.NextStep;
@@ -57,10 +59,11 @@ public record CheckedRun(RunSeries series, List<ReloadEvent> check, Assessment n
         return NextStepPlanner.possible(series, now);
     }
 
-    /// Lists the steps of one kind that the user may ask for.
-    public List<FollowUp> possible(NextStep.Kind kind) {
+    /// Lists the changes of one kind that the user may ask for.
+    public List<ReloadChoice> choices(NextStep.Kind kind, Pace pace) {
         return Stream.concat(possible().stream(), NextStep.reopening(run()).stream())
                 .filter(step -> step.kind() == kind)
+                .map(step -> ChoiceBuilder.of(step, pace))
                 .toList();
     }
 

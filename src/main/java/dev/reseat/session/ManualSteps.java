@@ -35,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// Says what the user has to do outside Reseat after a run. Pure.
 final class ManualSteps {
@@ -147,7 +148,9 @@ final class ManualSteps {
     }
 
     /// Names what has to change before a reload can help.
-    ManualStep before(NextStep repair) {
+    ///
+    /// @param hasPrograms true if its nodes are known to have the files
+    ManualStep before(NextStep repair, boolean hasPrograms) {
         List<String> nodes = nodesToRepair(repair);
         if (failures.hangs()) {
             return new ManualStep(
@@ -158,17 +161,19 @@ final class ManualSteps {
         Optional<PlannedMount> mount = failures.broken();
         Optional<PluginBuild> wanted =
                 mount.flatMap(PlannedMount::expected).filter(build -> !build.sha256().isEmpty());
-        List<String> messages = failures.causes();
-        boolean usual = messages.isEmpty() && wanted.isPresent() && mount.orElseThrow().changes();
+        // A later check only finds that the mount is down, so the logged cause comes first.
+        List<String> messages =
+                Stream.concat(failures.loggedCause().stream(), failures.causes().stream()).toList();
+        boolean usual =
+                !hasPrograms
+                        && messages.isEmpty()
+                        && wanted.isPresent()
+                        && mount.orElseThrow().changes();
         Optional<String> file = mount.flatMap(this::file);
         Optional<Advice> advice =
                 messages.stream().flatMap(w -> explain(w, file).stream()).findFirst();
         if (!usual && advice.isEmpty()) {
-            boolean quoted =
-                    run.placedCells()
-                            .anyMatch(p ->
-                                    p.cell().state().bad() && !p.cell().log().cause().isEmpty());
-            if (quoted) {
+            if (failures.loggedCause().isPresent()) {
                 return new ManualStep(
                         Kind.REMOVE_CAUSE,
                         "Fix the cause that the log of %s names.".formatted(named(nodes)));

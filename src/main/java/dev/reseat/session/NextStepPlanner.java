@@ -13,6 +13,7 @@ import dev.reseat.reload.advice.NextStep.Kind;
 import dev.reseat.reload.advice.Repair;
 import dev.reseat.reload.advice.RunSeries;
 import dev.reseat.reload.advice.SharedFiles;
+import dev.reseat.reload.advice.WayBack;
 import dev.reseat.reload.state.ConnectionResults;
 import dev.reseat.reload.state.Damage;
 import dev.reseat.reload.state.ReloadRun;
@@ -31,6 +32,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// Plans each step that could follow a run, and keeps those that can be sent. Use it once.
@@ -39,6 +41,7 @@ final class NextStepPlanner {
     private final ReloadRun run;
     private final Assessment now;
     private final Function<ReloadChoice, ReloadPlan> planner;
+    private final Predicate<ReloadPlan> hasPrograms;
     private final ConnectionResults connections;
     private final ManualSteps manualSteps;
     private final ExposedNeighbors exposed;
@@ -57,7 +60,12 @@ final class NextStepPlanner {
 
     private final Set<String> notes = new LinkedHashSet<>();
 
-    NextStepPlanner(RunSeries series, Assessment now, Function<ReloadChoice, ReloadPlan> planner) {
+    NextStepPlanner(
+            RunSeries series,
+            Assessment now,
+            Function<ReloadChoice, ReloadPlan> planner,
+            Predicate<ReloadPlan> hasPrograms) {
+        this.hasPrograms = hasPrograms;
         this.series = series;
         this.run = series.last();
         this.now = now;
@@ -82,6 +90,10 @@ final class NextStepPlanner {
                 .distinct()
                 .forEach(this::tryOut);
         manualSteps.tainted().ifPresent(instead::add);
+        if (AttentionNeeded.after(run)
+                && offers.stream().noneMatch(o -> o.kind() == Kind.GO_BACK)) {
+            WayBack.withoutVersion(series).ifPresent(notes::add);
+        }
         Recommendation best =
                 Recommendation.of(
                         series,
@@ -190,14 +202,14 @@ final class NextStepPlanner {
     /// @param neighbors empty if none of them was read
     private ManualStep spare(List<MountLocation> neighbors) {
         Namespace here = run.plan().origin().namespace();
+        String first = onlyUnanswered() ? "Look in the server log whether the reload has failed," : "Remove the cause";
         String named =
                 neighbors.isEmpty()
                         ? "mounts of the same version that Reseat hasn’t read"
                         : Plurals.some(neighbors.stream().map(m -> m.seenFrom(here)).toList());
         return new ManualStep(
                 ManualStep.Kind.REMOVE_CAUSE,
-                "Remove the cause before you reload or go back. Both may restart %s, which could then fail too."
-                        .formatted(named));
+                "%s before you reload or go back. Both may restart %s, which could then fail too." .formatted(first, named));
     }
 
     /// A repair is meant for nodes that can't start the program yet, so a manual
@@ -254,7 +266,9 @@ final class NextStepPlanner {
                 && NextStep.reopening(run).filter(reload::equals).isEmpty()) {
             // A successful repair shows that the cause is gone, unless a mount is down elsewhere.
             boolean mended = !AttentionNeeded.after(run) && noneDown(reload.mounts());
-            return mended || onlyUnanswered() ? List.of() : List.of(manualSteps.before(reload));
+            return mended || onlyUnanswered()
+                    ? List.of()
+                    : List.of(manualSteps.before(reload, hasPrograms.test(plan)));
         }
         return connections.down().isEmpty()
                 ? List.of()

@@ -10,6 +10,7 @@ import dev.reseat.vault.snapshot.Assessment;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// The one list of what the user can do after a run, for the window and the commands. Each step was planned, and no check stops it.
@@ -57,11 +58,21 @@ public record NextSteps(
             boolean known,
             Assessment now,
             Function<ReloadChoice, ReloadPlan> planner) {
+        return of(series, known, now, planner, _ -> false);
+    }
+
+    /// @param hasPrograms returns true if the nodes of a plan are known to have the files that it starts
+    static NextSteps of(
+            RunSeries series,
+            boolean known,
+            Assessment now,
+            Function<ReloadChoice, ReloadPlan> planner,
+            Predicate<ReloadPlan> hasPrograms) {
         return series.last().verdict().isEmpty()
                 ? NONE
                 : Recommendation.checksFirst(series.last(), known)
                         ? CHECK_FIRST
-                        : new NextStepPlanner(series, now, planner).list();
+                        : new NextStepPlanner(series, now, planner, hasPrograms).list();
     }
 
     /// Returns the recommended step. Empty if that is a check, or if nothing is left to do.

@@ -217,7 +217,7 @@ public final class Session {
                                 connection.cluster().tunnel().orElse(null),
                                 connection.identity().id()));
         return connection.unmarked().isEmpty()
-                ? plan
+                ? withAgent(plan)
                 : plan.with(
                         plan.origin(),
                         plan.interrupted(),
@@ -226,6 +226,22 @@ public final class Session {
                                         Check.Level.STOP,
                                         Check.Code.MARKS_UNREAD,
                                         connection.unmarked())));
+    }
+
+    private ReloadPlan withAgent(ReloadPlan plan) {
+        if (!connection.cluster().behindAgent()
+                || plan.steps().stream().noneMatch(s -> s.asked().sameAs(connection.address()))) {
+            return plan;
+        }
+        Check repeats =
+                new Check(
+                        Check.Level.WARNING,
+                        Check.Code.AGENT_MAY_REPEAT,
+                        "An agent or proxy stands in between. It may repeat a request that fails, and hide the server’s error. Setting retry { num_retries = -1 } in its vault block prevents that.");
+        return plan.with(
+                plan.origin(),
+                plan.interrupted(),
+                Stream.concat(plan.checks().stream(), Stream.of(repeats)).toList());
     }
 
     /// Asks the nodes of a draft for its programs. Changes nothing there. Blocks.
@@ -500,7 +516,18 @@ public final class Session {
                     return asks
                             ? ask(draft, now).map(known -> draft(now, choice, known)).orElse(draft)
                             : draft;
-                });
+                },
+                this::nodesHavePrograms);
+    }
+
+    /// Returns true if each node of a plan has shown that it has the files that the plan starts.
+    private boolean nodesHavePrograms(ReloadPlan plan) {
+        List<Trial> found = trials(plan);
+        // The versions whose standbys restart after a failure are those that tell of a missing
+        // file.
+        return plan.traits().hazards().failureRestartsNode()
+                && found.size() == PluginChange.startedBy(plan).size() * plan.nodes().size()
+                && !plan.fails();
     }
 
     /// Returns true if a plan advises against itself, because a build that it starts is known to fail or has failed lately. For a

@@ -118,6 +118,9 @@ public interface Cluster extends AutoCloseable {
     /// The tunnel that carries all requests. Empty if the cluster is reached directly.
     Optional<Tunnel> tunnel();
 
+    /// Returns true if an agent or proxy of the server answers at the connection's address. It can repeat a request.
+    boolean behindAgent();
+
     /// Stops listing a node that is gone. It is listed again once the cluster knows it again.
     void forgetNode(NodeAddress node);
 

@@ -61,6 +61,8 @@ public final class PluginErrorGuide {
         LACKS_PROGRAM,
         /// The program has started, and reports a trouble of its own.
         PLUGINS_OWN,
+        /// The error is about the node, and says nothing about the plugin.
+        LEAD_LOST,
         OTHER
     }
 
@@ -109,6 +111,11 @@ public final class PluginErrorGuide {
                             "Most often, the plugin may not lock its memory.",
                             "Allow it on that node: sudo setcap cap_ipc_lock=+ep {path}. Repeat this after each update"
                                     + " of the file.{pods}"),
+                    // seen on OpenBao 2.7.2 with vault-plugin-secrets-kv v0.11.0
+                    new Known(
+                            "wrapping token.*cannot write to readonly storage",
+                            "This build has an old plugin SDK, which can’t start on a standby.",
+                            "Move to a newer build of the plugin, which can."),
                     // hashicorp/vault#14129, sethvargo/vault-secrets-gen#39
                     new Known(
                             "token unwrap|no vault api_addr",
@@ -290,7 +297,8 @@ public final class PluginErrorGuide {
                                     "node is not the leader",
                                     "The node lost its lead during the reload.",
                                     "Check again: what the node that leads now runs is what counts.")
-                            .only(Request.RELOAD),
+                            .only(Request.RELOAD)
+                            .is(Fault.LEAD_LOST),
                     // seen on OpenBao 2.7.2; jfrog/vault-plugin-secrets-artifactory#220; net/rpc,
                     // grpc-go
                     new Known(
@@ -323,8 +331,9 @@ public final class PluginErrorGuide {
                                     "A time limit ran out: the server’s for the whole reload (90 s), or one of the plugin’s own.",
                                     "Reload fewer mounts at once. If it was one, look in the server’s log for what the plugin waits for.")
                             .only(Request.RELOAD),
+                    // seen on Vault 1.21.4 after 90 s
                     new Known(
-                                    "context deadline exceeded",
+                                    "context deadline exceeded|failed to persist plugin entry: context canceled",
                                     "The program didn’t start in time.",
                                     "Start {path} by hand on that node as the server’s user, and see what it waits for.")
                             .only(Request.REGISTRATION, Request.REHEARSAL),
@@ -358,6 +367,11 @@ public final class PluginErrorGuide {
     /// Returns true if the words may come from a program that has started. Unknown words may.
     public static boolean mayBePluginsOwn(String words) {
         return known(words, Request.RELOAD).filter(k -> k.fault() != Fault.PLUGINS_OWN).isEmpty();
+    }
+
+    /// Returns true if the words only say that the node is no longer active.
+    public static boolean leadLost(String words) {
+        return known(words, Request.RELOAD).filter(k -> k.fault() == Fault.LEAD_LOST).isPresent();
     }
 
     private static Optional<Known> known(String words, Request request) {

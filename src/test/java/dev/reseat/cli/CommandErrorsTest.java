@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import mockwebserver3.MockWebServer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -201,6 +202,22 @@ class CommandErrorsTest {
                     1, shell.end(shell.start("reseat reload --mount a --yes")), shell::printed);
 
             assertFalse(Files.exists(folder.resolve("?")));
+        }
+    }
+
+    /// A link to itself stands for another account's folder, because root may enter any.
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void aHistoryThatCannotBeSeenIsUnreadOnlyInAFolderThatWasNamed() throws IOException {
+        Files.createSymbolicLink(folder.resolve("journal.db"), Path.of("journal.db"));
+        try (PracticeCluster cluster = CommandUser.oneNode("one", List.of("a/"))) {
+            CommandUser monitor = new CommandUser(folder).at(cluster);
+
+            monitor.json("status --check").ends(0);
+            CommandUser.Result named = monitor.json("status --check --data shared").ends(3);
+            assertEquals(
+                    List.of("UNREAD"), named.says("the account that owns it").texts("/concerns"));
+            monitor.json("history --data shared").refused(1, "FILE");
         }
     }
 

@@ -137,7 +137,7 @@ class CommandRunsTest {
                         .map(n -> n.path("kind").asString())
                         .toList());
 
-        user.run("status").says(warning);
+        user.run("status").says(warning).says("Read the server’s log there for the cause.");
     }
 
     @Test

@@ -16,6 +16,8 @@ import java.io.IOException;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// An agent on this computer that adds its own token to requests without one.
 class AgentTest {
@@ -38,6 +40,18 @@ class AgentTest {
                             .anyMatch(r -> r.getTarget().endsWith("reload/backend")));
             agent.requests().forEach(r -> assertNull(r.getHeaders().get("X-Vault-Token")));
             assertEquals(0, node.requests().size());
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"MISS, true", "Miss from cloudfront, false"})
+    void itsHeaderTellsItAlsoIfTheUserBringsAToken(String cache, boolean agent) throws IOException {
+        try (VaultDouble server = new VaultDouble(null)) {
+            server.addToAnswers("X-Cache", cache);
+            try (Cluster cluster =
+                    VaultDouble.cluster(VaultDouble.signIn(server.address(), Example.SYSTEM_TLS))) {
+                assertEquals(agent, cluster.behindAgent());
+            }
         }
     }
 

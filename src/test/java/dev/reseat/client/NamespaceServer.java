@@ -155,7 +155,8 @@ public final class NamespaceServer extends Dispatcher implements AutoCloseable {
                 connection(),
                 TraitsTable.of(product, ServerVersion.of(version)),
                 InstantSource.system(),
-                new LogStreams.Shared());
+                new LogStreams.Shared(),
+                false);
     }
 
     @Override

@@ -148,7 +148,7 @@ public final class PlayedCluster implements AutoCloseable {
                         "c",
                         false,
                         new TokenRenewal(clock, false, Optional::empty));
-        return new HttpCluster(connection, traits, clock, new LogStreams.Shared());
+        return new HttpCluster(connection, traits, clock, new LogStreams.Shared(), false);
     }
 
     /// Answers a GET below `/v1/`.

@@ -61,6 +61,16 @@ class PluginUsersTest {
     }
 
     @Test
+    void whatAMountOfAnotherNamespaceIsSetToCountsToo() {
+        cluster.one.put("team1 sys/mounts", mounts("v2.0.0", "v1.0.0"));
+
+        Users users = users(cluster.read(), "docs v2.0.0");
+
+        assertEquals(List.of(), users.running());
+        assertEquals(List.of("team1/docs/"), users.needing());
+    }
+
+    @Test
     void aConnectionRunsThePinnedVersionAndStillNeedsItsOwn() {
         cluster.one.put(
                 " sys/plugins/pins",

@@ -24,6 +24,7 @@ import mockwebserver3.Dispatcher;
 import mockwebserver3.MockResponse;
 import mockwebserver3.MockWebServer;
 import mockwebserver3.RecordedRequest;
+import okhttp3.Headers;
 import org.jspecify.annotations.Nullable;
 
 /// A server on loopback that accepts every token, and stores all requests.
@@ -42,6 +43,7 @@ public final class VaultDouble implements AutoCloseable {
     private final MockWebServer server = new MockWebServer();
     private final List<RecordedRequest> requests = new CopyOnWriteArrayList<>();
     private final String scheme;
+    private volatile Headers headers = Headers.of();
     private volatile @Nullable MockResponse redirect;
 
     /// @param tls null for plain http
@@ -92,7 +94,7 @@ public final class VaultDouble implements AutoCloseable {
     private MockResponse answer(RecordedRequest request) {
         return redirect != null && secret(request)
                 ? redirect
-                : new MockResponse.Builder().body(ANSWER).build();
+                : new MockResponse.Builder().headers(headers).body(ANSWER).build();
     }
 
     private static boolean secret(RecordedRequest request) {
@@ -103,6 +105,10 @@ public final class VaultDouble implements AutoCloseable {
     /// Answers requests that have a secret by a redirect from now on.
     void redirect(int status, String location) {
         redirect = new MockResponse.Builder().code(status).setHeader("Location", location).build();
+    }
+
+    void addToAnswers(String header, String value) {
+        headers = Headers.of(header, value);
     }
 
     /// How many requests came with a token or a password.

@@ -43,7 +43,8 @@ public final class FakeSignIn implements SignIn {
                         List.of(),
                         Duration.ofMillis(12),
                         cluster.entry(),
-                        ""),
+                        "",
+                        false),
                 new Outcome.SignedIn(cluster, ""));
     }
 
@@ -80,7 +81,8 @@ public final class FakeSignIn implements SignIn {
                         met.certificates(),
                         met.latency(),
                         server.address(),
-                        met.clusterId())
+                        met.clusterId(),
+                        false)
                 : greeting;
     }
 

@@ -46,6 +46,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A cluster whose rarer requests fail the test. Fakes override those that they expect.
 abstract class PartialCluster implements Cluster {
+    private volatile boolean agent;
     private String name = "";
     private volatile boolean logs;
     private final Map<NodeAddress, LogStream.Listener> streams = new ConcurrentHashMap<>();
@@ -305,6 +306,15 @@ abstract class PartialCluster implements Cluster {
     @Override
     public Optional<Tunnel> tunnel() {
         return Optional.ofNullable(tunnel);
+    }
+
+    public void putBehindAgent() {
+        agent = true;
+    }
+
+    @Override
+    public boolean behindAgent() {
+        return agent;
     }
 
     public void through(Tunnel way) {

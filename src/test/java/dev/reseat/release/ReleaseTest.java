@@ -160,6 +160,13 @@ class ReleaseTest {
         assertRefused(Code.NOT_LISTED, "is a web page", ARCHIVE, file("SHA256SUMS", "<html>"));
     }
 
+    @Test
+    void aListAboveTheLimitNamesIt() {
+        Item list = file("SHA256SUMS", (ARCHIVE.line() + "\n").repeat(12_000));
+
+        assertRefused(Code.NOT_LISTED, "larger than 1 MB", ARCHIVE, list);
+    }
+
     private static String sha512(byte[] content) throws NoSuchAlgorithmException {
         return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-512").digest(content));
     }

@@ -7,11 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.Example;
+import dev.reseat.fakes.FakeCluster;
 import dev.reseat.fakes.FakeRuns;
 import dev.reseat.fakes.Plans;
 import dev.reseat.reload.Check;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadChoice;
+import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadEvent.CellRef;
 import dev.reseat.reload.ReloadEvent.DownMount;
 import dev.reseat.reload.ReloadEvent.Probed;
@@ -22,6 +24,8 @@ import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.advice.NextStep;
 import dev.reseat.reload.advice.NextStep.Kind;
 import dev.reseat.reload.advice.RunSeries;
+import dev.reseat.reload.plan.PluginChange;
+import dev.reseat.reload.rehearsal.RehearsalResult;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.answer.Part;
@@ -31,6 +35,8 @@ import dev.reseat.vault.plugins.Catalog;
 import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.plugins.PluginType;
+import dev.reseat.vault.signin.Environment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.ExternalMounts;
 import dev.reseat.vault.snapshot.Node;
@@ -125,6 +131,100 @@ class NextStepsTest {
                         .text());
     }
 
+    /// Lists the steps while the last node answers so about the new program.
+    private static NextSteps whileProgramIs(RehearsalResult.Outcome outcome, ReloadRun run) {
+        FakeCluster cluster = new FakeCluster(running(NEW, "docs-2"));
+        PluginChange build = new PluginChange(PluginType.SECRET, "docs", NEW, NEW);
+        RehearsalResult row =
+                new RehearsalResult(
+                        List.of(new RehearsalResult.Trial(build, run.nodes().getLast(), outcome)),
+                        "");
+        Session session =
+                Session.open(
+                        cluster.connection(Environment.STAGING),
+                        FakeRuns.willing().having(row),
+                        () -> Example.START,
+                        (_, _) -> Optional.empty());
+        return session.nextSteps(RunSeries.of(run), session.read());
+    }
+
+    @Test
+    void nobodyIsToldToCopyAFileThatIsKnownToBeThere() {
+        NextSteps next = whileProgramIs(new RehearsalResult.Awaited(), moved("docs-2", 2));
+
+        assertEquals(
+                "Look for the cause in the server log of bao-2.",
+                next.recommended().orElseThrow().before().getFirst().text());
+    }
+
+    @Test
+    void aButtonRepairsOnlyOnceTheFileIsThereAndGoesBackIfACheckStillMissesIt() {
+        ReloadRun run = moved("docs-2", 2);
+        NextSteps next = whileProgramIs(new RehearsalResult.Missing("no such file"), run);
+        assertEquals(
+                Kind.HEAL,
+                next.recommended().orElseThrow().kind(),
+                "a command runs after the copy");
+
+        NextSteps buttons = next.pressable(run);
+        assertEquals(new Recommendation.Check(), buttons.best());
+        assertTrue(buttons.beforeCheck().getFirst().text().startsWith("Copy the docs v2.0.0"));
+        assertEquals(
+                Kind.GO_BACK, next.pressable(stillDown(run)).recommended().orElseThrow().kind());
+    }
+
+    private static ReloadRun stillDown(ReloadRun run) {
+        ReloadEvent.DownMount down =
+                new ReloadEvent.DownMount(
+                        run.plan().locate(run.plan().mounts().getFirst()),
+                        "bao-2",
+                        "backend is nil");
+        return run.after(
+                new ReloadEvent.CheckedAgain(
+                        run.last() + 1, Example.START, 3, List.of(down), List.of(), List.of()));
+    }
+
+    private static ReloadRun logged(ReloadRun run, int node, String error) {
+        return run.after(
+                new ReloadEvent.Logged(
+                        run.last() + 1, Example.START, 1, node, 0, ReloadEvent.Says.ERROR, error));
+    }
+
+    @Test
+    void theLoggedCauseComesFirstAlsoAfterACheck() {
+        ReloadRun run =
+                stillDown(logged(moved("docs-2", 2), 2, "dial tcp 10.0.0.5:443: i/o timeout"));
+
+        String first = next("docs-2", run).recommended().orElseThrow().before().getFirst().text();
+        assertTrue(first.startsWith("The plugin can’t reach a server"), first);
+    }
+
+    @Test
+    void aLineThatAHealthyNodeHasLoggedTooIsNoCause() {
+        String harmless = "error parsing wrapping token";
+        String cause = "failed to create wrapping token: cannot write to readonly storage";
+        ReloadRun run =
+                logged(logged(logged(moved("docs-2", 2), 2, harmless), 2, cause), 0, harmless);
+
+        assertEquals("bao-2 logged: " + cause, run.cells().at(0, 2).state().detail());
+        String first = next("docs-2", run).recommended().orElseThrow().before().getFirst().text();
+        assertTrue(first.contains("can’t start on a standby"), first);
+    }
+
+    @Test
+    void aPluginWithoutAVersionHasNoWayBackButACure() {
+        FakeRuns runs = FakeRuns.willing();
+        runs.start(
+                Plans.of(running(Example.build(""), "docs-2"), Plans.moving(RELOAD, NEW.version())),
+                _ -> {});
+        runs.sent(0).done(0).sent(1).done(1).seen(0, 0, NEW).seen(0, 1, NEW).down(0, 2).closed();
+
+        assertEquals(
+                List.of(
+                        "There is no way back to docs without a version. Register the old file with a version, then move to it."),
+                next("docs-2", runs.run()).notes());
+    }
+
     @Test
     void aStepThatReachesAnUnseenNodeSaysSoFirst() {
         List<Node> nodes = new ArrayList<>(Example.threeNodes());
@@ -143,7 +243,7 @@ class NextStepsTest {
     }
 
     @Test
-    void theWayBackIsRecommendedOnceItHasFailedAgainWithTheSameWords() {
+    void theWayBackIsRecommendedOnceTheRepairHasFailed() {
         NextSteps next = next("docs-2", moved("docs-2", 2), moved("docs-2", 2));
 
         assertEquals(Kind.GO_BACK, next.recommended().orElseThrow().kind());

@@ -48,6 +48,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -548,6 +549,27 @@ class StandingFailuresTest {
         assertEquals(BILLING, again.mounts().getFirst().path().value());
         rig.succeeds(rig.plan(BILLING), NEW);
         assertEquals("crm/", rig.plan(BILLING, "crm/").mounts().getFirst().path().value());
+    }
+
+    @Test
+    void behindAnAgentThePlanWarnsAndItsGivingUpIsASuspectedFailure() throws JournalException {
+        rig.cluster.putBehindAgent();
+        assertFalse(
+                rig.plan(BILLING).says(Check.Code.AGENT_MAY_REPEAT), "the node is asked directly");
+        rig.address = Example.address("bao-0");
+        ReloadPlan plan = rig.plan(BILLING);
+        assertTrue(plan.says(Check.Code.AGENT_MAY_REPEAT));
+        assertEquals(Optional.empty(), rig.session().objection(Approval.of(plan)));
+
+        rig.record(
+                plan,
+                r ->
+                        r.sent(0)
+                                .answered(0, new Answer.Lost(Answer.Lost.AGENT_GAVE_UP))
+                                .seen(0, 0, NEW)
+                                .closed());
+        rig.runs(BILLING, NEW);
+        assertTrue(rig.session().read().failures().standing().getFirst().suspected());
     }
 
     @Test

@@ -146,6 +146,8 @@ class PluginErrorGuideTest {
                     REGISTRATION | path "/opt/plugins/corp" is not owned by my uid 100 | sudo chown 100 /opt/plugins/corp.
                     REGISTRATION | path "/opt/plugins" has insecure permissions 777. Vault expects | chmod go-w /opt/plugins.
                     REGISTRATION | context deadline exceeded | didn’t start in time
+                    REGISTRATION | failed to persist plugin entry: context canceled | didn’t start in time
+                    RELOAD | failed to create wrapping token: error="failed to persist entry: cannot write to readonly storage" | newer build
                     RELOAD | context deadline exceeded | Reload fewer mounts
                     RELOAD | Get "https://idp/keys": context deadline exceeded | can’t reach a server
                     REHEARSAL | fork/exec /opt/plugins/corp: text file busy | rehearse again

@@ -67,7 +67,10 @@ public record ServerProbe(ReadClient client, ConnectionAttempt attempt) {
                 certificates(at, reply),
                 attempt.latency(),
                 at,
-                seal.path("cluster_id").asString(health.path("cluster_id").asString("")));
+                seal.path("cluster_id").asString(health.path("cluster_id").asString("")),
+                // Agents and proxies of both products add this to every answer, also without a
+                // cache.
+                "MISS".equals(reply.headers().get("X-Cache")));
     }
 
     /// Returns the verified chain. A pinned certificate has none.

@@ -163,7 +163,11 @@ public final class ExternalMountsReader {
                 place.node().asked(),
                 new MountLocation(place.namespace(), mount.path()),
                 mount.plugin(),
-                Objects.requireNonNull(mount.running()));
+                Objects.requireNonNull(mount.running()),
+                "",
+                false,
+                "",
+                mount.configuredVersion());
     }
 
     private void missed(Place place, VaultFailure why) {

@@ -9,6 +9,7 @@ import dev.reseat.client.http.RequestFailedException;
 import dev.reseat.client.nodes.NodesReader;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.answer.MountReading;
 import dev.reseat.vault.answer.Probe;
 import dev.reseat.vault.answer.VaultFailure;
@@ -194,7 +195,8 @@ public record NodeMountReader(ReadClient client, Namespace namespace) {
         return errors.has("please forward to the active node")
                 || errors.has("error performing token check")
                 || errors.has("local node not active but active cluster node not found")
-                || errors.has("error during forwarding RPC request");
+                || errors.has("error during forwarding RPC request")
+                || errors.text().startsWith(Answer.Lost.AGENT_GAVE_UP);
     }
 
     /// Such errors say nothing about the mount.

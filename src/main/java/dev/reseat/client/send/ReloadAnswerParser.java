@@ -7,6 +7,7 @@ import dev.reseat.client.http.ReadResponse;
 import dev.reseat.client.http.SendOnceInterceptor;
 import dev.reseat.client.http.SendState;
 import dev.reseat.client.http.TokenRedactor;
+import dev.reseat.text.OneLine;
 import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.answer.PlannedRequest;
 import java.io.IOException;
@@ -57,6 +58,10 @@ final class ReloadAnswerParser {
         if (!errors.shaped()) {
             return new Answer.Lost(
                     "status " + status + " came from something other than the server");
+        }
+        if (errors.text().startsWith(Answer.Lost.AGENT_GAVE_UP)) {
+            return new Answer.Lost(
+                    "an agent or proxy in between gave up (" + OneLine.of(errors.words()) + ")");
         }
         List<Answer.Item> items = ErrorItems.of(errors.text(), redactor);
         if (!items.isEmpty()) {

@@ -9,6 +9,7 @@ import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.reload.state.StepState;
 import dev.reseat.reload.verdict.AttentionNeeded;
+import dev.reseat.text.Plurals;
 import dev.reseat.vault.plugins.Catalog;
 import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.plugins.MountPath;
@@ -62,6 +63,22 @@ public final class WayBack {
             }
         }
         return List.copyOf(moved.values());
+    }
+
+    /// Says why mounts that ran a plugin without a version have no way back, and what helps. Empty if there are none.
+    public static Optional<String> withoutVersion(RunSeries series) {
+        List<String> plugins =
+                moved(series).stream()
+                        .filter(m -> m.ran().filter(build -> build.version().isEmpty()).isPresent())
+                        .map(PlannedMount::plugin)
+                        .distinct()
+                        .toList();
+        if (plugins.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                "There is no way back to %s without a version. Register the old file with a version, then move to it."
+                        .formatted(Plurals.some(plugins)));
     }
 
     static boolean goesBack(ReloadChoice choice) {

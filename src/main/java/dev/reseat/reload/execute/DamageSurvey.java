@@ -8,6 +8,7 @@ import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.Step;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.reload.verdict.StopConditions;
+import dev.reseat.text.OneLine;
 import dev.reseat.vault.Cluster;
 import dev.reseat.vault.answer.MountReading;
 import dev.reseat.vault.answer.Probe;
@@ -333,6 +334,7 @@ final class DamageSurvey {
 
     private String halfStarted(DownMount d) {
         String here = d.mount().seenFrom(recorder.run().plan().origin().namespace());
-        return "%s on %s answers, but its start failed: %s".formatted(here, d.node(), d.words());
+        return "%s on %s answers, but its start failed: %s"
+                .formatted(here, d.node(), OneLine.of(d.words()));
     }
 }

@@ -13,6 +13,7 @@ import dev.reseat.reload.rehearsal.RehearsalResult.Missing;
 import dev.reseat.reload.rehearsal.RehearsalResult.Outcome;
 import dev.reseat.reload.rehearsal.RehearsalResult.Starts;
 import dev.reseat.reload.rehearsal.RehearsalResult.Trial;
+import dev.reseat.text.OneLine;
 import dev.reseat.text.Plurals;
 import dev.reseat.vault.PluginErrorGuide;
 import dev.reseat.vault.address.NodeAddress;
@@ -229,7 +230,7 @@ public final class TrialText {
 
     /// Explains a server's words, or quotes their beginning.
     public static String explained(String words, Product product, NodeAddress node) {
-        String flat = words.strip().replaceAll("\\s+", " ");
+        String flat = OneLine.of(words);
         String quoted = flat.length() > QUOTED ? flat.substring(0, QUOTED) + "…" : flat;
         return PluginErrorGuide.explain(
                                 words,

@@ -2,13 +2,17 @@ package dev.reseat.reload.state;
 
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.vault.answer.Probe;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /// The evidence that a node's own log gives for a cell.
 ///
-/// @param cause the first error that may concern the mount; empty if there is none
+/// @param errors those that may concern the mount
+/// @param cause the first of them that no healthy node has logged too; empty if there is none
 /// @param coreRestarted true if the node has restarted all its plugins after that error, by its log or by [Judge#awaitsCoreRestart]
-public record CellLog(Restart restart, String cause, boolean coreRestarted) {
-    static final CellLog NONE = new CellLog(Restart.NONE, "", false);
+public record CellLog(Restart restart, List<String> errors, String cause, boolean coreRestarted) {
+    static final CellLog NONE = new CellLog(Restart.NONE, List.of(), "", false);
 
     public enum Restart {
         NONE,
@@ -21,8 +25,13 @@ public record CellLog(Restart restart, String cause, boolean coreRestarted) {
     CellLog after(ReloadEvent.Logged line) {
         return switch (line.says()) {
             case RESTART -> restart == Restart.NONE ? with(Restart.LOGGED) : this;
-            case CORE_RESTART -> new CellLog(restart, line.text(), true);
-            case ERROR -> cause.isEmpty() ? new CellLog(restart, line.text(), coreRestarted) : this;
+            case CORE_RESTART -> new CellLog(restart, errors, line.text(), true);
+            case ERROR ->
+                    new CellLog(
+                            restart,
+                            Stream.concat(errors.stream(), Stream.of(line.text())).toList(),
+                            cause.isEmpty() ? line.text() : cause,
+                            coreRestarted);
             case WARNING, OTHER -> this;
         };
     }
@@ -31,6 +40,15 @@ public record CellLog(Restart restart, String cause, boolean coreRestarted) {
         return restart == Restart.LOGGED && probe instanceof Probe.Serves
                 ? with(Restart.PROBED)
                 : this;
+    }
+
+    /// Takes the next error for the cause if a node on which the mount works has logged this one too.
+    CellLog without(Set<String> harmless) {
+        if (!harmless.contains(cause)) {
+            return this;
+        }
+        String next = errors.stream().filter(e -> !harmless.contains(e)).findFirst().orElse("");
+        return new CellLog(restart, errors, next, coreRestarted);
     }
 
     CellLog unprobed() {
@@ -43,11 +61,11 @@ public record CellLog(Restart restart, String cause, boolean coreRestarted) {
     }
 
     CellLog withCoreRestart() {
-        return new CellLog(restart, cause, true);
+        return new CellLog(restart, errors, cause, true);
     }
 
     private CellLog with(Restart now) {
-        return new CellLog(now, cause, coreRestarted);
+        return new CellLog(now, errors, cause, coreRestarted);
     }
 
     public boolean namesRestart() {

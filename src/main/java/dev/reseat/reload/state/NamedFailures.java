@@ -3,13 +3,13 @@ package dev.reseat.reload.state;
 import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.Step;
+import dev.reseat.vault.PluginErrorGuide;
 import dev.reseat.vault.answer.Answer;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -19,10 +19,6 @@ import java.util.stream.Stream;
 /// @param complete true if the text names mounts, and each name fits exactly one; only then were the others reloaded
 record NamedFailures(Map<String, String> causes, boolean complete) {
     static final NamedFailures NONE = new NamedFailures(Map.of(), false);
-
-    /// Raft's words when a former active node can't store the mount table.
-    private static final Pattern LEAD_LOST =
-            Pattern.compile("node is not the leader|leadership lost");
 
     NamedFailures {
         causes = Map.copyOf(causes);
@@ -63,6 +59,6 @@ record NamedFailures(Map<String, String> causes, boolean complete) {
     Optional<String> about(PlannedMount mount, Answer.Failed failed) {
         Optional<String> words =
                 complete ? cause(mount) : cause(mount).or(() -> Optional.of(failed.words()));
-        return words.filter(text -> !LEAD_LOST.matcher(text).find());
+        return words.filter(text -> !PluginErrorGuide.leadLost(text));
     }
 }

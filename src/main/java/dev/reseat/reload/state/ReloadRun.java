@@ -105,6 +105,10 @@ public final class ReloadRun {
                 plan, rules, stepOf, newSteps, newCells, latest.after(event, sent), facts);
     }
 
+    ReloadRun withCells(Cells newCells) {
+        return new ReloadRun(plan, rules, stepOf, steps, newCells, latest, facts);
+    }
+
     ReloadRun unchangedBy(ReloadEvent event) {
         return with(cells, steps, event);
     }

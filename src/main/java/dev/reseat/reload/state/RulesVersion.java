@@ -52,4 +52,9 @@ public record RulesVersion(int version) {
     boolean keepsErrorAfterFailover() {
         return version >= 12;
     }
+
+    /// Returns true if a line that a healthy node has logged too is no cause of a failure.
+    boolean ignoresSharedErrors() {
+        return version >= 12;
+    }
 }

@@ -9,6 +9,8 @@ import dev.reseat.vault.plugins.PluginBuild;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /// Applies one event to a run.
 final class RunFold {
@@ -37,7 +39,8 @@ final class RunFold {
                     cell(e.place(), run.cells().at(e.place()).withTrouble(e), e);
             case ReloadEvent.Probed e ->
                     begun(e.place())
-                            ? cell(e.place(), probed(e), e)
+                            ? new RunFold(cell(e.place(), probed(e), e))
+                                    .withoutSharedErrors(e.place().mount())
                             : cell(e.place(), before(run.cells().at(e.place()), e.probe()), e);
             case ReloadEvent.Tested e -> {
                 Cell old = run.cells().at(e.place());
@@ -57,7 +60,7 @@ final class RunFold {
                         run.steps(),
                         e);
             }
-            case ReloadEvent.Logged e -> logged(e);
+            case ReloadEvent.Logged e -> new RunFold(logged(e)).withoutSharedErrors(e.mount());
             case ReloadEvent.RaftChecked e -> raftChecked(e);
             case ReloadEvent.Surveyed _,
                     ReloadEvent.LogMissed _,
@@ -120,6 +123,33 @@ final class RunFold {
                     return cell.state().bad() && state.bad() ? told.as(state) : told;
                 };
         return run.with(run.cells().withAll(mounts, addLine), run.steps(), line);
+    }
+
+    /// Clears the errors of a mount that are no cause, because a node on which it works has logged them too. Lines and probes come
+    /// in any order, so this follows each.
+    private ReloadRun withoutSharedErrors(int mount) {
+        if (mount < 0 || run.logs().events().isEmpty() || !run.rules().ignoresSharedErrors()) {
+            return run;
+        }
+        Set<String> harmless =
+                run.cells().row(mount).cells().stream()
+                        .filter(cell -> cell.responds() && !cell.state().bad())
+                        .flatMap(cell -> cell.log().errors().stream())
+                        .collect(Collectors.toSet());
+        Judge judge = new Judge(run);
+        Cells.CellChange blame =
+                (m, n, cell) -> {
+                    CellLog log = cell.log().without(harmless);
+                    if (log.equals(cell.log())) {
+                        return cell;
+                    }
+                    int step = run.stepOf(new CellRef(m, n));
+                    Cell told = cell.withLog(log);
+                    CellState state =
+                            judge.of(m, n, told, plan.steps().get(step), run.steps().get(step));
+                    return cell.state().bad() && state.bad() ? told.as(state) : told;
+                };
+        return run.withCells(run.cells().withAll(List.of(mount), blame));
     }
 
     /// Drops what a standby showed before it had the reload. A restart that it logged by then was somebody else's.

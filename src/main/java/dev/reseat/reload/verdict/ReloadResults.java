@@ -16,6 +16,7 @@ import dev.reseat.reload.state.Cells;
 import dev.reseat.reload.state.ConnectionResults;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.reload.state.ReloadRun.Placed;
+import dev.reseat.text.OneLine;
 import dev.reseat.vault.PluginErrorGuide;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.Answer;
@@ -104,13 +105,20 @@ public record ReloadResults(
             } else if (!p.cell().state().bad()
                     && run.steps().get(run.stepOf(p.place())).unanswered()) {
                 if (asked(run, p)) {
-                    failed.add(failure(run, p, Sign.UNANSWERED, p.cell().state().detail()));
+                    failed.add(unanswered(run, p));
                 }
             } else if (!run.cannotSave(p.place()) && !tainted(p)) {
                 // No reload helps a mount that can't save or is tainted.
                 failure(run, p, explained.contains(run.stepOf(p.place()))).ifPresent(failed::add);
             }
         }
+    }
+
+    private static FailedReload unanswered(ReloadRun run, Placed p) {
+        return run.answer(run.stepOf(p.place())).orElse(null) instanceof Answer.Lost lost
+                        && lost.suspect()
+                ? failure(run, p, Sign.SUSPECTED, lost.why())
+                : failure(run, p, Sign.UNANSWERED, p.cell().state().detail());
     }
 
     private void addNeighbors(ReloadRun run) {
@@ -333,7 +341,7 @@ public record ReloadResults(
     }
 
     static String sentence(String words) {
-        String line = words.strip().replaceAll("\\s+", " ");
+        String line = OneLine.of(words);
         return line.length() > WORDS
                 ? line.substring(0, WORDS) + "…"
                 : line.endsWith(".") ? line : line + ".";

@@ -47,5 +47,13 @@ public sealed interface Answer {
     }
 
     /// The result is unknown: the connection broke, timed out, or something other than the server answered.
-    record Lost(String why) implements Answer {}
+    record Lost(String why) implements Answer {
+        /// The words with which an agent or proxy of Vault and OpenBao gives up, after it has repeated a request.
+        public static final String AGENT_GAVE_UP = "failed to get the response";
+
+        /// Returns true if an agent gave up. It repeats a request after the server's errors, so that one has probably failed.
+        public boolean suspect() {
+            return why.contains(AGENT_GAVE_UP);
+        }
+    }
 }

@@ -40,6 +40,7 @@ public interface SignIn {
         /// @param latency time between the first request and its answer, without connecting
         /// @param at which of the entered addresses answered
         /// @param clusterId empty if the server tells none, as while it is sealed
+        /// @param agent true if an agent or proxy of the server has passed the answer on
         record Met(
                 ServerTraits traits,
                 SealStatus seal,
@@ -49,7 +50,8 @@ public interface SignIn {
                 List<ServerCertificate> certificates,
                 Duration latency,
                 NodeAddress at,
-                String clusterId)
+                String clusterId,
+                boolean agent)
                 implements Greeting {}
 
         /// There is no server, or none that can be used.

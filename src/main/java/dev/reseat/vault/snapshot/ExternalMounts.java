@@ -54,6 +54,7 @@ public record ExternalMounts(
     /// @param down the server's error text if the mount answered no probe there; empty if it did, or wasn't probed
     /// @param cannotSave true if it answers, but its server can't write for it. See `Probe.CannotSave`.
     /// @param unanswered why no probe shows whether it responds there, as a clause; empty if one does
+    /// @param setTo the version that it is set to
     public record Row(
             NodeAddress node,
             MountLocation mount,
@@ -61,7 +62,8 @@ public record ExternalMounts(
             PluginBuild running,
             String down,
             boolean cannotSave,
-            String unanswered) {
+            String unanswered,
+            String setTo) {
         public Row(
                 NodeAddress node,
                 MountLocation mount,
@@ -69,7 +71,7 @@ public record ExternalMounts(
                 PluginBuild running,
                 String down,
                 boolean cannotSave) {
-            this(node, mount, plugin, running, down, cannotSave, "");
+            this(node, mount, plugin, running, down, cannotSave, "", running.version());
         }
 
         /// Creates a row for a mount that isn't known to be down.
@@ -78,19 +80,19 @@ public record ExternalMounts(
         }
 
         public Row withRunning(PluginBuild build) {
-            return new Row(node, mount, plugin, build, down, cannotSave, unanswered);
+            return new Row(node, mount, plugin, build, down, cannotSave, unanswered, setTo);
         }
 
         public Row withDown(String words) {
-            return new Row(node, mount, plugin, running, words, false);
+            return new Row(node, mount, plugin, running, words, false, "", setTo);
         }
 
         public Row withCannotSave() {
-            return new Row(node, mount, plugin, running, "", true);
+            return new Row(node, mount, plugin, running, "", true, "", setTo);
         }
 
         public Row withUnanswered(String why) {
-            return new Row(node, mount, plugin, running, "", false, why);
+            return new Row(node, mount, plugin, running, "", false, why, setTo);
         }
     }
 }

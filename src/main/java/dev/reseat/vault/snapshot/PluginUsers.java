@@ -74,6 +74,9 @@ public final class PluginUsers {
             at(Version.of(row.mount().path().type(), row.plugin(), row.running().version()))
                     .running()
                     .add(row.mount().fullPath());
+            if (!row.mount().namespace().equals(snapshot.namespace())) {
+                addSetting(row);
+            }
         }
         snapshot.databases().known().orElse(Databases.NONE).connections().stream()
                 .filter(DatabaseConnection::read)
@@ -127,6 +130,20 @@ public final class PluginUsers {
                 || catalog.filter(c -> c.versions(type, mount.plugin()).size() > 1).isEmpty()) {
             at(next).setTo().add(name);
         }
+    }
+
+    /// Adds what a mount of another namespace starts next. One that is down may report no version that it runs.
+    private void addSetting(ExternalMounts.Row row) {
+        PluginType type = row.mount().path().type();
+        String own =
+                catalog.map(c -> c.resolved(type, row.plugin(), row.setTo())).orElse(row.setTo());
+        Optional<String> pin =
+                catalog.flatMap(c -> c.pin(type, row.plugin())).map(Catalog.Pin::version);
+        Stream.concat(Stream.of(own), pin.stream())
+                .forEach(version ->
+                        at(Version.of(type, row.plugin(), version))
+                                .setTo()
+                                .add(row.mount().fullPath()));
     }
 
     private void add(DatabaseConnection connection) {

@@ -24,6 +24,17 @@ class ReloadAnswerParserTest {
     private static final PlannedRequest BY_NAME = Reloads.wire("{\"plugin\":\"kv\"}");
 
     @Test
+    void anAgentThatGivesUpHasLostTheAnswerOfAReloadThatProbablyFailed() {
+        Answer answer =
+                answer(
+                        BY_MOUNTS,
+                        500,
+                        "{\"errors\":[\"failed to get the response: context deadline exceeded\"]}");
+
+        assertTrue(assertInstanceOf(Answer.Lost.class, answer).suspect());
+    }
+
+    @Test
     void aControlGroupHoldsTheRequestAndOnlyTheAccessorIsKept() {
         Answer.Refused held =
                 assertInstanceOf(

@@ -106,7 +106,8 @@ class ServerPreviewPicturesTest {
                                 certificate("CN=Example Root", "CN=Example Root", 3000)),
                         Duration.ofMillis(12),
                         SampleCluster.ADDRESS,
-                        ""));
+                        "",
+                        false));
     }
 
     private static ServerCertificate certificate(String subject, String issuer, int days) {
