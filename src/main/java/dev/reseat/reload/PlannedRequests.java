@@ -148,6 +148,7 @@ public final class PlannedRequests {
             String method, String path, Namespace namespace, String body) {
         List<PlannedRequest.Header> headers = new ArrayList<>();
         headers.add(new PlannedRequest.Header("X-Vault-Request", "true"));
+        headers.add(PlannedRequest.Header.OWN_STATE);
         if (!namespace.root()) {
             String name = HiddenCharacters.original(namespace.path());
             headers.add(new PlannedRequest.Header("X-Vault-Namespace", name));

@@ -100,6 +100,8 @@ class GreetingTest {
         for (int i = 0; i < 3; i++) {
             RecordedRequest asked = server.takeRequest();
             assertEquals("true", asked.getHeaders().get("X-Vault-Request"));
+            // Without it, a standby can answer with the active node's health.
+            assertEquals("fail", asked.getHeaders().get("X-Vault-Inconsistent"));
             assertNull(asked.getHeaders().get("X-Vault-Namespace"));
             assertNull(asked.getHeaders().get("X-Vault-Token"));
         }

@@ -27,6 +27,7 @@ class PlannedRequestsTest {
         assertEquals(
                 List.of(
                         new PlannedRequest.Header("X-Vault-Request", "true"),
+                        new PlannedRequest.Header("X-Vault-Inconsistent", "fail"),
                         new PlannedRequest.Header("Content-Type", "application/json")),
                 wire.headers());
     }
@@ -39,6 +40,7 @@ class PlannedRequestsTest {
         assertEquals(
                 List.of(
                         new PlannedRequest.Header("X-Vault-Request", "true"),
+                        new PlannedRequest.Header("X-Vault-Inconsistent", "fail"),
                         new PlannedRequest.Header("X-Vault-Namespace", "team1/sub"),
                         new PlannedRequest.Header("Content-Type", "application/json")),
                 wire.headers());

@@ -63,6 +63,7 @@ final class NodeConfiguration {
             URI announced,
             int raftPort,
             String extra) {
+        boolean ofListener = extra.equals(RaftCluster.FORWARD_PLAIN_REQUESTS);
         String others =
                 IntStream.range(0, ports.size() / 2)
                         .filter(other -> other != index)
@@ -83,6 +84,7 @@ final class NodeConfiguration {
           address = "127.0.0.1:%4$d"
           cluster_address = "127.0.0.1:%5$d"
           tls_disable = true
+          %8$s
         }
         api_addr = "%6$s"
         cluster_addr = "https://127.0.0.1:%7$d"
@@ -95,9 +97,10 @@ final class NodeConfiguration {
                                 ports.get(2 * index),
                                 ports.get(2 * index + 1),
                                 announced,
-                                raftPort)
+                                raftPort,
+                                ofListener ? extra : "")
                 + common(product, directory.resolve("plugins"))
-                + extra
+                + (ofListener ? "" : extra)
                 + "\n";
     }
 }

@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Methods that change a node return when the change is visible from outside.
 public final class RaftCluster implements AutoCloseable {
+    /// A line for the listeners of OpenBao from 2.7. Standbys then forward each request that lacks `X-Vault-Inconsistent`.
+    public static final String FORWARD_PLAIN_REQUESTS = "consistency_missing_header_forward = true";
+
     private static final int NODES = 3;
     private static final int TRIES = 3;
     private static final Duration LIMIT = Duration.ofSeconds(60);
@@ -47,7 +50,12 @@ public final class RaftCluster implements AutoCloseable {
     /// Starts a cluster whose nodes announce the addresses of relays, which can damage answers, and delay raft on its way
     /// to the last node.
     public static RaftCluster relayed(String name, ServerBinary binary) {
-        return start(name, binary, "", Layout.RELAYED);
+        return relayed(name, binary, "");
+    }
+
+    /// Starts such a cluster with more lines in each node's configuration.
+    public static RaftCluster relayed(String name, ServerBinary binary, String extra) {
+        return start(name, binary, extra, Layout.RELAYED);
     }
 
     /// The way by which clients reach the nodes. A test's own requests always go to a plain listener.

@@ -114,6 +114,8 @@ public record ServerApi(URI address, @Nullable String token, @Nullable String na
         line.setInstanceFollowRedirects(false);
         line.setConnectTimeout(CONNECT_MILLIS);
         line.setRequestProperty("X-Vault-Request", "true");
+        // See RaftCluster.FORWARD_PLAIN_REQUESTS.
+        line.setRequestProperty("X-Vault-Inconsistent", "fail");
         if (token != null) {
             line.setRequestProperty("X-Vault-Token", token);
         }

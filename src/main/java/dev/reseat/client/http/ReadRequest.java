@@ -4,6 +4,7 @@ import dev.reseat.text.HiddenCharacters;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.FailedRequest;
+import dev.reseat.vault.answer.PlannedRequest.Header;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.plugins.MountPath;
 import java.nio.charset.StandardCharsets;
@@ -77,7 +78,7 @@ public record ReadRequest(
                 at,
                 "/v1/" + path,
                 url.build(),
-                Headers.of(REQUEST, "true"),
+                Headers.of(REQUEST, "true", Header.OWN_STATE.name(), Header.OWN_STATE.value()),
                 "read on " + path,
                 null);
     }

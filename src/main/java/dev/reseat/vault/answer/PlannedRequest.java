@@ -9,7 +9,13 @@ import java.util.List;
 /// @param headers all headers that Reseat sets, in order, without the token
 /// @param body JSON text, sent byte for byte as UTF-8
 public record PlannedRequest(String method, String path, List<Header> headers, String body) {
-    public record Header(String name, String value) {}
+    public record Header(String name, String value) {
+        /// Makes a standby handle a request as it does by default. Every request has it, also every read.
+        ///
+        /// With `consistency_missing_header_forward`, standbys of OpenBao from 2.7 forward all others, even `sys/health`. The
+        /// value is the default of all servers that know the header, and only matters beside `X-Vault-Index`.
+        public static final Header OWN_STATE = new Header("X-Vault-Inconsistent", "fail");
+    }
 
     public PlannedRequest {
         headers = List.copyOf(headers);

@@ -66,6 +66,8 @@ class CopyAsTest {
                         "-H",
                         "X-Vault-Request: true",
                         "-H",
+                        "X-Vault-Inconsistent: fail",
+                        "-H",
                         "X-Vault-Namespace: team 1's",
                         "-H",
                         "Content-Type: application/json",
@@ -181,6 +183,7 @@ class CopyAsTest {
                 """
                 POST /v1/sys/plugins/reload/backend
                 X-Vault-Request: true
+                X-Vault-Inconsistent: fail
                 Content-Type: application/json
 
                 {"plugin":"corp"}\
