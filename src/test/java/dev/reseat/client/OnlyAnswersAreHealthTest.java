@@ -98,6 +98,28 @@ class OnlyAnswersAreHealthTest {
         assertEquals(state.sentence(), Reasoning.of(now, docs(now), NodeReports.NONE).answer());
     }
 
+    /// A blocked audit device makes a node answer so.
+    @Test
+    void anErrorThatTheNodeGivesForItsOwnPathsTooSaysNothingAboutAMount() {
+        cluster.two.put(" docs/", error(500, "1 error occurred:\\n\\t* internal error\\n\\n"));
+        cluster.two.put(" sys/mounts/docs", error(500, "internal error"));
+
+        Assessment now = cluster.read();
+
+        assertInstanceOf(MountState.Unanswered.class, docs(now).state());
+        assertEquals(List.of(Concern.UNREAD), concerns(now));
+        assertSays("Couldn’t check docs/ on two: the node’s own paths fail too", now);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"500, storage is slow", "403, permission denied", "429, internal error"})
+    void aMountThatFailsInAnotherWayThanItsNodeIsDown(int status, String ofNode) {
+        cluster.two.put(" docs/", error(500, "internal error"));
+        cluster.two.put(" sys/mounts/docs", error(status, ofNode));
+
+        assertEquals(List.of(Concern.DOWN), concerns(cluster.read()));
+    }
+
     @Test
     void aMountOfAnotherNamespaceCountsToo() {
         cluster.nodes.forEach(node -> node.put("team1 own/", LIMITED));

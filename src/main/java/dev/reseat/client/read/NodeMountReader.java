@@ -88,7 +88,10 @@ public record NodeMountReader(ReadClient client, Namespace namespace) {
                             .query("help", "1")
                             .in(namespace)
                             .unforwarded();
-            return probe(client.askOnce(q));
+            Probe probe = probe(client.askOnce(q));
+            return probe instanceof Probe.Down d && failsAlike(node, mount, d)
+                    ? new Probe.CannotTell("the node’s own paths fail too: " + d.words())
+                    : probe;
         } catch (RequestFailedException u) {
             return u.why() instanceof VaultFailure.TimedOut late
                             && answers(node, mount)
@@ -99,6 +102,14 @@ public record NodeMountReader(ReadClient client, Namespace namespace) {
                                     .formatted(late.limit().toSeconds()))
                     : Probe.CannotTell.of(u.why());
         }
+    }
+
+    /// Returns true if the node gives the same error without asking the plugin. A blocked audit device fails every request so.
+    private boolean failsAlike(NodeAddress node, MountPath mount, Probe.Down probe) {
+        return probe.status() == 500
+                && read(node, mount) instanceof MountReading.NotReadable(VaultFailure.Rejected own)
+                && own.status() == probe.status()
+                && own.words().equals(probe.words());
     }
 
     /// Returns true if the node itself answers about the mount. Vault from 1.21 does that only after the mount's reload.
