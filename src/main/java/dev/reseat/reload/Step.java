@@ -27,7 +27,7 @@ public sealed interface Step {
     /// The nodes that it concerns, as indexes into [ReloadPlan#nodes()].
     List<Integer> nodes();
 
-    /// Returns true for a reload by plugin name, which every server ends at the first mount that fails.
+    /// Returns true for a reload by plugin name, which a server may end at the first mount that fails.
     default boolean byName() {
         return this instanceof Reload r && r.role() == Role.BY_NAME;
     }

@@ -260,7 +260,9 @@ record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, Start
             found.warn(
                     RiskKind.PARTIAL,
                     Code.STOPS_AT_FIRST_FAILURE,
-                    "By plugin name, this server stops at the first mount that fails and skips the rest.");
+                    plan.traits().knownToStopByName()
+                            ? "By plugin name, this server stops at the first mount that fails and skips the rest."
+                            : "By plugin name, this server may skip the other mounts if one fails.");
         }
     }
 

@@ -192,7 +192,7 @@ public final class Judge {
     }
 
     private boolean failed(PluginBuild seen) {
-        return rules.weighsMissingSum() ? plan.traits().failed(seen) : seen.withoutSum();
+        return rules.weighsMissingSum(plan.traits()) ? plan.traits().failed(seen) : seen.withoutSum();
     }
 
     private CellState byReading(PlannedMount planned, Cell cell) {
@@ -278,10 +278,11 @@ public final class Judge {
                     && step.byName()
                     && step.mounts().size() > 1
                     && (failed.items().isEmpty() || !rules.matchesNamedMounts())) {
-                return new CellState.Failed(
-                        "still runs "
-                                + seen.label()
-                                + "; the server stops at the first mount that fails");
+                String why =
+                        rules.namesOnlyKnownStop() && !plan.traits().knownToStopByName()
+                                ? " after the reload failed"
+                                : "; the server stops at the first mount that fails";
+                return new CellState.Failed("still runs " + seen.label() + why);
             }
             return step.mounts().size() > 1 && failed.items().isEmpty()
                     ? new CellState.Unknown(

@@ -1,5 +1,8 @@
 package dev.reseat.reload.state;
 
+import dev.reseat.vault.traits.Product;
+import dev.reseat.vault.traits.ServerTraits;
+
 /// The version of the rules that judge a run, with a name for each difference between versions. An ended run is judged by the rules
 /// stored with its verdict, so its report never changes. Every method returns true for [#CURRENT].
 public record RulesVersion(int version) {
@@ -23,9 +26,10 @@ public record RulesVersion(int version) {
         return version >= 8;
     }
 
-    /// Returns true if the server's traits decide what a missing sha256 means. Earlier rules took it for a failure.
-    boolean weighsMissingSum() {
-        return version >= 9;
+    /// Returns true if the server's traits decide what a missing sha256 means. Earlier rules took it for a failure, and later ones
+    /// still did on a Vault that they didn't know.
+    boolean weighsMissingSum(ServerTraits traits) {
+        return version >= (traits.known() || traits.product() == Product.OPENBAO ? 9 : 12);
     }
 
     /// Returns true if the connections of a reloaded database engine count for the verdict.
@@ -46,6 +50,11 @@ public record RulesVersion(int version) {
     /// Returns true if the mounts that an error names are matched to the step. Earlier rules took each name as it stands.
     boolean matchesNamedMounts() {
         return version >= 11;
+    }
+
+    /// Returns true if a cell says only of known versions that a reload by name stops at the first failure.
+    boolean namesOnlyKnownStop() {
+        return version >= 12;
     }
 
     /// Returns true if the error of a reload still counts after another node has become active.

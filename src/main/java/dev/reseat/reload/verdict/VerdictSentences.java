@@ -149,6 +149,7 @@ final class VerdictSentences {
     private Optional<String> stoppedByName(List<CellRef> bad) {
         boolean unnamed =
                 bad.size() > 1
+                        && plan.traits().knownToStopByName()
                         && plan.steps().stream().anyMatch(this::failedWithoutNamingMounts)
                         && bad.stream().allMatch(this::hasFailed);
         return unnamed

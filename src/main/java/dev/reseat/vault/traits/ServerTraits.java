@@ -82,7 +82,7 @@ public record ServerTraits(
         STOPS_STRICT,
         /// Stops at the first failing mount. Warns about a name without a match (Vault from 1.16).
         STOPS_WARNS,
-        /// Continues after a failing mount. No server does so, but plans in old journals say it of Vault from 1.20.
+        /// Continues after a failing mount. Only plans in old journals say it, of Vault from 1.20.
         CONTINUES_WARNS
     }
 
@@ -112,6 +112,11 @@ public record ServerTraits(
     public boolean failed(PluginBuild running) {
         return running.withoutSum()
                 && (running.version().isEmpty() || !TraitsTable.sumsOptional(product, version));
+    }
+
+    /// Returns true if Reseat may say that a reload by name stops at the first mount that fails. No rule relies on that.
+    public boolean knownToStopByName() {
+        return TraitsTable.knownToStopByName(product, version);
     }
 
     /// Returns true if a mount can be set to `Mount.LATEST`.

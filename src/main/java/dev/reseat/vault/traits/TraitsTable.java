@@ -43,12 +43,17 @@ public final class TraitsTable {
     static boolean sumsOptional(Product product, ServerVersion version) {
         return switch (product) {
             case OPENBAO -> version.hidden() || version.atLeast(2, 7, 0);
-            case VAULT_ENTERPRISE ->
-                    !version.hidden()
-                            && version.atLeast(1, 19, 0)
-                            && version.compareTo(VAULT_END) < 0;
+            case VAULT_ENTERPRISE -> version.hidden() || version.atLeast(1, 19, 0);
             case VAULT_COMMUNITY -> false;
         };
+    }
+
+    /// Observed up to Vault 2.0.1 and OpenBao 2.7.2. Vault's later source goes on, and its first release is unknown.
+    static boolean knownToStopByName(Product product, ServerVersion version) {
+        return !version.hidden()
+                && (product == Product.OPENBAO
+                        ? version.compareTo(BAO_END) < 0
+                        : !version.atLeast(2, 0, 2));
     }
 
     /// Observed with OpenBao 2.7.2.

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.Example;
+import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.traits.ServerTraits.GlobalScope;
 import dev.reseat.vault.traits.ServerTraits.Standbys;
 import org.junit.jupiter.api.Test;
@@ -14,6 +15,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// Repeats the behavior of each version independently of the table. The facts come from running servers, source code and
 /// documents.
 class TraitsTableTest {
+    private static final PluginBuild WITHOUT_SUM = Example.build("v1.0.0", "");
+
     @ParameterizedTest
     @CsvSource({
         // version, by name, pins, auth by path
@@ -97,6 +100,7 @@ class TraitsTableTest {
         "OPENBAO,2.8.0,2.7.2",
         "OPENBAO,3.0.0,2.7.2",
         "VAULT_COMMUNITY,2.1.0,2.0.1",
+        "VAULT_ENTERPRISE,2.1.0,2.0.1",
         "VAULT_ENTERPRISE,9.0,2.0.1"
     })
     void versionNewerThanTheTableTakesTheNewestRowAndIsNotKnown(
@@ -109,6 +113,7 @@ class TraitsTableTest {
         assertEquals(nearest.globalScope(), newer.globalScope());
         assertEquals(nearest.afterFailure(), newer.afterFailure());
         assertEquals(nearest.byName(), newer.byName());
+        assertEquals(nearest.failed(WITHOUT_SUM), newer.failed(WITHOUT_SUM));
     }
 
     @ParameterizedTest
@@ -122,6 +127,7 @@ class TraitsTableTest {
         assertEquals(newest.globalScope(), hidden.globalScope());
         assertEquals(newest.byName(), hidden.byName());
         assertEquals(newest.pins(), hidden.pins());
+        assertEquals(newest.failed(WITHOUT_SUM), hidden.failed(WITHOUT_SUM));
     }
 
     @Test
