@@ -28,6 +28,7 @@ public record Stop(Code code, String why) {
         UNCONFIRMED,
 
         // Before a request
+        /// The server refuses the token, or its uses don't cover the reload of a version that would be set.
         TOKEN_REFUSED,
         /// Nodes have left, joined or changed their role since the review.
         NODES_CHANGED,

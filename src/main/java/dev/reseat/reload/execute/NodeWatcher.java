@@ -1,5 +1,6 @@
 package dev.reseat.reload.execute;
 
+import dev.reseat.reload.Check;
 import dev.reseat.reload.ExpectedBuild;
 import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.ReloadEvent;
@@ -261,7 +262,10 @@ public final class NodeWatcher {
                 watching.getAsBoolean() && !(state() instanceof StepState.Ended);
                 pause = longer(pause)) {
             reader.nextRound();
-            step.mounts().stream().filter(mount -> planned(mount).changes()).forEach(reader::read);
+            // A slow reload would use up a limited token before its result can be read.
+            if (!recorder.run().plan().says(Check.Code.TOKEN_USES_LIMITED)) {
+                step.mounts().stream().filter(m -> planned(m).changes()).forEach(reader::read);
+            }
             awaitAnswer(pause);
         }
         if (!(state() instanceof StepState.Ended ended)) {

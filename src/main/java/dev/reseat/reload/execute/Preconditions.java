@@ -4,6 +4,8 @@ import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.Step;
 import dev.reseat.reload.Stop;
+import dev.reseat.reload.TokenUses;
+import dev.reseat.text.Plurals;
 import dev.reseat.vault.Cluster;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.answer.SealStatus;
@@ -18,27 +20,39 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Checks before each request that the planned node is still active, all planned nodes answer and the token is valid.
+/// Checks before each request that the planned node is still active, all planned nodes answer and the token lasts.
 public record Preconditions(Cluster cluster, RateLimit limit, ReloadPlan plan) {
     /// Returns why the step must not be sent now. Empty if it may be sent.
     Optional<Stop> closed(Step step) {
-        return token().map(why -> new Stop(Stop.Code.TOKEN_REFUSED, why))
+        return token(step).map(why -> new Stop(Stop.Code.TOKEN_REFUSED, why))
                 .or(() -> nodes(step))
                 .or(() -> CatalogFinalCheck.stop(cluster, limit, plan, step));
     }
 
     /// Only the server decides if the token is valid. Its expiry time is not compared, because this computer's clock may
     /// differ.
-    private Optional<String> token() {
+    private Optional<String> token(Step step) {
         return switch (limit.part(cluster::readToken)) {
             case Part.Unreadable<TokenFacts>(VaultFailure.TokenRefused why) ->
                     Optional.of(why.what() + " " + why.advice());
-            case Part.Known<TokenFacts> _,
-                    Part.Partial<TokenFacts> _,
-                    Part.Unreadable<TokenFacts> _,
-                    Part.Awaited<TokenFacts> _ ->
+            case Part.Known<TokenFacts>(var facts, _) -> uses(step, facts.usesLeft());
+            case Part.Partial<TokenFacts> _, Part.Unreadable<TokenFacts> _, Part.Awaited<TokenFacts> _ ->
                     Optional.empty();
         };
+    }
+
+    /// A version that is set and not reloaded starts unchecked at the next restart.
+    private Optional<String> uses(Step step, int left) {
+        if (left == 0 || !(step instanceof Step.SetVersion set)) {
+            return Optional.empty();
+        }
+        int needed = new TokenUses(plan).throughReload(set);
+        if (left >= needed) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                "Your token has %s left, and changing %s can take %d with its reload and check. Use a token with more."
+                        .formatted(Plurals.of(left, "use"), set.subject(plan), needed));
     }
 
     private Optional<Stop> nodes(Step step) {

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class ExpectedNodes {
     private static final String NO_ROUTE = "not reachable from here";
     private static final String REPLICATED = "it reports replicated data, not what it runs itself";
+    private static final String LIMITED_TOKEN = "standbys don’t answer a token with limited uses";
 
     private ExpectedNodes() {}
 
@@ -30,6 +31,22 @@ public final class ExpectedNodes {
     ///
     /// @param connected the address through which the cluster is read
     static List<PlannedNode> of(
+            ClusterSnapshot snapshot, ReloadChoice choice, NodeAddress connected) {
+        return reached(snapshot, choice, connected).stream().map(n -> forToken(n, snapshot)).toList();
+    }
+
+    /// A standby can't store that a token was used. It forwards each request of a limited one, although it runs plugins.
+    private static PlannedNode forToken(PlannedNode node, ClusterSnapshot snapshot) {
+        boolean forwards =
+                snapshot.traits().standbys() == ServerTraits.Standbys.ANSWER_FOR_THEMSELVES
+                        && node.role() == NodeRole.STANDBY
+                        && snapshot.token().known().filter(t -> t.usesLeft() > 0).isPresent();
+        return forwards && node.unseen() == null
+                ? new PlannedNode(node.name(), node.asked(), node.role(), LIMITED_TOKEN)
+                : node;
+    }
+
+    private static List<PlannedNode> reached(
             ClusterSnapshot snapshot, ReloadChoice choice, NodeAddress connected) {
         List<Node> nodes = snapshot.nodes().known().orElse(List.of());
         ServerTraits traits = snapshot.traits();

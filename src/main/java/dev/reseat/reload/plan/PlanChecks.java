@@ -8,6 +8,7 @@ import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.RiskKind;
 import dev.reseat.reload.StartEvidence;
+import dev.reseat.reload.TokenUses;
 import dev.reseat.reload.advice.WayBack;
 import dev.reseat.reload.verdict.TestSentences;
 import dev.reseat.text.Plurals;
@@ -150,12 +151,24 @@ final class PlanChecks {
                                 "Your token has expired or will within 5 minutes. Reseat stops before any request"
                                         + " the token can’t make."));
         if (facts.get().usesLeft() > 0) {
+            uses(facts.get().usesLeft());
+        }
+    }
+
+    private void uses(int left) {
+        String has = "Your token has " + Plurals.of(left, "use") + " left";
+        int needed = new TokenUses(plan).ofPlan();
+        if (left < needed && !plan.steps().isEmpty()) {
+            found.warn(
+                    RiskKind.PARTIAL,
+                    Code.TOKEN_USES_LIMITED,
+                    "%s, but this plan needs about %d, so it will stop half-way. Use a token with more."
+                            .formatted(has, needed));
+        } else {
             found.warn(
                     RiskKind.UNSEEN,
                     Code.TOKEN_USES_LIMITED,
-                    "Your token has "
-                            + Plurals.of(facts.get().usesLeft(), "use")
-                            + " left and every read takes one, so Reseat may not see how the reload ends.");
+                    has + " and every read takes one, so Reseat may not see how the reload ends.");
         }
     }
 
