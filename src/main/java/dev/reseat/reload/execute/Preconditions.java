@@ -24,7 +24,8 @@ import java.util.stream.Stream;
 public record Preconditions(Cluster cluster, RateLimit limit, ReloadPlan plan) {
     /// Returns why the step must not be sent now. Empty if it may be sent.
     Optional<Stop> closed(Step step) {
-        return token(step).map(why -> new Stop(Stop.Code.TOKEN_REFUSED, why))
+        return token(step)
+                .map(why -> new Stop(Stop.Code.TOKEN_REFUSED, why))
                 .or(() -> nodes(step))
                 .or(() -> CatalogFinalCheck.stop(cluster, limit, plan, step));
     }
@@ -36,7 +37,9 @@ public record Preconditions(Cluster cluster, RateLimit limit, ReloadPlan plan) {
             case Part.Unreadable<TokenFacts>(VaultFailure.TokenRefused why) ->
                     Optional.of(why.what() + " " + why.advice());
             case Part.Known<TokenFacts>(var facts, _) -> uses(step, facts.usesLeft());
-            case Part.Partial<TokenFacts> _, Part.Unreadable<TokenFacts> _, Part.Awaited<TokenFacts> _ ->
+            case Part.Partial<TokenFacts> _,
+                    Part.Unreadable<TokenFacts> _,
+                    Part.Awaited<TokenFacts> _ ->
                     Optional.empty();
         };
     }

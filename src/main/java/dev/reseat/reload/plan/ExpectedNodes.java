@@ -32,7 +32,9 @@ public final class ExpectedNodes {
     /// @param connected the address through which the cluster is read
     static List<PlannedNode> of(
             ClusterSnapshot snapshot, ReloadChoice choice, NodeAddress connected) {
-        return reached(snapshot, choice, connected).stream().map(n -> forToken(n, snapshot)).toList();
+        return reached(snapshot, choice, connected).stream()
+                .map(n -> forToken(n, snapshot))
+                .toList();
     }
 
     /// A standby can't store that a token was used. It forwards each request of a limited one, although it runs plugins.

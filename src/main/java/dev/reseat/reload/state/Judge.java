@@ -192,7 +192,9 @@ public final class Judge {
     }
 
     private boolean failed(PluginBuild seen) {
-        return rules.weighsMissingSum(plan.traits()) ? plan.traits().failed(seen) : seen.withoutSum();
+        return rules.weighsMissingSum(plan.traits())
+                ? plan.traits().failed(seen)
+                : seen.withoutSum();
     }
 
     private CellState byReading(PlannedMount planned, Cell cell) {

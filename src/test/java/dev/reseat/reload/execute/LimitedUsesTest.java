@@ -89,7 +89,13 @@ class LimitedUsesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"true, 14, 14, 0", "true, 30, 14, 2", "true, 60, 44, 4", "false, 30, 30, 0", "false, 60, 44, 4"})
+    @CsvSource({
+        "true, 14, 14, 0",
+        "true, 30, 14, 2",
+        "true, 60, 44, 4",
+        "false, 30, 30, 0",
+        "false, 60, 44, 4"
+    })
     void noVersionIsSetWhoseReloadTheUsesDoNotCover(boolean byBatch, int first, int later, int sent)
             throws Exception {
         ReloadPlan plan = move(Example.VAULT_1_20, first, byBatch);
