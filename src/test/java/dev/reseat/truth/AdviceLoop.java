@@ -1,6 +1,7 @@
 package dev.reseat.truth;
 
 import dev.reseat.cli.CommandUser.Result;
+import dev.reseat.reload.Step;
 import dev.reseat.reload.state.PendingVersions;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.reload.state.StepState;
@@ -24,6 +25,7 @@ import tools.jackson.databind.JsonNode;
 /// seed that person does what is asked outside Reseat. With an odd one the cause stays.
 final class AdviceLoop {
     private static final int STEPS = 3;
+    private static final List<String> REPAIRS = List.of("HEAL", "RETRY");
     private static final String ADDRESS = "CHANGE_ADDRESS";
 
     private final Laboratory laboratory;
@@ -61,7 +63,7 @@ final class AdviceLoop {
         this.mends = played.scenario().seed() % 2 == 0;
     }
 
-    Followed follow(Witness witness) {
+    Followed follow(Witness witness, Trouble trouble) {
         ReloadRun run = played.run();
         if (run.verdict().isEmpty() || (!AttentionNeeded.after(run) && run.finished())) {
             return Followed.NONE;
@@ -69,9 +71,12 @@ final class AdviceLoop {
         // A line is harmed once, also if the run never got to use it.
         cluster.nodes().forEach(node -> node.relay().harmNext(null));
         Result last = keep(witness.stepsAfter(run.plan().id()));
-        Truth now = played.settled();
-        Map<String, String> unsaved = played.cannotSave();
+        boolean struck = trouble.strikeAfterwards();
+        Truth now = struck ? settled.get() : played.settled();
+        Map<String, String> unsaved = struck ? cannotSave.apply(now) : played.cannotSave();
+        status("the faults", now, false);
         boolean asked = false;
+        boolean inVain = false;
         for (int step = 0; ; step++) {
             Optional<JsonNode> next = recommended(last);
             if (next.isEmpty()) {
@@ -81,16 +86,13 @@ final class AdviceLoop {
             List<String> acts = next.get().path("before").findValuesAsString("kind");
             // An act that was done already is no excuse.
             asked = !acts.stream().allMatch(this::does);
-            // The same binary has no way back, so only the act is left.
-            boolean repeats =
-                    asked
-                            && !taken.isEmpty()
-                            && taken.getLast().startsWith(kind)
-                            && !last.json()
-                                    .path("next")
-                                    .findValuesAsString("kind")
-                                    .contains("GO_BACK");
-            if (kind.equals("CHECK") || step == STEPS || repeats) {
+            if (step == 0 && kind.equals("CONTINUE") && lostAnswer(run)) {
+                problems.add("CONTINUE is recommended after a lost answer, before any retry");
+            }
+            if (inVain && REPAIRS.contains(kind)) {
+                problems.add(kind + " is recommended after a repair that has failed");
+            }
+            if (kind.equals("CHECK") || step == STEPS) {
                 taken.addAll(kind.equals("CHECK") ? acts : List.of("next " + kind));
                 // A person has to judge whether the obstacle is the true one.
                 next.get()
@@ -107,6 +109,12 @@ final class AdviceLoop {
             Truth after = settled.get();
             Map<String, String> unsavedAfter = cannotSave.apply(after);
             harm(kind, now, unsaved, after, unsavedAfter);
+            inVain =
+                    REPAIRS.contains(kind)
+                            && last.code() != 0
+                            && !broken(now).isEmpty()
+                            && broken(after).containsAll(broken(now));
+            status(kind, after, last.code() == 0);
             now = after;
             unsaved = unsavedAfter;
             if (last.text("/format").startsWith("reseat-refusal")) {
@@ -126,6 +134,44 @@ final class AdviceLoop {
         return new Followed(taken, problems, printed.toString());
     }
 
+    private static boolean lostAnswer(ReloadRun run) {
+        return run.plan().steps().stream()
+                .filter(Step.Reload.class::isInstance)
+                .anyMatch(step -> run.steps().get(step.number()).unanswered());
+    }
+
+    private static List<Spot> broken(Truth truth) {
+        return truth.all().keySet().stream()
+                .filter(spot -> !works(truth.at(spot)) && !(truth.at(spot) instanceof State.NoWord))
+                .toList();
+    }
+
+    /// After two faults, the status names each mount that doesn't work, and none after a success.
+    private void status(String after, Truth now, boolean succeeded) {
+        Scenario scenario = played.scenario();
+        if (!(scenario.fault() instanceof Fault.TwoFaults)) {
+            return;
+        }
+        String namespace = scenario.first().namespace();
+        printed.append("$ reseat status --check\n");
+        Status status =
+                new Status(keep(laboratory.command(folder, namespace, token(), Status.COMMAND)));
+        List<String> broken = broken(now).stream().map(Spot::mount).toList();
+        for (LabMount mount : scenario.mounts()) {
+            boolean named = status.namesMount(mount.path() + "/");
+            boolean wrong = broken.contains(mount.location()) ? !named : named && succeeded;
+            if (wrong && mount.namespace().equals(namespace)) {
+                problems.add(
+                        "after %s, the status %s %s: %s"
+                                .formatted(
+                                        after,
+                                        named ? "still names" : "doesn't name",
+                                        mount.location(),
+                                        status));
+            }
+        }
+    }
+
     private Optional<JsonNode> recommended(Result result) {
         if (result.text("/format").startsWith("reseat-refusal")) {
             problems.add("no steps were printed: " + result.err());
@@ -140,9 +186,7 @@ final class AdviceLoop {
 
     /// The new shell knows only the token.
     private Result paste(JsonNode next) {
-        List<String> arguments =
-                new ArrayList<>(
-                        next.path("arguments").valueStream().map(JsonNode::asString).toList());
+        List<String> arguments = new ArrayList<>(Status.arguments(next));
         arguments.add("--json");
         printed.append("$ ").append(next.path("command").asString()).append('\n');
         return keep(laboratory.shell(folder, token()).run(arguments));
@@ -186,8 +230,7 @@ final class AdviceLoop {
             Map<String, String> unsavedBefore,
             Truth after,
             Map<String, String> unsaved) {
-        after.all().keySet().stream()
-                .filter(spot -> !works(after.at(spot)) && !(after.at(spot) instanceof State.NoWord))
+        broken(after).stream()
                 .filter(spot -> works(before.at(spot)) && !unsavedBefore.containsKey(spot.mount()))
                 .forEach(spot ->
                         problems.add("%s took %s down: %s".formatted(kind, spot, after.at(spot))));

@@ -36,6 +36,7 @@ final class EvidenceRules {
                 .ifPresent(verdict -> {
                     furtherSteps();
                     whole(verdict);
+                    errors(verdict);
                     if (verdict.confirmed()) {
                         seen();
                     }
@@ -72,9 +73,34 @@ final class EvidenceRules {
     private void whole(Verdict verdict) {
         boolean finished =
                 played.run().steps().stream()
-                        .allMatch(s -> s instanceof StepState.Ended(_, Answer.Done _));
+                        .allMatch(s ->
+                                s instanceof StepState.Ended(_, Answer.Done _)
+                                        || failedOver(s, verdict));
         if (!finished && WHOLE.contains(verdict.word())) {
             problems.add(verdict.word().label() + ": but the plan wasn't finished");
+        }
+    }
+
+    /// A new active node starts the mounts by itself. After an error that is at best unconfirmed, unless it was only about the lead.
+    private boolean failedOver(StepState step, Verdict verdict) {
+        return played.run().activeChanged()
+                && step instanceof StepState.Ended(_, Answer.Failed failed)
+                && (!verdict.confirmed() || failed.words().contains("node is not the leader"));
+    }
+
+    /// The plugin's own words stay in the result, whoever leads afterwards.
+    private void errors(Verdict verdict) {
+        List<String> told = new ArrayList<>(List.of(verdict.sentence(), verdict.beside()));
+        played.run().placedCells().forEach(p -> told.add(p.cell().state().detail()));
+        for (StepState step : played.run().steps()) {
+            if (step instanceof StepState.Ended(_, Answer.Failed failed)) {
+                Trouble.ERRORS.stream()
+                        .filter(failed.words()::contains)
+                        .filter(error ->
+                                verdict.confirmed()
+                                        || told.stream().noneMatch(t -> t.contains(error)))
+                        .forEach(error -> problems.add("the verdict drops the error: " + error));
+            }
         }
     }
 

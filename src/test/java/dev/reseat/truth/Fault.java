@@ -2,7 +2,7 @@ package dev.reseat.truth;
 
 import java.util.Locale;
 
-/// What goes wrong in a run; one thing at most.
+/// What goes wrong in a run.
 sealed interface Fault {
     /// Nothing.
     record None() implements Fault {}
@@ -75,6 +75,25 @@ sealed interface Fault {
     ///
     /// @param mended the program works again when the job runs the second time
     record SecondRun(Harm harm, boolean mended) implements Fault {}
+
+    /// The program that the moved mounts start next fails on all nodes, and then something makes that harder to see.
+    record TwoFaults(Harm harm, Sequel sequel) implements Fault {}
+
+    /// The second of two faults.
+    enum Sequel {
+        /// The active node steps down while the first mount starts.
+        FAILOVER_BEFORE_ANSWER,
+        /// It steps down between its answer and the verdict.
+        FAILOVER_AFTER_ANSWER,
+        ANSWER_LOST,
+        ANSWER_SPOILT,
+        /// It restarts after the verdict.
+        RESTART;
+
+        boolean failover() {
+            return this == FAILOVER_BEFORE_ANSWER || this == FAILOVER_AFTER_ANSWER;
+        }
+    }
 
     /// The course of a lag.
     enum Lag {
@@ -153,6 +172,7 @@ sealed interface Fault {
         return this instanceof TokenRevoked
                 || this instanceof LeadMoves
                 || this instanceof Frozen
+                || (this instanceof TwoFaults(_, var sequel) && sequel.failover())
                 || (this instanceof CutOff(var cut, _)
                         && cut != Cut.STOPPED
                         && cut != Cut.RESEAT_KILLED)
@@ -208,6 +228,8 @@ sealed interface Fault {
             case Lags(var who, var lag) -> words(who) + " lags: " + words(lag);
             case SecondRun(var harm, var mended) ->
                     "second run, program " + words(harm) + (mended ? " no more" : " again");
+            case TwoFaults(var harm, var sequel) ->
+                    "program " + words(harm) + " on all nodes, then " + words(sequel);
             case CutOff(var cut, _) -> "cut off: " + words(cut);
             case Pinned(var version) -> "pinned to " + version;
             case DeadAtUnsealing(var revived) ->

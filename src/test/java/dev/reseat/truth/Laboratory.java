@@ -21,8 +21,10 @@ import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.address.Route;
 import dev.reseat.vault.address.ServerAddress;
 import dev.reseat.vault.address.TlsSettings;
+import dev.reseat.vault.address.Tunnel;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -112,6 +114,23 @@ final class Laboratory implements AutoCloseable {
         CommandUser user = new CommandUser(folder);
         user.environment.put("VAULT_TOKEN", token);
         return pods == null ? user : user.through(pods.api().user().tunnels());
+    }
+
+    /// Runs a command with `--json` in a new shell that knows the way to the active node.
+    CommandUser.Result command(
+            Path folder, String namespace, String token, List<String> arguments) {
+        CommandUser user = shell(folder, token);
+        user.environment.put("VAULT_NAMESPACE", namespace);
+        List<String> all = new ArrayList<>(arguments);
+        all.add("--json");
+        if (pods == null) {
+            user.at(asked(cluster.active()), token);
+        } else {
+            Tunnel.Kubernetes way = pods.api().tunnel();
+            all.addAll(
+                    List.of("--kube-context", way.context(), "--kube-namespace", way.namespace()));
+        }
+        return user.run(all);
     }
 
     /// Signs in with a command as [#signIn] does.
@@ -273,10 +292,14 @@ final class Laboratory implements AutoCloseable {
 
     /// Takes the scenario's mounts away and makes all nodes whole; starts a new cluster where that fails.
     void clear(Scenario scenario) {
+        clear(() -> unmount(scenario.mounts()));
+    }
+
+    void clear(Runnable unmount) {
         if (!worn) {
             try {
                 mend();
-                unmount(scenario.mounts());
+                unmount.run();
                 return;
             } catch (RuntimeException | AssertionError e) {
                 System.out.println("  a new cluster, because this one stays broken: " + e);

@@ -28,8 +28,6 @@ import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.Node;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -61,7 +59,7 @@ final class Player {
     private final Laboratory laboratory;
     private final Scenario scenario;
     private final RaftCluster cluster;
-    private final Path folder = folder();
+    private final Path folder = Report.newHistory();
     private final Instant begun = Instant.now();
     private final MemoryRules memory = new MemoryRules();
     private final List<ReloadEvent> events = new CopyOnWriteArrayList<>();
@@ -174,15 +172,7 @@ final class Player {
                             AdviceLoop.Followed.NONE);
             return played.with(
                     new AdviceLoop(laboratory, played, folder, this::settled, this::cannotSave)
-                            .follow(witness));
-        }
-    }
-
-    private static Path folder() {
-        try {
-            return Files.createTempDirectory(Files.createDirectories(Report.FOLDER), "history");
-        } catch (IOException e) {
-            throw new AssertionError(e);
+                            .follow(witness, trouble));
         }
     }
 

@@ -102,6 +102,7 @@ final class PredictionRules {
                         && lag != Fault.Lag.HARMLESS
                         && node.equals(played.where());
         return badProgram
+                || played.scenario().fault() instanceof Fault.TwoFaults
                 || late
                 || lacks
                 || played.settled().diedSince(played.before()).stream()

@@ -27,16 +27,25 @@ public final class Proof {
         long[] seeds =
                 LongStream.rangeClosed(Long.parseLong(words[1]), Long.parseLong(words[2]))
                         .toArray();
+        long[] connections = options.isEmpty() ? seeds : new long[0];
         System.out.println(
-                play(words[0], options.contains("forwards"), options.contains("logs"), seeds));
+                play(
+                        words[0],
+                        options.contains("forwards"),
+                        options.contains("logs"),
+                        seeds,
+                        connections));
     }
 
     /// Plays seeds one after the other, on one cluster as far as that stays whole.
-    static Summary play(String version, long... seeds) {
-        return play(version, false, false, seeds);
+    ///
+    /// @param connections the seeds whose [ConnectionScenario] follows
+    static Summary play(String version, long[] seeds, long... connections) {
+        return play(version, false, false, seeds, connections);
     }
 
-    private static Summary play(String version, boolean forwards, boolean logs, long... seeds) {
+    private static Summary play(
+            String version, boolean forwards, boolean logs, long[] seeds, long[] connections) {
         Summary summary = new Summary();
         try (Laboratory laboratory = Laboratory.start(version, forwards, logs)) {
             for (long seed : seeds) {
@@ -45,6 +54,10 @@ public final class Proof {
                 if (logs) {
                     BuiltinRound.play(laboratory, seed, summary);
                 }
+            }
+            for (long seed : connections) {
+                ConnectionScenario.of(seed, laboratory.product())
+                        .ifPresent(scenario -> ConnectionRound.play(laboratory, scenario, summary));
             }
         }
         return summary;

@@ -62,7 +62,16 @@ record Report(Played played, Judgement judgement) {
         write(file(), whole());
     }
 
-    private static void write(Path file, String text) {
+    /// Creates an empty folder for a history.
+    static Path newHistory() {
+        try {
+            return Files.createTempDirectory(Files.createDirectories(FOLDER), "history");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    static void write(Path file, String text) {
         try {
             Files.createDirectories(FOLDER);
             Files.writeString(file, text);

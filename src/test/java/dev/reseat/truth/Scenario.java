@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 
 /// Everything about a run that can be chosen beforehand. The same seed gives the same scenario.
 ///
@@ -36,6 +37,21 @@ record Scenario(
         Fault.Deed.TUNES, Fault.Deed.RELOADS, Fault.Deed.UNMOUNTS
     };
 
+    private static final List<Fault> TWO_FAULTS =
+            List.of(
+                    uninitialised(Fault.Sequel.FAILOVER_BEFORE_ANSWER),
+                    uninitialised(Fault.Sequel.RESTART),
+                    uninitialised(Fault.Sequel.ANSWER_LOST),
+                    uninitialised(Fault.Sequel.FAILOVER_AFTER_ANSWER),
+                    uninitialised(Fault.Sequel.ANSWER_SPOILT),
+                    new Fault.TwoFaults(
+                            Fault.Harm.FAILS_TO_SET_UP, Fault.Sequel.FAILOVER_AFTER_ANSWER),
+                    new Fault.TwoFaults(Fault.Harm.FAILS_TO_SET_UP, Fault.Sequel.ANSWER_LOST));
+
+    private static Fault uninitialised(Fault.Sequel sequel) {
+        return new Fault.TwoFaults(Fault.Harm.FAILS_TO_INITIALISE, sequel);
+    }
+
     /// Derives a scenario for a product. Every draw happens in a fixed order, whatever the cluster does.
     static Scenario of(long seed, Product product) {
         Scenario drawn = of(seed);
@@ -44,7 +60,8 @@ record Scenario(
                 .hidden(product);
     }
 
-    /// Gives three of nine seeds a fault that no probe shows at once. They take turns, so that any 36 seeds in a row have all.
+    /// Gives three of nine seeds a fault that no probe shows at once, and two others two faults. They take turns, so that any 36 seeds
+    /// in a row have all.
     private Scenario hidden(Product product) {
         int turn = Math.floorMod(seed / 9, 4);
         boolean standbys = product == Product.OPENBAO;
@@ -73,8 +90,34 @@ record Scenario(
                                             : Fault.Harm.FAILS_TO_SET_UP,
                                     turn % 2 == 1),
                             true);
+            case 5 -> withTwoFaults(seed / 9 * 2);
+            case 7 -> withTwoFaults(seed / 9 * 2 + 1);
             default -> this;
         };
+    }
+
+    /// Moves up to three mounts, a canary first. No other mount runs the new version: a new active node would start it there too,
+    /// and tell nobody if that fails to initialize.
+    private Scenario withTwoFaults(long turn) {
+        List<LabMount> old =
+                mounts.stream()
+                        .map(m ->
+                                new LabMount(
+                                        m.namespace(),
+                                        m.name(),
+                                        m.plugin(),
+                                        LabPlugin.OLD,
+                                        LabPlugin.OLD))
+                        .toList();
+        List<Integer> near =
+                IntStream.concat(IntStream.of(chosen.getFirst()), IntStream.range(0, old.size()))
+                        .filter(i -> old.get(i).namespace().equals(first().namespace()))
+                        .distinct()
+                        .limit(3)
+                        .boxed()
+                        .toList();
+        return new Scenario(seed, old, -1, near, false, scope, Pace.CAREFUL, fault, false, false)
+                .with(TWO_FAULTS.get(Math.floorMod(turn, TWO_FAULTS.size())), true);
     }
 
     /// Reloads the chosen mounts on all nodes with another fault.
@@ -280,7 +323,9 @@ record Scenario(
                 byPlugin,
                 scope,
                 pace,
-                fault instanceof Fault.CutOff || fault instanceof Fault.Pinned
+                fault instanceof Fault.CutOff
+                                || fault instanceof Fault.Pinned
+                                || fault instanceof Fault.TwoFaults
                         ? new Fault.None()
                         : fault,
                 nodeByNode,

@@ -14,6 +14,16 @@ final class Summary {
     private final List<Report> reports = new ArrayList<>();
     private final List<ReloadRun> builtins = new ArrayList<>();
     private final List<String> broken = new ArrayList<>();
+    private final List<String> wrongConnections = new ArrayList<>();
+    private int connections;
+
+    /// @param lines tell what happened in a [ConnectionRound]
+    void addConnections(String lines, boolean ok) {
+        connections++;
+        if (!ok) {
+            wrongConnections.add(lines);
+        }
+    }
 
     void addBuiltin(ReloadRun run) {
         builtins.add(run);
@@ -31,7 +41,7 @@ final class Summary {
     /// The runs about which some word doesn't hold, with all disagreements, and those that broke.
     List<String> disagreements() {
         return Stream.concat(
-                        broken.stream(),
+                        Stream.concat(broken.stream(), wrongConnections.stream()),
                         reports.stream().filter(r -> !r.judgement().ok()).map(Report::lines))
                 .toList();
     }
@@ -75,6 +85,8 @@ final class Summary {
                                         judgements.stream().mapToLong(Judgement::cells).sum()),
                                 judgements.stream().mapToLong(j -> j.hidden().size()).sum())
                 + advice()
+                + "%nconnections %s (said = happened, no harm, and cured)"
+                        .formatted(share(connections - wrongConnections.size(), connections))
                 + (builtins.isEmpty()
                         ? ""
                         : verified("same binary", calm.stream().map(Played::run).toList())

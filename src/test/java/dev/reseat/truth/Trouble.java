@@ -28,9 +28,16 @@ final class Trouble {
 
     private static final Duration SLOW_SET_UP = Duration.ofMillis(700);
 
+    /// Long enough that a step-down comes before the answer.
+    private static final Duration SLOW_INITIALISATION = Duration.ofSeconds(4);
+
     private static final Duration LAG = Duration.ofSeconds(4);
 
     private static final Duration FROZEN = Duration.ofSeconds(90);
+
+    /// What the plugin says when it fails.
+    static final List<String> ERRORS = List.of("no database", "no migration");
+
     private static final String POLICY = "sys/policies/acl/truth";
 
     private final Laboratory laboratory;
@@ -159,6 +166,10 @@ final class Trouble {
         if (fault instanceof Fault.Lags) {
             return;
         }
+        if (fault instanceof Fault.TwoFaults(var harm, var sequel)) {
+            arm(harm, sequel);
+            return;
+        }
         if (fault instanceof Fault.SecondRun(var harm, _)) {
             harm(harm, Duration.ZERO);
             return;
@@ -193,6 +204,29 @@ final class Trouble {
         }
     }
 
+    private void arm(Fault.Harm harm, Fault.Sequel sequel) {
+        Steering steering =
+                sequel == Fault.Sequel.FAILOVER_BEFORE_ANSWER
+                        ? Steering.asBuilt().initialisationTakes(SLOW_INITIALISATION)
+                        : Steering.asBuilt();
+        laboratory.cluster().nodes().forEach(node -> harm(node, harm, steering));
+        switch (sequel) {
+            case ANSWER_LOST -> active.relay().harmNext(TcpRelay.Harm.LOST);
+            case ANSWER_SPOILT -> active.relay().harmNext(TcpRelay.Harm.SPOILT);
+            case FAILOVER_BEFORE_ANSWER, FAILOVER_AFTER_ANSWER, RESTART -> {}
+        }
+    }
+
+    /// Strikes after the verdict. Returns false if the fault has nothing left to do.
+    boolean strikeAfterwards() {
+        if (!(fault instanceof Fault.TwoFaults(_, var sequel) && sequel == Fault.Sequel.RESTART)) {
+            return false;
+        }
+        laboratory.cluster().stop(active);
+        laboratory.cluster().revive();
+        return true;
+    }
+
     /// Lets the program work again.
     void mend() {
         program.unsteer(hit.pluginDirectory());
@@ -202,10 +236,14 @@ final class Trouble {
     void at(ReloadEvent event, ReloadPlan plan) {
         if (fault instanceof Fault.Lags
                 && event instanceof ReloadEvent.Intended e
-                && plan.steps().stream().limit(e.step()).noneMatch(Step.Reload.class::isInstance)
-                && plan.steps().get(e.step()) instanceof Step.Reload) {
+                && isFirstReload(e.step(), plan)) {
             hit.raftRelay().hold();
         }
+    }
+
+    private static boolean isFirstReload(int step, ReloadPlan plan) {
+        return plan.steps().stream().limit(step).noneMatch(Step.Reload.class::isInstance)
+                && plan.steps().get(step) instanceof Step.Reload;
     }
 
     private void lag(Fault.Lag lag, BooleanSupplier over) {
@@ -236,19 +274,23 @@ final class Trouble {
     }
 
     private void harm(Fault.Harm harm, Duration slow) {
-        Path directory = hit.pluginDirectory();
         Steering built = Steering.asBuilt();
+        harm(hit, harm, harm == Fault.Harm.SLOW_TO_START ? built.startTakes(slow) : built);
+    }
+
+    private void harm(ServerNode node, Fault.Harm harm, Steering built) {
+        Path directory = node.pluginDirectory();
         switch (harm) {
             case MISSING -> program.removeFrom(directory);
             case ALTERED -> {
                 // twice, as a program that was registered again has one more byte already
                 program.installAlteredInto(directory, 2);
             }
-            case SLOW_TO_START -> program.steer(directory, built.startTakes(slow));
+            case SLOW_TO_START -> program.steer(directory, built);
             case EXITS_AT_START -> program.steer(directory, built.exits(7));
-            case FAILS_TO_SET_UP -> program.steer(directory, built.failsToSetUp("no database"));
+            case FAILS_TO_SET_UP -> program.steer(directory, built.failsToSetUp(ERRORS.getFirst()));
             case FAILS_TO_INITIALISE ->
-                    program.steer(directory, built.failsToInitialise("no migration"));
+                    program.steer(directory, built.failsToInitialise(ERRORS.getLast()));
         }
     }
 
@@ -269,6 +311,13 @@ final class Trouble {
                     Fault.Unreachable _,
                     Fault.CutOff _ -> {}
             case Fault.Lags(_, var lag) -> lag(lag, over);
+            case Fault.TwoFaults(_, var sequel) -> {
+                if (sequel == Fault.Sequel.FAILOVER_BEFORE_ANSWER) {
+                    pause(SLOW_INITIALISATION.dividedBy(2));
+                    ran = before.anyEnded(Truth.place(laboratory.cluster(), active));
+                    stepDown();
+                }
+            }
             case Fault.Frozen(_, var millis) -> {
                 pause(Duration.ofMillis(millis));
                 if (!over.getAsBoolean()) {
@@ -311,6 +360,11 @@ final class Trouble {
 
     /// Returns true for the event that the run is held at while [#strikeBetween] acts.
     boolean dueAt(ReloadEvent event, ReloadPlan plan) {
+        if (fault instanceof Fault.TwoFaults(_, var sequel)) {
+            return sequel == Fault.Sequel.FAILOVER_AFTER_ANSWER
+                    && event instanceof ReloadEvent.Answered e
+                    && isFirstReload(e.step(), plan);
+        }
         int step =
                 switch (fault) {
                     case Fault.Unreachable(_, _, var after) -> after;
@@ -327,6 +381,10 @@ final class Trouble {
     /// @param stop keeps the run from sending more
     void strikeBetween(Runnable stop) {
         RaftCluster cluster = laboratory.cluster();
+        if (fault instanceof Fault.TwoFaults) {
+            stepDown();
+            return;
+        }
         if (!(fault instanceof Fault.CutOff(var cut, _))) {
             hit.relay().close();
             return;
@@ -342,6 +400,15 @@ final class Trouble {
                 cluster.stepDown();
             }
         }
+    }
+
+    /// On a busy machine the same node can win the election. It starts all mounts again too.
+    private void stepDown() {
+        Instant struck = Instant.now();
+        leadEnded = struck;
+        strike(Fault.Blow.STEPS_DOWN, Duration.ZERO);
+        Await.until("the lead ends", FROZEN, () -> active.ledUntil().isAfter(struck));
+        laboratory.cluster().active();
     }
 
     private void revoke() {

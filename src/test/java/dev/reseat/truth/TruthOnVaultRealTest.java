@@ -17,9 +17,12 @@ import org.junit.jupiter.api.Test;
 class TruthOnVaultRealTest {
     private static final long[] SEEDS = {3, 8, 22, 30};
 
+    /// A pinned database plugin moves to a version that can't connect.
+    private static final long CONNECTIONS = 32;
+
     @Test
     void everyWordHoldsAgainstThePluginsThemselves() {
-        Summary summary = Proof.play(Laboratory.VAULT + VaultBinary.NEWEST, SEEDS);
+        Summary summary = Proof.play(Laboratory.VAULT + VaultBinary.NEWEST, SEEDS, CONNECTIONS);
 
         assertEquals(List.of(), summary.disagreements(), summary::toString);
     }

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 @RealPlugins
 @Order(1) // starts first, because it takes longest
 class TruthRealTest {
-    /// In seed 36, a standby lags and its mount dies when the reload arrives.
+    /// In seed 14, an initialization fails and its answer is lost. In seed 36, a standby lags and its mount dies when the reload arrives.
     private static final long[] SEEDS = {1, 4, 14, 36, 44};
 
     @Test

@@ -238,6 +238,9 @@ final class VerdictRules {
                 && !verdict.confirmed()) {
             problems.add(verdict.word().label() + ": but a standby was only late");
         }
+        if (played.scenario().fault() instanceof Fault.TwoFaults && verdict.confirmed()) {
+            problems.add(verdict.word().label() + ": but the program fails on all nodes");
+        }
         long died = damaged().size();
         if (verdict.confirmed() && died > 0) {
             problems.add(verdict.word().label() + ": but " + died + " died (mount x node)");

@@ -1,0 +1,48 @@
+package dev.reseat.truth;
+
+import dev.reseat.cli.CommandUser.Result;
+import java.util.List;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/// What `reseat status --check --json` has printed.
+record Status(Result result) {
+    static final List<String> COMMAND = List.of("status", "--check");
+
+    boolean passes() {
+        return result.code() == 0;
+    }
+
+    /// Returns true if it tells of a mount that is down or has failed, as a concern or as a note.
+    boolean namesMount(String path) {
+        return Stream.concat(
+                                all("failedReloads"),
+                                all("mounts")
+                                        .filter(m -> m.path("state").asString().equals("DOWN")))
+                        .anyMatch(m -> m.path("path").asString().equals(path))
+                || result.texts("/notes").stream().anyMatch(note -> note.contains(path));
+    }
+
+    List<String> failedConnections() {
+        return all("failedReloads").map(f -> f.path("connection").asString()).toList();
+    }
+
+    /// Returns the arguments of the commands that it names for clearing the failures.
+    List<List<String>> clearing() {
+        return all("failedReloads").map(Status::arguments).distinct().toList();
+    }
+
+    static List<String> arguments(JsonNode command) {
+        return command.path("arguments").valueStream().map(JsonNode::asString).toList();
+    }
+
+    private Stream<JsonNode> all(String field) {
+        return result.json().path(field).valueStream();
+    }
+
+    @Override
+    public String toString() {
+        return "%d %s %s"
+                .formatted(result.code(), result.texts("/concerns"), result.texts("/notes"));
+    }
+}
