@@ -11,6 +11,7 @@ import dev.reseat.reload.verdict.AttentionNeeded;
 import dev.reseat.vault.Cluster;
 import dev.reseat.vault.snapshot.Assessment;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// An ended run and the cluster since, for a user who can't ask for another check.
@@ -61,7 +62,8 @@ public record CheckedRun(RunSeries series, List<ReloadEvent> check, Assessment n
 
     /// Lists the changes of one kind that the user may ask for.
     public List<ReloadChoice> choices(NextStep.Kind kind, Pace pace) {
-        return Stream.concat(possible().stream(), NextStep.reopening(run()).stream())
+        Optional<NextStep> reopening = NextStep.reopening(run(), now.failedConnections());
+        return Stream.concat(possible().stream(), reopening.stream())
                 .filter(step -> step.kind() == kind)
                 .map(step -> ChoiceBuilder.of(step, pace))
                 .toList();

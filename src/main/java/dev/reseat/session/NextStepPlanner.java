@@ -114,6 +114,9 @@ final class NextStepPlanner {
             offers.stream()
                     .filter(o -> harmful.contains(o.step()))
                     .forEach(o -> instead.addAll(o.before()));
+            if (!connections.down().isEmpty()) {
+                instead.add(manualSteps.before(connections.down()));
+            }
             instead.addAll(elsewhere);
         } else {
             instead.addAll(warnings);

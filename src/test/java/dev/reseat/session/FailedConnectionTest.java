@@ -1,5 +1,6 @@
 package dev.reseat.session;
 
+import dev.reseat.reload.advice.RunSeries;
 import static dev.reseat.fakes.Plans.NEW;
 import static dev.reseat.fakes.Plans.OLD;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -9,6 +10,7 @@ import dev.reseat.fakes.Example;
 import dev.reseat.fakes.FakeRuns;
 import dev.reseat.reload.ConnectionResult;
 import dev.reseat.reload.ConnectionResult.State;
+import dev.reseat.reload.Pace;
 import dev.reseat.reload.PlannedConnection;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
@@ -100,8 +102,8 @@ class FailedConnectionTest {
         rig.close();
     }
 
-    private void reloadFinds(State state) throws JournalException {
-        rig.record(
+    private ReloadRun reloadFinds(State state) throws JournalException {
+        return rig.record(
                 rig.plan(ENGINE.value()),
                 r -> checked(r.sent(0).done(0).seen(0, 0, Example.builtin()), state, "").closed());
     }
@@ -168,6 +170,33 @@ class FailedConnectionTest {
                 ((Step.MoveConnection) again.steps().getFirst()).subject(again));
     }
 
+    /// Records that the same job fails at that connection again. The pin has moved already.
+    private NextSteps afterTheSameJob(Connections.Config... all) throws JournalException {
+        Answer error = new Answer.Failed(500, CAUSE, List.of());
+        ReloadRun again =
+                rig.record(
+                        rig.plan(ChoiceBuilder.of(new Connections("pg", NEW.version(), List.of(all)))),
+                        r -> checked(r.sent(0).answered(0, error), State.CANNOT_CONNECT, CAUSE).closed());
+        Session session = rig.session();
+        return session.nextSteps(RunSeries.of(again), session.read());
+    }
+
+    @Test
+    void theSameJobStillLeadsBackToTheVersionThatTheOthersRun() throws JournalException {
+        Connections back = new Connections("pg", OLD.version(), List.of(PAYROLL), List.of(), List.of(), true);
+        assertEquals(
+                new Recommendation.Plan(new NextConnectionMove(NextStep.Kind.GO_BACK, back, Optional.empty())),
+                afterTheSameJob(PAYROLL, BILLING).best());
+    }
+
+    @Test
+    void withoutAWayBackTheCauseHasToBeRemoved() throws JournalException {
+        pinned(NEW, running("payroll", NEW));
+        assertEquals(
+                List.of(ManualStep.Kind.REMOVE_CAUSE),
+                afterTheSameJob(PAYROLL).beforeCheck().stream().map(ManualStep::kind).toList());
+    }
+
     @Test
     void continuingBeginsWithItToo() {
         NextConnectionMove rest =
@@ -184,6 +213,19 @@ class FailedConnectionTest {
         assertEquals(List.of("payroll: " + CAUSE + "."), remembered());
         reloadFinds(State.CONNECTS);
         assertEquals(List.of(), remembered());
+    }
+
+    @Test
+    void theReloadOfItsEngineCanBeRetriedAlthoughACheckFindsThePluginStarting()
+            throws JournalException {
+        ReloadRun down = reloadFinds(State.CANNOT_START);
+        ConnectionResult starts = new ConnectionResult(PAYROLL, "pg", NEW.version(), State.STARTS, "");
+        long next = down.newest().orElseThrow().number() + 1;
+        ReloadEvent check =
+                new ReloadEvent.ConnectionsChecked(next, rig.clock.now(), ENGINE, "bao-0", List.of(starts), "");
+        CheckedRun after = new CheckedRun(RunSeries.of(down.after(check)), List.of(check), rig.session().read());
+
+        assertEquals(1, after.choices(NextStep.Kind.RETRY, Pace.CAREFUL).size());
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.reseat.session;
 
+import dev.reseat.vault.snapshot.Raft;
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.FakeClock;
 import dev.reseat.fakes.FakeCluster;
@@ -60,6 +61,7 @@ final class FailureRig implements AutoCloseable {
     private UnaryOperator<ExternalMounts.Row> rows = UnaryOperator.identity();
     private Catalog catalog = new Catalog(Plans.ROWS, List.of());
     private List<DatabaseConnection> connections = List.of();
+    Optional<Part<Raft>> raft = Optional.empty();
     String clusterId = "cluster-a";
     NodeAddress address = Plans.CONNECTION.address();
 
@@ -144,7 +146,7 @@ final class FailureRig implements AutoCloseable {
                 .withAuths(usual.auths())
                 .withToken(usual.token())
                 .withRights(usual.rights())
-                .withRaft(usual.raft())
+                .withRaft(raft.orElse(usual.raft()))
                 .withDatabases(
                         new Part.Known<>(new Databases(connections, List.of(), false), clock.now()))
                 .withNodes(Example.known(nodes))

@@ -1,5 +1,10 @@
 package dev.reseat.session;
 
+import dev.reseat.vault.snapshot.Raft;
+import java.util.Optional;
+import java.util.Map;
+import java.util.function.Consumer;
+import dev.reseat.reload.advice.RunSeries;
 import static dev.reseat.fakes.Plans.NEW;
 import static dev.reseat.fakes.Plans.OLD;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -378,6 +383,35 @@ class StandingFailuresTest {
         assertEquals(STANDS, rig.standing());
         rig.succeeds(rig.plan(BILLING), NEW);
         assertEquals(List.of(), rig.standing());
+    }
+
+    @Test
+    void aNodeIsNotGoneWhenItsNameGetsItsAddress() throws JournalException {
+        on(Example.BAO_2_6);
+        rig.raft = Optional.of(Example.known(new Raft(List.of(), Example.known(Map.of()))));
+        // Right after an election, the list lacks the standbys.
+        rig.nodes(List.of(Example.threeNodes().getFirst().named("vm")));
+        rig.failsToInitialize(BILLING);
+        rig.nodes(Example.threeNodes().stream().map(n -> n.named("vm at " + n.name())).toList());
+
+        assertEquals(List.of("billing/ on vm"), rig.standing());
+
+        rig.nodes(Example.threeNodes().subList(1, 3));
+        assertEquals(List.of(), rig.standing(), "now it is gone");
+    }
+
+    @Test
+    void aRepairHasFailedAlsoWhereTheFirstRunSawNothing() throws JournalException {
+        on(Example.BAO_2_7);
+        ReloadRun unseen =
+                rig.record(
+                        rig.plan(BILLING),
+                        r -> r.sent(0).done(0).seen(0, 0, NEW).seen(0, 1, NEW).closed());
+        Consumer<FakeRuns> fails =
+                r -> r.sent(0).answered(0, FailureRig.failed(BILLING)).down(0, 0).closed();
+
+        assertTrue(new RunSeries(List.of(unseen, rig.record(at("bao-2"), fails))).failedAgain());
+        assertFalse(new RunSeries(List.of(unseen, rig.record(at("bao-1"), fails))).failedAgain());
     }
 
     @Test

@@ -109,9 +109,23 @@ public record NextConnectionMove(Kind kind, Connections target, Optional<Config>
                     && plan.steps().getFirst() instanceof Step.PinConnections
                     && run.steps().getFirst().touched()) {
                 moves.add(back(move.plugin(), plan.connections().getFirst().pinned(), List.of()));
+            } else if (earlier.isEmpty() && pinned && !stoppedAt.isEmpty()) {
+                backToTheRest(plan.connections(), catalog.get()).ifPresent(moves::add);
             }
         }
         return moves;
+    }
+
+    /// An earlier run has moved the pin. The connections that haven't followed it still show the way back.
+    private static Optional<NextConnectionMove> backToTheRest(
+            List<PlannedConnection> all, Catalog catalog) {
+        List<Config> moved =
+                all.stream().filter(c -> !c.changes()).map(PlannedConnection::config).toList();
+        return all.stream()
+                .filter(PlannedConnection::changes)
+                .flatMap(c -> c.wayBack(catalog).stream())
+                .findFirst()
+                .map(row -> back(row.name(), row.build().version(), moved));
     }
 
     private static void goBack(

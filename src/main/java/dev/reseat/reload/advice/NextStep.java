@@ -251,10 +251,19 @@ public record NextStep(
 
     /// Returns the reload that opens the database connections again which a reload of their engines has left down.
     public static Optional<NextStep> reopening(ReloadRun run) {
+        return reopening(run, List.of());
+    }
+
+    /// @param remembered the failures of connections that are open. A check that finds their plugin starting doesn't end them.
+    public static Optional<NextStep> reopening(ReloadRun run, List<FailedReload> remembered) {
         ReloadPlan plan = run.plan();
         List<MountPath> engines =
-                ConnectionResults.of(run).down().stream()
-                        .map(d -> d.result().connection().engine())
+                Stream.concat(
+                                ConnectionResults.of(run).down().stream()
+                                        .map(d -> d.result().connection().engine()),
+                                remembered.stream()
+                                        .filter(f -> f.run().equals(plan.id().value()))
+                                        .map(f -> f.mount().path()))
                         .distinct()
                         .toList();
         return engines.isEmpty() || plan.changesSettings()

@@ -1,5 +1,6 @@
 package dev.reseat.reload.advice;
 
+import dev.reseat.reload.state.CellState;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.ReloadChoice;
@@ -353,7 +354,16 @@ public record RunSeries(List<ReloadRun> runs) {
     public boolean failedAgain() {
         Set<Spot> now = spots(last(), f -> !f.ofNeighbor());
         return current().stream()
-                .anyMatch(r -> !isLast(r) && !Collections.disjoint(spots(r, _ -> true), now));
+                .filter(r -> !isLast(r))
+                .flatMap(r -> Stream.concat(spots(r, _ -> true).stream(), unseen(r)))
+                .anyMatch(now::contains);
+    }
+
+    private static Stream<Spot> unseen(ReloadRun run) {
+        return run.placedCells()
+                .filter(p -> p.cell().state() instanceof CellState.Unknown)
+                .filter(p -> run.touched(p.place()) && !run.confirmed(p.place()))
+                .map(p -> new Spot(run.plan().locate(p.mount()), "", p.node().name()));
     }
 
     /// @param node empty if the result is about whichever node serves
