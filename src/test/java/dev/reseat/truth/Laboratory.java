@@ -43,11 +43,13 @@ final class Laboratory implements AutoCloseable {
     private final Set<PluginFile> changed = new HashSet<>();
     private final boolean forwards;
     private final boolean logs;
+    private final String configuration;
     private RaftCluster cluster;
     private @Nullable PodCluster pods;
     private boolean worn;
 
-    private Laboratory(ServerBinary binary, boolean forwards, boolean logs) {
+    private Laboratory(ServerBinary binary, boolean forwards, boolean logs, String configuration) {
+        this.configuration = configuration;
         this.logs = logs;
         this.binary = binary;
         this.forwards = forwards;
@@ -59,13 +61,15 @@ final class Laboratory implements AutoCloseable {
     /// @param version of OpenBao, or of Vault with its name: `2.7.2`, `vault-2.0.1`
     /// @param forwards true for pods that Reseat reaches through the real kubectl
     /// @param logs true if Reseat reads the nodes' logs
-    static Laboratory start(String version, boolean forwards, boolean logs) {
+    /// @param configuration more lines for each node that isn't a pod
+    static Laboratory start(String version, boolean forwards, boolean logs, String configuration) {
         return new Laboratory(
                 version.startsWith(VAULT)
                         ? VaultBinary.version(version.substring(VAULT.length()))
                         : BaoBinary.version(version),
                 forwards,
-                logs);
+                logs,
+                configuration);
     }
 
     boolean logs() {
@@ -79,7 +83,8 @@ final class Laboratory implements AutoCloseable {
     private RaftCluster fresh() {
         String name = "truth-" + version(binary);
         pods = forwards ? PodCluster.relayed(name + "-pods", binary) : null;
-        RaftCluster fresh = pods == null ? RaftCluster.relayed(name, binary) : pods.raft();
+        RaftCluster fresh =
+                pods == null ? RaftCluster.relayed(name, binary, configuration) : pods.raft();
         ServerSetUp setUp = fresh.setUp();
         fresh.install(LabPlugin.all().toArray(PluginFile[]::new));
         if (binary.product() == Product.OPENBAO) {

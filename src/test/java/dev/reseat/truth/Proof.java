@@ -1,5 +1,6 @@
 package dev.reseat.truth;
 
+import dev.reseat.servers.RaftCluster;
 import java.util.List;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -14,40 +15,37 @@ public final class Proof {
 
     /// Plays and prints; ends normally whatever the figures are.
     ///
-    /// @param args version, first seed, last seed, `forwards` to go through kubectl, and `logs` for restarts that only
-    ///     logs can verify; all may come as one argument
+    /// @param args version, first seed, last seed, `forwards` to go through kubectl, `logs` for restarts that only
+    ///     logs can verify, and `listeners` for standbys that forward plain requests; all may come as one argument
     public static void main(String[] args) {
         String[] words = String.join(" ", args).strip().split("\\s+", -1);
         List<String> options = Stream.of(words).skip(3).toList();
-        if (words.length < 3 || !List.of("forwards", "logs").containsAll(options)) {
+        if (words.length < 3 || !List.of("forwards", "logs", "listeners").containsAll(options)) {
             throw new IllegalArgumentException(
-                    "say version, first seed, last seed: 2.7.2 1 100 [forwards] [logs]");
+                    "say version, first seed, last seed: 2.7.2 1 100 [forwards] [logs] [listeners]");
         }
         Report.writeAgain();
         long[] seeds =
                 LongStream.rangeClosed(Long.parseLong(words[1]), Long.parseLong(words[2]))
                         .toArray();
         long[] connections = options.isEmpty() ? seeds : new long[0];
-        System.out.println(
-                play(
-                        words[0],
-                        options.contains("forwards"),
-                        options.contains("logs"),
-                        seeds,
-                        connections));
+        System.out.println(play(words[0], options, seeds, connections));
     }
 
     /// Plays seeds one after the other, on one cluster as far as that stays whole.
     ///
     /// @param connections the seeds whose [ConnectionScenario] follows
     static Summary play(String version, long[] seeds, long... connections) {
-        return play(version, false, false, seeds, connections);
+        return play(version, List.of(), seeds, connections);
     }
 
     private static Summary play(
-            String version, boolean forwards, boolean logs, long[] seeds, long[] connections) {
+            String version, List<String> options, long[] seeds, long[] connections) {
+        boolean forwards = options.contains("forwards");
+        boolean logs = options.contains("logs");
+        String more = options.contains("listeners") ? RaftCluster.FORWARD_PLAIN_REQUESTS : "";
         Summary summary = new Summary();
-        try (Laboratory laboratory = Laboratory.start(version, forwards, logs)) {
+        try (Laboratory laboratory = Laboratory.start(version, forwards, logs, more)) {
             for (long seed : seeds) {
                 Scenario scenario = Scenario.of(seed, laboratory.product());
                 play(laboratory, logs ? scenario.unchanged() : scenario, summary);
