@@ -205,14 +205,18 @@ final class NextStepPlanner {
     /// @param neighbors empty if none of them was read
     private ManualStep spare(List<MountLocation> neighbors) {
         Namespace here = run.plan().origin().namespace();
-        String first = onlyUnanswered() ? "Look in the server log whether the reload has failed," : "Remove the cause";
+        String first =
+                onlyUnanswered()
+                        ? "Look in the server log whether the reload has failed,"
+                        : "Remove the cause";
         String named =
                 neighbors.isEmpty()
                         ? "mounts of the same version that Reseat hasn’t read"
                         : Plurals.some(neighbors.stream().map(m -> m.seenFrom(here)).toList());
         return new ManualStep(
                 ManualStep.Kind.REMOVE_CAUSE,
-                "%s before you reload or go back. Both may restart %s, which could then fail too." .formatted(first, named));
+                "%s before you reload or go back. Both may restart %s, which could then fail too."
+                        .formatted(first, named));
     }
 
     /// A repair is meant for nodes that can't start the program yet, so a manual

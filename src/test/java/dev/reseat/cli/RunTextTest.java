@@ -18,22 +18,29 @@ import org.junit.jupiter.api.io.TempDir;
 class RunTextTest {
     @Test
     void noLineOfAPluginsErrorBeginsALineThatACiRunnerWouldReadAsACommand(@TempDir Path folder) {
-        List<String> untold = List.of("crm/ answers, but its start failed: no schema\n::error::forged");
+        List<String> untold =
+                List.of("crm/ answers, but its start failed: no schema\n::error::forged");
         FakeRuns runs = FakeRuns.willing();
         runs.start(Plans.changing(Example.VAULT_1_20, ReloadScope.LOCAL, Pace.CAREFUL, 1), _ -> {});
-        runs.sent(0).done(0).seen(0, 0, Plans.NEW)
-                .then(i -> new ReloadEvent.Surveyed(i, Example.START, 2, List.of(), untold, List.of(), List.of()))
+        runs.sent(0)
+                .done(0)
+                .seen(0, 0, Plans.NEW)
+                .then(i ->
+                        new ReloadEvent.Surveyed(
+                                i, Example.START, 2, List.of(), untold, List.of(), List.of()))
                 .closed();
 
         String printed =
                 new CommandUser(folder)
                         .run(host -> {
-                            RunText.print(runs.run(), true, Optional.empty(), new Output(host, false));
+                            RunText.print(
+                                    runs.run(), true, Optional.empty(), new Output(host, false));
                             return 0;
                         })
                         .out();
 
         assertTrue(printed.contains("no schema ::error::forged"), printed);
-        assertEquals(List.of(), printed.lines().filter(line -> line.strip().startsWith("::")).toList());
+        assertEquals(
+                List.of(), printed.lines().filter(line -> line.strip().startsWith("::")).toList());
     }
 }

@@ -1,6 +1,5 @@
 package dev.reseat.session;
 
-import dev.reseat.reload.advice.RunSeries;
 import static dev.reseat.fakes.Plans.NEW;
 import static dev.reseat.fakes.Plans.OLD;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -18,6 +17,7 @@ import dev.reseat.reload.ReloadTarget.Connections;
 import dev.reseat.reload.Step;
 import dev.reseat.reload.advice.NextConnectionMove;
 import dev.reseat.reload.advice.NextStep;
+import dev.reseat.reload.advice.RunSeries;
 import dev.reseat.reload.journal.JournalException;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.vault.answer.Answer;
@@ -175,17 +175,23 @@ class FailedConnectionTest {
         Answer error = new Answer.Failed(500, CAUSE, List.of());
         ReloadRun again =
                 rig.record(
-                        rig.plan(ChoiceBuilder.of(new Connections("pg", NEW.version(), List.of(all)))),
-                        r -> checked(r.sent(0).answered(0, error), State.CANNOT_CONNECT, CAUSE).closed());
+                        rig.plan(
+                                ChoiceBuilder.of(
+                                        new Connections("pg", NEW.version(), List.of(all)))),
+                        r ->
+                                checked(r.sent(0).answered(0, error), State.CANNOT_CONNECT, CAUSE)
+                                        .closed());
         Session session = rig.session();
         return session.nextSteps(RunSeries.of(again), session.read());
     }
 
     @Test
     void theSameJobStillLeadsBackToTheVersionThatTheOthersRun() throws JournalException {
-        Connections back = new Connections("pg", OLD.version(), List.of(PAYROLL), List.of(), List.of(), true);
+        Connections back =
+                new Connections("pg", OLD.version(), List.of(PAYROLL), List.of(), List.of(), true);
         assertEquals(
-                new Recommendation.Plan(new NextConnectionMove(NextStep.Kind.GO_BACK, back, Optional.empty())),
+                new Recommendation.Plan(
+                        new NextConnectionMove(NextStep.Kind.GO_BACK, back, Optional.empty())),
                 afterTheSameJob(PAYROLL, BILLING).best());
     }
 
@@ -219,11 +225,15 @@ class FailedConnectionTest {
     void theReloadOfItsEngineCanBeRetriedAlthoughACheckFindsThePluginStarting()
             throws JournalException {
         ReloadRun down = reloadFinds(State.CANNOT_START);
-        ConnectionResult starts = new ConnectionResult(PAYROLL, "pg", NEW.version(), State.STARTS, "");
+        ConnectionResult starts =
+                new ConnectionResult(PAYROLL, "pg", NEW.version(), State.STARTS, "");
         long next = down.newest().orElseThrow().number() + 1;
         ReloadEvent check =
-                new ReloadEvent.ConnectionsChecked(next, rig.clock.now(), ENGINE, "bao-0", List.of(starts), "");
-        CheckedRun after = new CheckedRun(RunSeries.of(down.after(check)), List.of(check), rig.session().read());
+                new ReloadEvent.ConnectionsChecked(
+                        next, rig.clock.now(), ENGINE, "bao-0", List.of(starts), "");
+        CheckedRun after =
+                new CheckedRun(
+                        RunSeries.of(down.after(check)), List.of(check), rig.session().read());
 
         assertEquals(1, after.choices(NextStep.Kind.RETRY, Pace.CAREFUL).size());
     }

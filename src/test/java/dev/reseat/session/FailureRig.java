@@ -1,6 +1,5 @@
 package dev.reseat.session;
 
-import dev.reseat.vault.snapshot.Raft;
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.FakeClock;
 import dev.reseat.fakes.FakeCluster;
@@ -34,6 +33,7 @@ import dev.reseat.vault.snapshot.DatabaseConnection;
 import dev.reseat.vault.snapshot.Databases;
 import dev.reseat.vault.snapshot.ExternalMounts;
 import dev.reseat.vault.snapshot.Node;
+import dev.reseat.vault.snapshot.Raft;
 import dev.reseat.vault.traits.ServerTraits;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -49,7 +49,9 @@ public record ExposedNeighbors(Set<MountLocation> mounts, Set<MountLocation> bes
                 CellState state = at.cell().state();
                 boolean bad =
                         (state.bad() && !run.cannotSave(at.place()))
-                                || (run.mayHideFailure(at.place()) && !(state instanceof CellState.Verified && !run.activeChanged()));
+                                || (run.mayHideFailure(at.place())
+                                        && !(state instanceof CellState.Verified
+                                                && !run.activeChanged()));
                 PluginProcess joined =
                         process(node, mount, ReloadPlan.starts(run.plan().choice(), mount));
                 if (bad) {

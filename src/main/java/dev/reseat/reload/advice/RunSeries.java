@@ -1,6 +1,5 @@
 package dev.reseat.reload.advice;
 
-import dev.reseat.reload.state.CellState;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.ReloadChoice;
@@ -10,6 +9,7 @@ import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.RunId;
 import dev.reseat.reload.Verdict;
+import dev.reseat.reload.state.CellState;
 import dev.reseat.reload.state.Damage;
 import dev.reseat.reload.state.PendingVersions;
 import dev.reseat.reload.state.ReloadRun;

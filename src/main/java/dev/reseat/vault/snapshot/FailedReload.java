@@ -64,8 +64,10 @@ public record FailedReload(
         /// Returns true for the same node. An address counts only without a name, because it can lead to several nodes in turn.
         public boolean is(String otherName, NodeAddress otherAsked) {
             boolean unnamed = name.equals(asked.value()) || otherName.equals(otherAsked.value());
-            // Nodes that share a host name have their address in their name, but only while two are listed.
-            boolean alike = name.startsWith(otherName + " at ") || otherName.startsWith(name + " at ");
+            // Nodes that share a host name have their address in their name, but only while two are
+            // listed.
+            boolean alike =
+                    name.startsWith(otherName + " at ") || otherName.startsWith(name + " at ");
             return name.equals(otherName) || ((unnamed || alike) && asked.equals(otherAsked));
         }
 
