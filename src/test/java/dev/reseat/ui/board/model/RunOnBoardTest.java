@@ -22,7 +22,6 @@ import dev.reseat.ui.text.BadgeText;
 import dev.reseat.ui.text.CellStatus;
 import dev.reseat.ui.text.Tone;
 import dev.reseat.vault.traits.ServerTraits;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -31,8 +30,6 @@ import org.junit.jupiter.api.Test;
 
 /// Three nodes; mounts `docs-0/` and on go from v1.0.0 to v2.0.0.
 class RunOnBoardTest {
-    private static final Instant BEGUN = dev.reseat.fakes.SampleCluster.READ;
-
     private final FakeRuns runs = FakeRuns.willing();
 
     private final List<ReloadEvent> events = new ArrayList<>();
