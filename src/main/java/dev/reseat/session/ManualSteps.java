@@ -147,6 +147,11 @@ final class ManualSteps {
                         .formatted(Plurals.some(mounts), named(nodes), error));
     }
 
+    /// Returns true if the logged cause rules out that a reload of this build helps.
+    boolean needsNewerBuild() {
+        return failures.loggedCause().filter(PluginErrorGuide::oldSdk).isPresent();
+    }
+
     /// Names what has to change before a reload can help.
     ///
     /// @param hasPrograms true if its nodes are known to have the files

@@ -159,7 +159,9 @@ final class NextStepPlanner {
                     step.kind() == Kind.CONTINUE
                             && !now.failures().unread().isEmpty()
                             && AttentionNeeded.after(run);
-            if (spread.isPresent() || blind || (failedAgain && repairs(step))) {
+            if (spread.isPresent()
+                    || blind
+                    || (repairs(step) && (failedAgain || manualSteps.needsNewerBuild()))) {
                 harmful.add(step);
             }
             offers.add(new Offer(step, first, plan.fails()));

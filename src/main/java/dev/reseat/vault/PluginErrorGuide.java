@@ -63,6 +63,8 @@ public final class PluginErrorGuide {
         PLUGINS_OWN,
         /// The error is about the node, and says nothing about the plugin.
         LEAD_LOST,
+        /// No reload starts this build on a standby.
+        OLD_SDK,
         OTHER
     }
 
@@ -113,9 +115,10 @@ public final class PluginErrorGuide {
                                     + " of the file.{pods}"),
                     // seen on OpenBao 2.7.2 with vault-plugin-secrets-kv v0.11.0
                     new Known(
-                            "wrapping token.*cannot write to readonly storage",
-                            "This build has an old plugin SDK, which can’t start on a standby.",
-                            "Move to a newer build of the plugin, which can."),
+                                    "wrapping token.*cannot write to readonly storage",
+                                    "This build has an old plugin SDK, which can’t start on a standby.",
+                                    "Move to a newer build of the plugin, which can.")
+                            .is(Fault.OLD_SDK),
                     // hashicorp/vault#14129, sethvargo/vault-secrets-gen#39
                     new Known(
                             "token unwrap|no vault api_addr",
@@ -359,9 +362,7 @@ public final class PluginErrorGuide {
 
     /// Returns true if the cure is to copy the program to the node.
     public static boolean lacksProgram(String words) {
-        return known(words, Request.RELOAD)
-                .filter(k -> k.fault() == Fault.LACKS_PROGRAM)
-                .isPresent();
+        return is(Fault.LACKS_PROGRAM, words);
     }
 
     /// Returns true if the words may come from a program that has started. Unknown words may.
@@ -371,7 +372,16 @@ public final class PluginErrorGuide {
 
     /// Returns true if the words only say that the node is no longer active.
     public static boolean leadLost(String words) {
-        return known(words, Request.RELOAD).filter(k -> k.fault() == Fault.LEAD_LOST).isPresent();
+        return is(Fault.LEAD_LOST, words);
+    }
+
+    /// Returns true for the line that a standby logs when it can't start a plugin with an old SDK. It names no mount.
+    public static boolean oldSdk(String words) {
+        return is(Fault.OLD_SDK, words);
+    }
+
+    private static boolean is(Fault fault, String words) {
+        return known(words, Request.RELOAD).filter(k -> k.fault() == fault).isPresent();
     }
 
     private static Optional<Known> known(String words, Request request) {

@@ -201,13 +201,34 @@ class NextStepsTest {
 
     @Test
     void aLineThatAHealthyNodeHasLoggedTooIsNoCause() {
-        String harmless = "error parsing wrapping token";
-        String cause = "failed to create wrapping token: cannot write to readonly storage";
+        String harmless = "telemetry is off";
         ReloadRun run =
-                logged(logged(logged(moved("docs-2", 2), 2, harmless), 2, cause), 0, harmless);
+                logged(
+                        logged(logged(moved("docs-2", 2), 2, harmless), 2, "no license"),
+                        0,
+                        harmless);
 
-        assertEquals("bao-2 logged: " + cause, run.cells().at(0, 2).state().detail());
-        String first = next("docs-2", run).recommended().orElseThrow().before().getFirst().text();
+        assertEquals("bao-2 logged: no license", run.cells().at(0, 2).state().detail());
+    }
+
+    @Test
+    void noRepairIsRecommendedForABuildThatCannotStartOnAStandby() {
+        ReloadRun run = logged(moved("docs-2", 2), 2, "error parsing wrapping token");
+        String cause = "failed to create wrapping token: cannot write to readonly storage";
+        run =
+                run.after(
+                        new ReloadEvent.Logged(
+                                run.last() + 1,
+                                Example.START,
+                                1,
+                                2,
+                                -1,
+                                ReloadEvent.Says.ERROR,
+                                cause));
+
+        NextSteps next = next("docs-2", run);
+        assertEquals(Kind.GO_BACK, next.recommended().orElseThrow().kind());
+        String first = next.of(Kind.HEAL).getFirst().before().getFirst().text();
         assertTrue(first.contains("can’t start on a standby"), first);
     }
 

@@ -4,6 +4,7 @@ import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.ReloadEvent.Says;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.Step;
+import dev.reseat.vault.PluginErrorGuide;
 import dev.reseat.vault.answer.LogLine;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -98,9 +99,10 @@ final class LogFilter {
                 says != Says.OTHER
                         && line.module().size() > 2
                         && external.contains(line.module().get(1));
+        boolean oldSdk = says == Says.ERROR && PluginErrorGuide.oldSdk(line.text());
         return loggingMount(line)
                 .or(() -> rolledBack(line))
-                .or(() -> sharedProcess ? Optional.of(NONE) : Optional.empty())
+                .or(() -> sharedProcess || oldSdk ? Optional.of(NONE) : Optional.empty())
                 .map(mount -> new Kept(mount, says, line.text()));
     }
 

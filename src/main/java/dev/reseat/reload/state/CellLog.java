@@ -26,14 +26,20 @@ public record CellLog(Restart restart, List<String> errors, String cause, boolea
         return switch (line.says()) {
             case RESTART -> restart == Restart.NONE ? with(Restart.LOGGED) : this;
             case CORE_RESTART -> new CellLog(restart, errors, line.text(), true);
-            case ERROR ->
-                    new CellLog(
-                            restart,
-                            Stream.concat(errors.stream(), Stream.of(line.text())).toList(),
-                            cause.isEmpty() ? line.text() : cause,
-                            coreRestarted);
+            case ERROR -> line.mount() < 0 ? afterOldSdk(line.text()) : afterError(line.text());
             case WARNING, OTHER -> this;
         };
+    }
+
+    private CellLog afterError(String error) {
+        List<String> all = Stream.concat(errors.stream(), Stream.of(error)).toList();
+        return new CellLog(restart, all, cause.isEmpty() ? error : cause, coreRestarted);
+    }
+
+    /// The server's line names no mount. Only a plugin with an old SDK has complained of its wrapping token before.
+    private CellLog afterOldSdk(String error) {
+        boolean meant = errors.stream().anyMatch(own -> own.contains("wrapping token"));
+        return meant ? new CellLog(restart, errors, error, coreRestarted) : this;
     }
 
     CellLog after(Probe probe) {

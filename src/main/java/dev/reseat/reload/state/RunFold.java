@@ -4,6 +4,7 @@ import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadEvent.CellRef;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.Step;
+import dev.reseat.vault.PluginErrorGuide;
 import dev.reseat.vault.answer.Probe;
 import dev.reseat.vault.plugins.PluginBuild;
 import java.util.Arrays;
@@ -105,8 +106,11 @@ final class RunFold {
         if (!how.touched() || run.activeChanged()) {
             return run.unchangedBy(line);
         }
-        List<Integer> mounts =
+        boolean aboutNode =
                 line.says() == ReloadEvent.Says.CORE_RESTART
+                        || (line.mount() < 0 && PluginErrorGuide.oldSdk(line.text()));
+        List<Integer> mounts =
+                aboutNode
                         ? step.mounts()
                         : step.mounts().contains(line.mount()) ? List.of(line.mount()) : List.of();
         Judge judge = new Judge(run);
