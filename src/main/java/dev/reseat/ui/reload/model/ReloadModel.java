@@ -33,6 +33,7 @@ import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import java.time.Clock;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -389,7 +390,7 @@ public final class ReloadModel {
         // The details offer only what they advise, unless the last verdict has passed that over.
         boolean recommended =
                 listed.offers().stream()
-                        .filter(o -> o.step().equals(step))
+                        .filter(o -> isSameStep(o.step(), step))
                         .allMatch(listed::recommends);
         ReloadChoice wanted = ChoiceBuilder.of(step, ChoiceBuilder.USUAL_PACE);
         if (!(wanted.target() instanceof ReloadTarget.OfMounts(var mounts))) {
@@ -405,6 +406,16 @@ public final class ReloadModel {
             }
             plan();
         }
+    }
+
+    /// Ignores what a step knows about earlier runs, because the details know nothing about them.
+    private static boolean isSameStep(FollowUp one, FollowUp other) {
+        ReloadChoice a = ChoiceBuilder.of(one, ChoiceBuilder.USUAL_PACE);
+        ReloadChoice b = ChoiceBuilder.of(other, ChoiceBuilder.USUAL_PACE);
+        return one.kind() == other.kind()
+                && a.target().equals(b.target())
+                && a.nodes().equals(b.nodes())
+                && Objects.equals(a.version(), b.version());
     }
 
     /// Plans here what was planned on another cluster, once this one has been read. Sends nothing.
