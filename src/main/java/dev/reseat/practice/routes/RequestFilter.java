@@ -66,7 +66,7 @@ public final class RequestFilter implements Handler {
         if (reloads && cluster.leadership().due(Leadership.Moment.AFTER_RELOAD)) {
             cluster.stepDown();
         }
-        return reloads && node.has(Fault.LOSES_ANSWERS) ? Answer.NONE : answer;
+        return reloads && node.spend(Fault.LOSES_ANSWERS) ? Answer.NONE : answer;
     }
 
     /// Returns true if this node executes the request.

@@ -149,6 +149,11 @@ public final class Node {
         return faults.contains(fault);
     }
 
+    /// Ends a fault that happens only once. Returns true if the node had it.
+    public boolean spend(Fault fault) {
+        return faults.remove(fault);
+    }
+
     public void hearsAfter(Duration time) {
         hearsAfter = time;
     }
