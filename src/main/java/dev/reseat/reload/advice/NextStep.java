@@ -254,7 +254,8 @@ public record NextStep(
         return reopening(run, List.of());
     }
 
-    /// @param remembered the failures of connections that are open. A check that finds their plugin starting doesn't end them.
+    /// Returns the same, also for connections that only the memory knows as failed. A check that finds their plugin starting
+    /// doesn't end their failure.
     public static Optional<NextStep> reopening(ReloadRun run, List<FailedReload> remembered) {
         ReloadPlan plan = run.plan();
         List<MountPath> engines =
