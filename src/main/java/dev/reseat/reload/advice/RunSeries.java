@@ -353,10 +353,17 @@ public record RunSeries(List<ReloadRun> runs) {
     /// Returns true if the last run has reloaded a mount without success, and an earlier one had none there either.
     public boolean failedAgain() {
         Set<Spot> now = spots(last(), f -> !f.ofNeighbor());
-        return current().stream()
+        // The retry of a way back is a way back itself, so the first one isn't among the current
+        // runs.
+        return Stream.concat(
+                        current().stream(), runs.stream().filter(r -> goesBackAlike(r, last())))
                 .filter(r -> !isLast(r))
                 .flatMap(r -> Stream.concat(spots(r, _ -> true).stream(), unseen(r)))
                 .anyMatch(now::contains);
+    }
+
+    private static boolean goesBackAlike(ReloadRun one, ReloadRun other) {
+        return WayBack.goesBack(one.plan().choice()) && setsTheSame(one, other);
     }
 
     private static Stream<Spot> unseen(ReloadRun run) {

@@ -28,6 +28,7 @@ import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.session.ChoiceBuilder;
 import dev.reseat.session.Ledger;
 import dev.reseat.session.NextSteps;
+import dev.reseat.session.Recommendation;
 import dev.reseat.session.Session;
 import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.signin.Environment;
@@ -213,6 +214,18 @@ class BadNewsStaysTest {
         day.run(day.recommended(Kind.RETRY));
 
         assertTrue(day.run(day.recommended(Kind.GO_BACK)).confirmed());
+    }
+
+    @Test
+    void ifEveryAnswerIsLostTheAdviceEndsAfterTheRetryOfTheWayBack() throws Exception {
+        Day day = new Day(Example.VAULT_1_20, 2);
+        day.cluster.lose(CANARY).lose(CANARY + 1).lose(CANARY + 3).lose(CANARY + 4);
+        day.run(day.cluster.move());
+        for (Kind kind : List.of(Kind.RETRY, Kind.GO_BACK, Kind.RETRY)) {
+            day.run(day.recommended(kind));
+        }
+
+        assertEquals(new Recommendation.Check(), day.next().best());
     }
 
     @Test
