@@ -26,6 +26,7 @@ import java.net.Socket;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import jdk.net.ExtendedSocketOptions;
 import okhttp3.OkHttpClient;
 import org.junit.jupiter.api.Test;
@@ -99,7 +100,10 @@ class LimitsTest {
     @Test
     void aServersWordsAreCutWhereNobodyReadsOn() throws Exception {
         String said = RawServer.answer(500, "{\"errors\":[\"" + LONG + "\"]}");
-        try (RawServer server = saying(said)) {
+        // Only the probe fails. A node whose own paths fail alike tells nothing about the plugin.
+        AtomicReference<String> next = new AtomicReference<>(said);
+        String mount = RawServer.answer(200, "{\"data\":{\"type\":\"kv\"}}");
+        try (RawServer server = RawServer.answering(s -> RawServer.say(s, next.getAndSet(mount)))) {
             ReadClient client = client(server.address(), clients(HttpClients.LIST));
             Probe.Down down =
                     assertInstanceOf(
