@@ -32,7 +32,7 @@ public final class Ledger {
     private final List<ReloadRun> runs = new ArrayList<>();
     private final List<Outline> unreadable = new ArrayList<>();
 
-    /// @param runs the oldest first
+    /// Adds up some runs, the oldest first.
     public static Ledger of(ReloadRun... runs) {
         Ledger ledger = new Ledger();
         List.of(runs).forEach(ledger::add);

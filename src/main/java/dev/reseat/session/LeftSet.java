@@ -141,7 +141,7 @@ final class LeftSet {
         return Stream.of(item, pin, new Anything(pin.namespace()))
                 .flatMap(subject -> Stream.ofNullable(decisions.get(subject)))
                 .filter(d -> d.accessor().isEmpty() || d.accessor().equals(accessor))
-                .max(Comparator.comparing(Decision::order))
+                .max(Comparator.comparingInt(Decision::order))
                 .filter(d ->
                         !(next instanceof NextStart.Row(var row, _))
                                 || d.build().map(row.build()::equals).orElse(true))
