@@ -62,6 +62,8 @@ public interface CommandEnvironment {
 
     TemporaryMounts temporaryMounts(Directories folders, Consumer<String> trouble);
 
+    /// Opens the runs of these folders.
+    ///
     /// @param hasHistory false while there is no journal, so that reading creates none
     JournaledRuns runs(
             Directories folders, BooleanSupplier hasHistory, TemporaryMounts temporaryMounts);

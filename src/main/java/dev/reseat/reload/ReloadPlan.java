@@ -62,10 +62,6 @@ public record ReloadPlan(
             String clusterId,
             String bastion,
             List<String> nodeAddresses) {
-        public Origin {
-            nodeAddresses = List.copyOf(nodeAddresses);
-        }
-
         public Site site() {
             String place = kubernetes == null ? "" : kubernetes.place();
             return new Site(clusterId, cluster, address, place, Set.copyOf(nodeAddresses));

@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A journal that keeps one run in memory and can simulate a full disk.
@@ -118,7 +117,7 @@ public final class MemoryJournal implements Journal {
 
     @Override
     public synchronized List<Outline> sinceFirstTrouble() {
-        return Stream.ofNullable(plan)
+        return Optional.ofNullable(plan).stream()
                 .map(p ->
                         new Outline(
                                 p.id(),
