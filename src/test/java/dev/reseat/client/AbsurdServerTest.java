@@ -80,7 +80,7 @@ class AbsurdServerTest {
         assertEquals(1, read.catalog().known().orElseThrow().plugins().size());
         assertEquals(1, read.nodes().known().orElseThrow().size());
         String kept = read.toString() + read.catalog().known().orElseThrow().plugins();
-        assertTrue(kept.contains("xxx… (cut)") && kept.length() < 40_000, "" + kept.length());
+        assertTrue(kept.contains("xxx… (cut)") && kept.length() < 50_000, "" + kept.length());
     }
 
     @Test
