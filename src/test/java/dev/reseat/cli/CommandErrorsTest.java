@@ -207,7 +207,7 @@ class CommandErrorsTest {
 
     /// A link to itself stands for another account's folder, because root may enter any.
     @Test
-    @DisabledOnOs(OS.WINDOWS)
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "links there need a special right")
     void aHistoryThatCannotBeSeenIsUnreadOnlyInAFolderThatWasNamed() throws IOException {
         Files.createSymbolicLink(folder.resolve("journal.db"), Path.of("journal.db"));
         try (PracticeCluster cluster = CommandUser.oneNode("one", List.of("a/"))) {
