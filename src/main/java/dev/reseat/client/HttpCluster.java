@@ -391,11 +391,21 @@ public final class HttpCluster implements Cluster {
         if (request.path().endsWith("sys/step-down")) {
             logs.beforeStepDown();
         }
-        return connection.readOnly()
-                ? new Answer.Refused(0, "this connection is read-only", "nothing was sent")
-                : connection
+        if (connection.readOnly()) {
+            return new Answer.Refused(0, "this connection is read-only", "nothing was sent");
+        }
+        Answer answer =
+                connection
                         .reloads()
                         .send(node, request, () -> nodes.health().checkInBackground(node));
+        // A node that can't audit its answer sends these words instead, also after a success.
+        if (answer instanceof Answer.Failed failed && failed.words().equals("internal error")) {
+            return new NodeMountReader(connection.client(), namespace())
+                    .nodeFailure(node, failed.status(), failed.words())
+                    .<Answer>map(Answer.Lost::new)
+                    .orElse(answer);
+        }
+        return answer;
     }
 
     @Override

@@ -32,6 +32,11 @@ final class ServerProcess {
         List<String> command = new ArrayList<>(before);
         command.addAll(List.of(binary.path().toString(), "server"));
         command.addAll(arguments);
+        return start(command, directory);
+    }
+
+    /// Starts another command of the server's program in the same way.
+    static ServerProcess start(List<String> command, Path directory) {
         ProcessBuilder builder = new ProcessBuilder(command).directory(directory.toFile());
         ToolRun.cleanEnvironment(builder);
         builder.environment().put("HOME", directory.toString());

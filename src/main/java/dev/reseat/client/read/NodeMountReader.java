@@ -15,11 +15,15 @@ import dev.reseat.vault.answer.Probe;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.PluginBuild;
+import java.util.Optional;
 import java.util.Set;
 import tools.jackson.databind.JsonNode;
 
 /// Reads one mount at one node. Uses paths that don't wait for a reload, and prevents the node from forwarding the request.
 public record NodeMountReader(ReadClient client, Namespace namespace) {
+    private static final String FAILS_ALIKE = "the node’s own paths fail too: ";
+    private static final MountPath SYSTEM = new MountPath("sys/");
+
     public MountReading read(NodeAddress node, MountPath mount) {
         MountReading seen = read(node, "sys/mounts/" + mount.bare());
         if (seen instanceof MountReading.NotReadable(var why) && why.byPolicy()) {
@@ -31,6 +35,8 @@ public record NodeMountReader(ReadClient client, Namespace namespace) {
                         MountReading.NotReadable(VaultFailure.Unreachable _),
                         MountReading.NotReadable(VaultFailure.TimedOut _),
                         MountReading.NotReadable(VaultFailure.RateLimited _) ->
+                        touchable;
+                case MountReading.NotReadable(VaultFailure.Rejected own) when own.status() == 500 ->
                         touchable;
                 default -> seen;
             };
@@ -89,8 +95,8 @@ public record NodeMountReader(ReadClient client, Namespace namespace) {
                             .in(namespace)
                             .unforwarded();
             Probe probe = probe(client.askOnce(q));
-            return probe instanceof Probe.Down d && failsAlike(node, mount, d)
-                    ? new Probe.CannotTell("the node’s own paths fail too: " + d.words())
+            return probe instanceof Probe.Down d && failsAlike(node, mount, d.status(), d.words())
+                    ? new Probe.CannotTell(FAILS_ALIKE + d.words())
                     : probe;
         } catch (RequestFailedException u) {
             return u.why() instanceof VaultFailure.TimedOut late
@@ -104,12 +110,19 @@ public record NodeMountReader(ReadClient client, Namespace namespace) {
         }
     }
 
+    /// Returns why an error says nothing about the request that got it, as a clause. Empty if it does.
+    public Optional<String> nodeFailure(NodeAddress node, int status, String words) {
+        return failsAlike(node, SYSTEM, status, words)
+                ? Optional.of(FAILS_ALIKE + words)
+                : Optional.empty();
+    }
+
     /// Returns true if the node gives the same error without asking the plugin. A blocked audit device fails every request so.
-    private boolean failsAlike(NodeAddress node, MountPath mount, Probe.Down probe) {
-        return probe.status() == 500
+    private boolean failsAlike(NodeAddress node, MountPath mount, int status, String words) {
+        return status == 500
                 && read(node, mount) instanceof MountReading.NotReadable(VaultFailure.Rejected own)
-                && own.status() == probe.status()
-                && own.words().equals(probe.words());
+                && own.status() == status
+                && own.words().equals(words);
     }
 
     /// Returns true if the node itself answers about the mount. Vault from 1.21 does that only after the mount's reload.

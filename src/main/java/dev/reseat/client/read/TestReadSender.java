@@ -26,13 +26,14 @@ public record TestReadSender(ReadClient client, Namespace namespace) {
                             .needs((read.lists() ? "list on " : "read on ") + read.path())
                             .in(namespace)
                             .unforwarded();
-            return result(client.askOnce(read.lists() ? request.query("list", "true") : request));
+            return result(
+                    node, client.askOnce(read.lists() ? request.query("list", "true") : request));
         } catch (RequestFailedException e) {
             return TestResult.Unclear.of(e.why());
         }
     }
 
-    private static TestResult result(ReadResponse reply) {
+    private TestResult result(NodeAddress node, ReadResponse reply) {
         if (reply.ok()) {
             return form(reply);
         }
@@ -41,8 +42,11 @@ public record TestReadSender(ReadClient client, Namespace namespace) {
         if (!refused || NodeMountReader.isTransient(reply.errors())) {
             return TestResult.Unclear.of(why);
         }
-        return new TestResult.Fails(
-                reply.status(), why.words().isEmpty() ? why.brief() : why.words());
+        String words = why.words().isEmpty() ? why.brief() : why.words();
+        return new NodeMountReader(client, namespace)
+                .nodeFailure(node, reply.status(), words)
+                .<TestResult>map(TestResult.Unclear::new)
+                .orElse(new TestResult.Fails(reply.status(), words));
     }
 
     private static TestResult form(ReadResponse reply) {

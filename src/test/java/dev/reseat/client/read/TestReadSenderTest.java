@@ -75,4 +75,17 @@ class TestReadSenderTest {
         assertInstanceOf(
                 TestResult.Unclear.class, answered(403, "{\"errors\":[\"permission denied\"]}"));
     }
+
+    @Test
+    void anErrorThatTheNodeGivesForItsOwnPathsTooIsUnclear() {
+        String error = "{\"errors\":[\"internal error\"]}";
+        assertInstanceOf(TestResult.Fails.class, answered(500, error));
+
+        played.deny("sys/mounts/sys");
+        played.server().play("GET", "/v1/sys/internal/ui/mounts/sys", 500, error);
+
+        assertEquals(
+                new TestResult.Unclear("the node’s own paths fail too: internal error"),
+                read("one/config"));
+    }
 }
