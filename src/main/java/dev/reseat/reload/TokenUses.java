@@ -16,9 +16,12 @@ public record TokenUses(ReloadPlan plan) {
     /// A reading can need a second path, and a mount can have a test read.
     private static final int LONGEST_LOOK = 4;
 
+    /// Reading the cluster for the pin of a database plugin.
+    private static final int PIN = 13;
+
     /// Returns the uses with which a run sends all its steps.
     public int ofPlan() {
-        int spent = START;
+        int spent = START + (movesConnections() ? PIN : 0);
         int needed = 0;
         for (Step step : plan.steps()) {
             if (beginsBatch(step)) {
@@ -39,14 +42,26 @@ public record TokenUses(ReloadPlan plan) {
                         .sum();
     }
 
+    /// Returns true if a step sets a version that only later steps start.
+    public static boolean setsVersion(Step step) {
+        return step instanceof Step.SetVersion || step instanceof Step.PinConnections;
+    }
+
+    private boolean movesConnections() {
+        return plan.choice().target() instanceof ReloadTarget.Connections;
+    }
+
     private boolean beginsBatch(Step step) {
-        return step instanceof Step.SetVersion
-                && (step.number() == 0
-                        || !(plan.steps().get(step.number() - 1) instanceof Step.SetVersion));
+        return setsVersion(step)
+                && (step.number() == 0 || !setsVersion(plan.steps().get(step.number() - 1)));
     }
 
     /// @param look the requests about one mount at one node, before the step and again after a reload
     private int of(Step step, int look) {
+        if (movesConnections()) {
+            // A connection is read before and after its step.
+            return STEP + 2;
+        }
         // Neighbors are probed before the first step, and after each reload.
         int rounds = (step.number() == 0 ? 1 : 0) + (step instanceof Step.Reload ? 1 : 0);
         int neighbors = rounds * plan.interrupted().size();

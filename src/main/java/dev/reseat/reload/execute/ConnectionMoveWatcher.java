@@ -36,6 +36,10 @@ record ConnectionMoveWatcher(Cluster cluster, EventRecorder recorder, RateLimit 
         }
         Optional<Stop> pin =
                 step.number() == 0 && plan().traits().pins() ? pin(move) : Optional.empty();
+        if (pin.isEmpty() && step instanceof Step.PinConnections) {
+            // That reading has taken uses of a limited token, more with each engine.
+            return new Preconditions(cluster, limit, plan()).closed(step);
+        }
         if (pin.isPresent() || !(step instanceof Step.MoveConnection s)) {
             return pin;
         }

@@ -46,16 +46,17 @@ public record Preconditions(Cluster cluster, RateLimit limit, ReloadPlan plan) {
 
     /// A version that is set and not reloaded starts unchecked at the next restart.
     private Optional<String> uses(Step step, int left) {
-        if (left == 0 || !(step instanceof Step.SetVersion set)) {
+        if (left == 0 || !TokenUses.setsVersion(step)) {
             return Optional.empty();
         }
-        int needed = new TokenUses(plan).throughReload(set);
+        int needed = new TokenUses(plan).throughReload(step);
         if (left >= needed) {
             return Optional.empty();
         }
+        String subject = step instanceof Step.SetVersion set ? set.subject(plan) : "the pin";
         return Optional.of(
                 "Your token has %s left, and changing %s can take %d with its reload and check. Use a token with more."
-                        .formatted(Plurals.of(left, "use"), set.subject(plan), needed));
+                        .formatted(Plurals.of(left, "use"), subject, needed));
     }
 
     private Optional<Stop> nodes(Step step) {

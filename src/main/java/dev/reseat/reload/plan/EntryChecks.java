@@ -27,11 +27,7 @@ record EntryChecks(Assessment assessment, ReloadPlan plan, CheckList found) {
                 .known()
                 .ifPresent(catalog -> {
                     new LaunchChecks(assessment, catalog, found).move(plan);
-                    RehearsalLimits.check(
-                            plan,
-                            catalog,
-                            assessment.snapshot().nodes().known().orElse(List.of()),
-                            found);
+                    RehearsalLimits.check(plan, catalog, assessment.snapshot(), found);
                 });
     }
 

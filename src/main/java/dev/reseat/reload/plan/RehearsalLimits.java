@@ -3,12 +3,15 @@ package dev.reseat.reload.plan;
 import dev.reseat.reload.Check.Code;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.text.Plurals;
+import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.plugins.Catalog;
 import dev.reseat.vault.plugins.EntrySource;
 import dev.reseat.vault.plugins.LaunchSettings;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.plugins.PluginProgram;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.Node;
+import dev.reseat.vault.snapshot.TokenFacts;
 import dev.reseat.vault.traits.ServerTraits;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,10 +24,14 @@ import java.util.stream.Stream;
 /// A rehearsal registers the program under another name, and the API refuses some
 /// programs that a configuration may declare (observed with OpenBao 2.7.2).
 public final class RehearsalLimits {
+    /// The requests that try one build at one node and remove the temporary mount, rounded up.
+    private static final int USES = 25;
+
     private RehearsalLimits() {}
 
     /// Says why nothing of a plan can be rehearsed on a server that could.
-    static void check(ReloadPlan plan, Catalog catalog, List<Node> nodes, CheckList found) {
+    static void check(ReloadPlan plan, Catalog catalog, ClusterSnapshot snapshot, CheckList found) {
+        List<Node> nodes = snapshot.nodes().known().orElse(List.of());
         List<PluginChange> changes = PluginChange.of(plan);
         if (!plan.traits().rehearsable() || changes.isEmpty()) {
             return;
@@ -41,6 +48,7 @@ public final class RehearsalLimits {
                                     uncopied.apply(c)
                                             .or(() -> cannotBegin(c, plan))
                                             .or(() -> replaced(c, catalog, plan.traits())))
+                    .or(() -> limitedToken(plan.traits(), nodes, snapshot.token()))
                     .ifPresent(why -> found.note(Code.REHEARSAL_CANNOT_BEGIN, sentence(why)));
         }
     }
@@ -73,6 +81,19 @@ public final class RehearsalLimits {
                 .filter(m -> m.plugin().equals(change.plugin()) && change.from().equals(m.before()))
                 .findFirst()
                 .map(m -> m.path() + " is down on " + plan.nodes().getFirst().name());
+    }
+
+    /// Returns why a token with limited uses can't try a build, as a clause.
+    public static Optional<String> limitedToken(
+            ServerTraits traits, List<Node> nodes, Part<TokenFacts> token) {
+        int left = token.known().map(TokenFacts::usesLeft).orElse(0);
+        if (left > 0 && traits.othersRunPlugins() && nodes.size() > 1) {
+            return Optional.of(
+                    "it would also run on the standbys, which a token with limited uses can’t check");
+        }
+        return left > 0 && left < USES
+                ? Optional.of("your token has too few uses left to remove the temporary mount")
+                : Optional.empty();
     }
 
     private static Optional<String> replaced(

@@ -97,7 +97,11 @@ public final class Rehearsal {
                         publish.accept(result);
                     };
             BuildTrial trial = new BuildTrial(cluster, change, nodes, report);
-            Optional<String> cannotBegin = RehearsalLimits.cannotBegin(change, plan);
+            Optional<String> cannotBegin =
+                    RehearsalLimits.cannotBegin(change, plan)
+                            .or(() ->
+                                    RehearsalLimits.limitedToken(
+                                            cluster.traits(), listed, cluster.readToken()));
             if (cannotBegin.isPresent()) {
                 trial.endAll(cannotBegin.get());
             } else if (trial.prepare()) {

@@ -46,11 +46,13 @@ import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.DatabaseConnection;
 import dev.reseat.vault.snapshot.Databases;
+import dev.reseat.vault.snapshot.TokenFacts;
 import dev.reseat.vault.traits.ServerTraits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -270,5 +272,22 @@ class ConnectionRunTest {
                 WARNING,
                 Code.SUCCESSOR_OPENS_CONNECTIONS,
                 "db-0/");
+    }
+
+    @Test
+    void aPinIsMovedOnlyIfTheTokensUsesCoverItsConnections() throws Exception {
+        ClusterSnapshot snapshot = snapshot(VAULT_1_20, OLD, "db-0/");
+        for (int uses : List.of(12, 100)) {
+            ReloadPlan plan = move(snapshot);
+            ScriptedCluster cluster = cluster(plan, NEW).lists(snapshot);
+            // Reading the pin takes uses too.
+            AtomicInteger left = new AtomicInteger(200);
+            cluster.token(
+                    () -> known(new TokenFacts("ann", List.of(), null, left.getAndSet(uses))));
+
+            stage.run(cluster, plan);
+
+            assertEquals(uses == 12 ? 0 : 2, cluster.sends().size());
+        }
     }
 }

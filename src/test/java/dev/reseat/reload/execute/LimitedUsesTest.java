@@ -126,4 +126,14 @@ class LimitedUsesTest {
 
         assertEquals(List.of(0), meanwhile.stream().distinct().toList());
     }
+
+    @Test
+    void aRehearsalNeedsEnoughUsesAndNoStandbysThatRunPlugins() {
+        Check.Code cannotBegin = Check.Code.REHEARSAL_CANNOT_BEGIN;
+
+        assertTrue(move(Example.VAULT_1_20, 10, true).says(cannotBegin));
+        assertFalse(move(Example.VAULT_1_20, 100, true).says(cannotBegin));
+        assertTrue(move(Example.BAO_2_7, 100, true).says(cannotBegin));
+        assertFalse(move(Example.BAO_2_7, 0, true).says(cannotBegin));
+    }
 }

@@ -39,6 +39,7 @@ import dev.reseat.vault.plugins.Plugin;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.plugins.PluginProgram;
 import dev.reseat.vault.plugins.PluginType;
+import dev.reseat.vault.snapshot.TokenFacts;
 import dev.reseat.vault.traits.Product;
 import dev.reseat.vault.traits.ServerVersion;
 import dev.reseat.vault.traits.TraitsTable;
@@ -469,5 +470,13 @@ class RehearsalTest {
         assertEquals(List.of(), cluster.sends());
         outcomes(ProgramRow.ofAll(cluster, plan, PluginChange.of(plan), Runnable::run))
                 .forEach(o -> assertEquals(new RehearsalResult.Awaited(), o));
+    }
+
+    @Test
+    void nothingIsCreatedOnStandbysThatALimitedTokenCannotCheck() {
+        cluster.token(() -> Example.known(new TokenFacts("ann", List.of(), null, 1000)));
+
+        assertEquals(3, rehearse().stream().filter(CannotTell.class::isInstance).count());
+        assertEquals(List.of(), cluster.sends());
     }
 }
