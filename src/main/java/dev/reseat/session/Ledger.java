@@ -110,10 +110,10 @@ public final class Ledger {
         return all.values().stream().flatMap(List::stream).sorted(NEWEST_FIRST).toList();
     }
 
-    /// Says why a standing failure may be missing, as [FailedReloads#unread()].
-    String unread(Instant now) {
+    /// Names the newest bad run that can't be read, in a sentence. Empty if none has begun after this time.
+    String unreadSince(Instant since) {
         return unreadable.reversed().stream()
-                .filter(run -> run.begunAt().plus(FailedReload.RECENT).isAfter(now))
+                .filter(run -> run.begunAt().isAfter(since))
                 .map(run ->
                         "The reload %s can’t be read from the history, and may have failed."
                                 .formatted(run.run()))

@@ -79,7 +79,8 @@ final class StandingFailures {
                             known.past(),
                             known.unanswered(),
                             "Reseat can’t tell whether a reload has failed, because the history can’t be read. "
-                                    + e.getMessage());
+                                    + e.getMessage(),
+                            known.unreadNote());
             return;
         }
         List<FailedReload> standing = new ArrayList<>();
@@ -101,7 +102,14 @@ final class StandingFailures {
             }
         }
         past.sort(Comparator.comparing(FailedReload::at).reversed());
-        known = new FailedReloads(standing, old, past, unanswered, memory.unread(clock.instant()));
+        known =
+                new FailedReloads(
+                        standing,
+                        old,
+                        past,
+                        unanswered,
+                        memory.unreadSince(clock.instant().minus(FailedReload.RECENT)),
+                        memory.unreadSince(Instant.MIN));
     }
 
     private Change change(FailedReload failure) {

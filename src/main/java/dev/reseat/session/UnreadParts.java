@@ -44,6 +44,8 @@ final class UnreadParts {
         lostAnswers();
         if (!now.failures().unread().isEmpty()) {
             found.add(new Gap(Open.FAILED_RELOADS, now.failures().unread()));
+        } else if (!now.failures().unreadNote().isEmpty()) {
+            found.add(new Gap(Open.FAILED_RELOADS, now.failures().unreadNote(), true));
         }
     }
 

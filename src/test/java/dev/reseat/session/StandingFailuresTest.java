@@ -666,7 +666,8 @@ class StandingFailuresTest {
     }
 
     @Test
-    void aFailedRunThatCannotBeReadIsNoHealthForADay() throws JournalException, SQLException {
+    void aFailedRunThatCannotBeReadIsNoHealthForADayAndThenANote()
+            throws JournalException, SQLException {
         rig.failsToInitialize(BILLING);
         // SQLite's default deletes the rollback journal, which Windows refuses while it is open.
         String url = "jdbc:sqlite:" + folder.resolve("journal.db") + "?journal_mode=TRUNCATE";
@@ -677,7 +678,9 @@ class StandingFailuresTest {
         }
         assertEquals(List.of(Concern.UNREAD), new Health(alone()).concerns());
         rig.pass(Duration.ofDays(1));
-        assertEquals(List.of(), new Health(alone()).concerns());
+        Health later = new Health(alone());
+        assertEquals(List.of(), later.concerns());
+        assertTrue(later.unknown().stream().anyMatch(gap -> gap.why().contains("may have failed")));
     }
 
     @Test

@@ -13,14 +13,16 @@ import java.util.stream.Stream;
 /// @param past failures that say nothing about a mount here any more, although their version hasn't been reloaded there since
 /// @param unanswered reloads whose answer was lost, and that no other one has followed
 /// @param unread why failures may be missing, as a sentence; empty if none is
+/// @param unreadNote the same for failures of any age, which may only be notes
 public record FailedReloads(
         List<FailedReload> standing,
         List<FailedReload> old,
         List<FailedReload> past,
         List<FailedReload> unanswered,
-        String unread) {
+        String unread,
+        String unreadNote) {
     public static final FailedReloads NONE =
-            new FailedReloads(List.of(), List.of(), List.of(), List.of(), "");
+            new FailedReloads(List.of(), List.of(), List.of(), List.of(), "", "");
 
     public FailedReloads {
         standing = List.copyOf(standing);
@@ -60,7 +62,8 @@ public record FailedReloads(
                 old,
                 past,
                 unanswered,
-                unread);
+                unread,
+                unreadNote);
     }
 
     /// Says that the last reload of one mount failed, where, when and with which words.
