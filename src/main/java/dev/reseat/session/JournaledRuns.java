@@ -187,8 +187,7 @@ public final class JournaledRuns implements Runs, RunHistory, AutoCloseable {
                     List.of(),
                     "Nothing was tried, because another rehearsal is still waiting for its server. Try again when that has answered or restarted.");
         }
-        Predicate<PluginChange> hasVariables =
-                change -> RegisteredVariables.has(this, plan.origin().site(), change);
+        Predicate<PluginChange> hasVariables = change -> hasVariables(plan.origin().site(), change);
         return withRehearsal(on, r -> r.run(plan, hasVariables, publish));
     }
 

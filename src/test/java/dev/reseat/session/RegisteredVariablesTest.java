@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.FakeClock;
-import dev.reseat.fakes.MemoryJournal;
 import dev.reseat.fakes.MemoryTemporaryMounts;
 import dev.reseat.fakes.Plans;
+import dev.reseat.history.SqliteJournal;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadEvent;
@@ -21,18 +21,33 @@ import dev.reseat.reload.plan.PluginChange;
 import dev.reseat.reload.state.RulesVersion;
 import dev.reseat.vault.address.Site;
 import dev.reseat.vault.plugins.PluginType;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class RegisteredVariablesTest {
     private static final PluginChange CHANGE =
             new PluginChange(PluginType.SECRET, "docs", Plans.OLD, Plans.NEW);
 
-    private final MemoryJournal journal = new MemoryJournal();
-    private final RunHistory history =
-            new JournaledRuns(
-                    () -> journal, new FakeClock(), Runnable::run, new MemoryTemporaryMounts());
+    private Journal journal;
+    private RunHistory history;
+
+    @BeforeEach
+    void open(@TempDir Path folder) throws JournalException {
+        journal = SqliteJournal.open(folder.resolve("journal.db"), () -> Example.START);
+        history =
+                new JournaledRuns(
+                        () -> journal, new FakeClock(), Runnable::run, new MemoryTemporaryMounts());
+    }
+
+    @AfterEach
+    void close() {
+        journal.close();
+    }
 
     /// Records a registration, and returns its origin.
     private Site registered(List<String> variables, Verdict.Word word) throws JournalException {
@@ -58,30 +73,33 @@ class RegisteredVariablesTest {
     @Test
     void theyCountForThatBuildAtThatAddress() throws JournalException {
         Site where = registered(List.of("HTTPS_PROXY"), Verdict.Word.VERIFIED);
-        assertTrue(RegisteredVariables.has(history, where, CHANGE));
+        assertTrue(history.hasVariables(where, CHANGE));
         assertFalse(
-                RegisteredVariables.has(
-                        history,
-                        new Site("", "", "https://other.example.com", "", Set.of()),
-                        CHANGE));
+                history.hasVariables(
+                        new Site("", "", "https://other.example.com", "", Set.of()), CHANGE));
         assertFalse(
-                RegisteredVariables.has(
-                        history,
-                        where,
-                        new PluginChange(PluginType.SECRET, "docs", Plans.NEW, Plans.OLD)));
+                history.hasVariables(
+                        where, new PluginChange(PluginType.SECRET, "docs", Plans.NEW, Plans.OLD)));
     }
 
     @Test
     void aRegistrationWithoutVariablesHasNone() throws JournalException {
-        assertFalse(
-                RegisteredVariables.has(
-                        history, registered(List.of(), Verdict.Word.VERIFIED), CHANGE));
+        assertFalse(history.hasVariables(registered(List.of(), Verdict.Word.VERIFIED), CHANGE));
     }
 
     @Test
     void aRefusedRegistrationDoesNotCount() throws JournalException {
         assertFalse(
-                RegisteredVariables.has(
-                        history, registered(List.of("HTTPS_PROXY"), Verdict.Word.REFUSED), CHANGE));
+                history.hasVariables(
+                        registered(List.of("HTTPS_PROXY"), Verdict.Word.REFUSED), CHANGE));
+    }
+
+    @Test
+    void laterRunsDoNotHideThem() throws JournalException {
+        Site where = registered(List.of("HTTPS_PROXY"), Verdict.Word.VERIFIED);
+        for (int i = 0; i < 60; i++) {
+            registered(List.of(), Verdict.Word.REFUSED);
+        }
+        assertTrue(history.hasVariables(where, CHANGE));
     }
 }
