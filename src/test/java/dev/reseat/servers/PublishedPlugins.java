@@ -11,8 +11,8 @@ public final class PublishedPlugins {
 
     private PublishedPlugins() {}
 
-    /// HashiCorp's key-value engine as an external plugin: `v0.24.1` or `v0.25.0`, which is a real upgrade. Go's checksum
-    /// database verifies the source.
+    /// HashiCorp's key-value engine as an external plugin: `v0.24.1` or `v0.25.0`, which is a real upgrade. `v0.11.0` has
+    /// an SDK of 2022. Go's checksum database verifies the source.
     public static PluginFile keyValue(String version) {
         String command = KV + "_" + version;
         Path file =
