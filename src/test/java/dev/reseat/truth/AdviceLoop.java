@@ -214,14 +214,9 @@ final class AdviceLoop {
         }
     }
 
-    /// The first token may have ended or lost a right.
+    /// The first token may have ended or lost a right. A new one may not have reached the standbys yet.
     private String token() {
-        return cluster.api()
-                .post("auth/token/create", Map.of("policies", List.of("root"), "ttl", "1h"))
-                .ok()
-                .body()
-                .at("/auth/client_token")
-                .asString();
+        return cluster.rootToken();
     }
 
     private void harm(
