@@ -168,8 +168,7 @@ public final class Judge {
         CellState state = afterDone(planned, cell, false);
         boolean failedBefore =
                 rules.keepsErrorAfterFailover()
-                        && answer instanceof Answer.Failed failed
-                        && facts.failures(step.number()).about(planned, failed).isPresent();
+                        && facts.formerError(step.number(), planned, answer).isPresent();
         PluginBuild seen = cell.seen();
         return failedBefore && seen != null && state.settled() && !state.bad()
                 ? looksAlike(seen)

@@ -92,7 +92,7 @@ public final class ReloadRun {
     }
 
     public ReloadRun after(ReloadEvent event) {
-        StepFacts now = facts.after(event, plan, rules);
+        StepFacts now = facts.after(event, this);
         return new RunFold(new ReloadRun(plan, rules, stepOf, steps, cells, latest, now))
                 .after(event);
     }
@@ -345,8 +345,9 @@ public final class ReloadRun {
     /// Returns the error with which a former active node has answered, if it may be about this mount. No later reading refutes it.
     public Optional<String> errorBeforeFailover(CellRef place) {
         int step = stepOf(place);
-        return activeChanged() && answer(step).orElse(null) instanceof Answer.Failed failed
-                ? facts.failures(step).about(plan.mounts().get(place.mount()), failed)
+        PlannedMount mount = plan.mounts().get(place.mount());
+        return activeChanged()
+                ? answer(step).flatMap(answer -> facts.formerError(step, mount, answer))
                 : Optional.empty();
     }
 

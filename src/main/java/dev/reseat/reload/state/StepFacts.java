@@ -1,9 +1,11 @@
 package dev.reseat.reload.state;
 
+import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.Step;
 import dev.reseat.vault.answer.Answer;
+import dev.reseat.vault.plugins.MountPath;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -19,28 +21,32 @@ import java.util.Optional;
 /// @param slowest the longest time that a reload took for one mount
 /// @param failures by step
 /// @param lagging the newest event for each step that a standby hasn't received
+/// @param wasDown the errors of reloaded mounts that were down when their node lost its lead
 public record StepFacts(
         Optional<Instant> sent,
         Duration took,
         Duration slowest,
         Map<Integer, NamedFailures> failures,
-        Map<AtNode, ReloadEvent.RaftChecked> lagging) {
+        Map<AtNode, ReloadEvent.RaftChecked> lagging,
+        Map<MountPath, String> wasDown) {
     static final StepFacts NONE =
-            new StepFacts(Optional.empty(), Duration.ZERO, Duration.ZERO, Map.of(), Map.of());
+            new StepFacts(
+                    Optional.empty(), Duration.ZERO, Duration.ZERO, Map.of(), Map.of(), Map.of());
 
     private static final Duration LONGEST = Duration.ofSeconds(90);
 
     public record AtNode(int step, int node) {}
 
-    StepFacts after(ReloadEvent event, ReloadPlan plan, RulesVersion rules) {
+    StepFacts after(ReloadEvent event, ReloadRun run) {
+        ReloadPlan plan = run.plan();
         return switch (event) {
             case ReloadEvent.Sent e ->
-                    new StepFacts(Optional.of(e.at()), took, slowest, failures, lagging);
+                    new StepFacts(Optional.of(e.at()), took, slowest, failures, lagging, wasDown);
             case ReloadEvent.Answered e
                     when plan.steps().get(e.step()) instanceof Step.Reload step -> {
                 Map<Integer, NamedFailures> named = new HashMap<>(failures);
                 if (e.answer() instanceof Answer.Failed failed) {
-                    named.put(e.step(), NamedFailures.of(plan, step, failed, rules));
+                    named.put(e.step(), NamedFailures.of(plan, step, failed, run.rules()));
                 }
                 Duration all = until(e);
                 Duration each = all.dividedBy(Math.max(1, step.mounts().size()));
@@ -49,15 +55,41 @@ public record StepFacts(
                         all,
                         Collections.max(List.of(slowest, each)),
                         Map.copyOf(named),
-                        lagging);
+                        lagging,
+                        wasDown);
             }
             case ReloadEvent.RaftChecked e -> {
                 Map<AtNode, ReloadEvent.RaftChecked> now = new HashMap<>(lagging);
                 now.compute(new AtNode(e.step(), e.node()), (_, _) -> e.reached() ? null : e);
-                yield new StepFacts(sent, took, slowest, failures, Map.copyOf(now));
+                yield new StepFacts(sent, took, slowest, failures, Map.copyOf(now), wasDown);
             }
+            case ReloadEvent.TakenOver _
+                    when run.rules().keepsErrorAfterFailover()
+                            && run.takenOver().isEmpty()
+                            && run.verdict().isEmpty() ->
+                    new StepFacts(sent, took, slowest, failures, lagging, down(run));
             default -> this;
         };
+    }
+
+    private static Map<MountPath, String> down(ReloadRun run) {
+        Map<MountPath, String> down = new HashMap<>();
+        for (ReloadRun.Placed at : run.placedCells().toList()) {
+            if (run.touched(at.place())
+                    && at.cell().state() instanceof CellState.Down(String words)) {
+                down.put(at.mount().path(), words);
+            }
+        }
+        return Map.copyOf(down);
+    }
+
+    /// Returns the error that a former active node has given for a mount: in its answer, or else to a probe.
+    Optional<String> formerError(int step, PlannedMount mount, Answer answer) {
+        Optional<String> answered =
+                answer instanceof Answer.Failed failed
+                        ? failures(step).about(mount, failed)
+                        : Optional.empty();
+        return answered.or(() -> Optional.ofNullable(wasDown.get(mount.path())));
     }
 
     /// Stays within the server's own time limit, because the computer's clock can be set meanwhile.

@@ -292,7 +292,8 @@ public record ReloadResults(
         if (p.cell().state() instanceof CellState.Failed(String words)) {
             return Optional.of(failure(run, p, Sign.NAMED, words));
         }
-        return run.errorBeforeFailover(p.place()).map(words -> failure(run, p, Sign.NAMED, words));
+        Sign sign = run.answer(step).orElse(null) instanceof Answer.Done ? Sign.DOWN : Sign.NAMED;
+        return run.errorBeforeFailover(p.place()).map(words -> failure(run, p, sign, words));
     }
 
     private static FailedReload failure(ReloadRun run, Placed p, Sign sign, String words) {

@@ -38,6 +38,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 /// Less knowledge never cancels a failure. The seed is fixed, so each run of this test plays the same bad days.
@@ -63,10 +65,14 @@ class BadNewsStaysTest {
         }
 
         Verdict run(ReloadPlan plan) throws Exception {
+            return run(plan, _ -> {});
+        }
+
+        Verdict run(ReloadPlan plan, Consumer<ReloadRun> watcher) throws Exception {
             journal = new MemoryJournal();
             RunExecution running =
                     new Runner(cluster, journal, clock, clock.threads())
-                            .start(plan, SecretValues.NONE, _ -> {});
+                            .start(plan, SecretValues.NONE, now -> watcher.accept(now.run()));
             running.awaitEnd();
             runs.add(running.progress().run());
             clock.set(Duration.ofMinutes(1));
@@ -105,7 +111,8 @@ class BadNewsStaysTest {
         }
 
         ReloadPlan recommended(Kind kind) {
-            FollowUp step = next().recommended().orElseThrow().step();
+            NextSteps next = next();
+            FollowUp step = next.recommended().orElseThrow(() -> new AssertionError(next)).step();
             assertEquals(kind, step.kind());
             return plan(step);
         }
@@ -237,5 +244,32 @@ class BadNewsStaysTest {
         assertTrue(day.session().alarming(rest, false));
         day.run(rest);
         assertTrue(day.cluster.works("docs-1/"));
+    }
+
+    /// Vault can report a success for a plugin that then doesn't answer.
+    @Test
+    void aMountThatWasDownBeforeAFailoverIsNeitherGreenNorContinuedFrom() throws Exception {
+        for (int mounts : List.of(1, 3)) {
+            Day day = new Day(Example.VAULT_1_20, mounts);
+            day.cluster.with(Program.HANGS, "bao-0");
+            AtomicBoolean moved = new AtomicBoolean();
+
+            Verdict verdict =
+                    day.run(
+                            day.cluster.move(),
+                            run -> {
+                                if (run.cells().counts().down() > 0 && !moved.getAndSet(true)) {
+                                    day.cluster.lead("bao-1");
+                                }
+                            });
+
+            assertTrue(day.runs.getLast().activeChanged());
+            assertFalse(verdict.confirmed(), verdict::toString);
+            assertEquals(1, day.session().read().failures().open().count());
+            NextSteps next = day.next();
+            assertEquals(
+                    List.of("docs-0/"), paths(day.plan(next.of(Kind.RETRY).getFirst().step())));
+            assertTrue(next.of(Kind.CONTINUE).stream().noneMatch(next::recommends));
+        }
     }
 }
