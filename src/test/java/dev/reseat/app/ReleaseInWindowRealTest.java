@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import javafx.application.Platform;
 import javafx.scene.Node;
+import javafx.scene.control.ButtonBase;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceAccessMode;
@@ -147,11 +148,7 @@ class ReleaseInWindowRealTest {
                             app.reload().stateProperty().get() instanceof ReloadState.Planning p
                                     && to.version().equals(p.plan().choice().version())
                                     && OpenProgram.hasRead(app.model()));
-            stage.press("reload-review");
-            stage.press("reload-confirm-send");
-            stage.await(
-                    "the verdict",
-                    () -> app.reload().stateProperty().get() instanceof ReloadState.Ended);
+            confirmUntilVerdict(app, stage, window);
 
             Verdict verdict =
                     app.reload().shownProperty().get().orElseThrow().run().verdict().orElseThrow();
@@ -176,6 +173,25 @@ class ReleaseInWindowRealTest {
                     "hello",
                     server.api().get("published/greeting").ok().data().path("word").asString());
             Toolkit.run(() -> window.hide());
+        }
+    }
+
+    /// Readings after the registration can outdate the confirmation. The user then reviews the newer plan.
+    private static void confirmUntilVerdict(App app, TourStage stage, Window window)
+            throws Exception {
+        var state = app.reload().stateProperty();
+        String send = "#reload-confirm-send";
+        while (!Toolkit.on(() -> state.get() instanceof ReloadState.Ended)) {
+            stage.run(app.reload()::cancel);
+            stage.press("reload-review");
+            stage.await("the confirmation", () -> window.scene().lookup(send) != null);
+            stage.run(() -> ((ButtonBase) window.scene().lookup(send)).fire());
+            stage.await(
+                    "the verdict, or a newer plan",
+                    () ->
+                            state.get() instanceof ReloadState.Ended
+                                    || (state.get() instanceof ReloadState.Confirming c
+                                            && c.newer().isPresent()));
         }
     }
 
