@@ -1,5 +1,6 @@
 package dev.reseat.reload.execute;
 
+import dev.reseat.reload.Check;
 import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.Step;
@@ -25,23 +26,26 @@ public record Preconditions(Cluster cluster, RateLimit limit, ReloadPlan plan) {
     /// Returns why the step must not be sent now. Empty if it may be sent.
     Optional<Stop> closed(Step step) {
         return token(step)
-                .map(why -> new Stop(Stop.Code.TOKEN_REFUSED, why))
                 .or(() -> nodes(step))
                 .or(() -> CatalogFinalCheck.stop(cluster, limit, plan, step));
     }
 
     /// Only the server decides if the token is valid. Its expiry time is not compared, because this computer's clock may
     /// differ.
-    private Optional<String> token(Step step) {
-        return switch (limit.part(cluster::readToken)) {
-            case Part.Unreadable<TokenFacts>(VaultFailure.TokenRefused why) ->
-                    Optional.of(why.what() + " " + why.advice());
-            case Part.Known<TokenFacts>(var facts, _) -> uses(step, facts.usesLeft());
-            case Part.Partial<TokenFacts> _,
-                    Part.Unreadable<TokenFacts> _,
-                    Part.Awaited<TokenFacts> _ ->
-                    Optional.empty();
-        };
+    private Optional<Stop> token(Step step) {
+        Part<TokenFacts> token = limit.part(cluster::readToken);
+        if (token instanceof Part.Unreadable<TokenFacts>(VaultFailure.TokenRefused why)) {
+            return Optional.of(new Stop(Stop.Code.TOKEN_REFUSED, why.what() + " " + why.advice()));
+        }
+        if (token.known().isEmpty()
+                && TokenUses.setsVersion(step)
+                && plan.says(Check.Code.TOKEN_USES_LIMITED)) {
+            return Stop.checkFailed(
+                    "Reseat couldn’t read how many uses your token has left. Try again.");
+        }
+        return token.known()
+                .flatMap(facts -> uses(step, facts.usesLeft()))
+                .map(why -> new Stop(Stop.Code.TOKEN_REFUSED, why));
     }
 
     /// A version that is set and not reloaded starts unchecked at the next restart.

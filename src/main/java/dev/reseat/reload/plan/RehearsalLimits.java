@@ -48,7 +48,7 @@ public final class RehearsalLimits {
                                     uncopied.apply(c)
                                             .or(() -> cannotBegin(c, plan))
                                             .or(() -> replaced(c, catalog, plan.traits())))
-                    .or(() -> limitedToken(plan.traits(), nodes, snapshot.token()))
+                    .or(() -> limitedToken(plan, nodes, snapshot.token()))
                     .ifPresent(why -> found.note(Code.REHEARSAL_CANNOT_BEGIN, sentence(why)));
         }
     }
@@ -85,9 +85,12 @@ public final class RehearsalLimits {
 
     /// Returns why a token with limited uses can't try a build, as a clause.
     public static Optional<String> limitedToken(
-            ServerTraits traits, List<Node> nodes, Part<TokenFacts> token) {
+            ReloadPlan plan, List<Node> nodes, Part<TokenFacts> token) {
+        if (token.known().isEmpty() && plan.says(Code.TOKEN_USES_LIMITED)) {
+            return Optional.of("Reseat couldn’t read how many uses your token has left");
+        }
         int left = token.known().map(TokenFacts::usesLeft).orElse(0);
-        if (left > 0 && traits.othersRunPlugins() && nodes.size() > 1) {
+        if (left > 0 && plan.traits().othersRunPlugins() && nodes.size() > 1) {
             return Optional.of(
                     "it would also run on the standbys, which a token with limited uses can’t check");
         }

@@ -101,7 +101,7 @@ public final class Rehearsal {
                     RehearsalLimits.cannotBegin(change, plan)
                             .or(() ->
                                     RehearsalLimits.limitedToken(
-                                            cluster.traits(), listed, cluster.readToken()));
+                                            plan, listed, cluster.readToken()));
             if (cannotBegin.isPresent()) {
                 trial.endAll(cannotBegin.get());
             } else if (trial.prepare()) {

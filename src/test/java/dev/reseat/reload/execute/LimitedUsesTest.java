@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.Example;
+import dev.reseat.fakes.MemoryTemporaryMounts;
 import dev.reseat.fakes.Plans;
 import dev.reseat.fakes.ScriptedCluster;
 import dev.reseat.reload.Check;
@@ -17,6 +18,7 @@ import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.SimulatedRun;
 import dev.reseat.reload.Stop;
+import dev.reseat.reload.rehearsal.Rehearsal;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.vault.answer.MountReading;
 import dev.reseat.vault.answer.Part;
@@ -135,5 +137,35 @@ class LimitedUsesTest {
         assertFalse(move(Example.VAULT_1_20, 100, true).says(cannotBegin));
         assertTrue(move(Example.BAO_2_7, 100, true).says(cannotBegin));
         assertFalse(move(Example.BAO_2_7, 0, true).says(cannotBegin));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"60, 0", "0, 4"})
+    void noVersionIsSetIfALimitedTokenCannotBeRead(int uses, int sent) throws Exception {
+        ReloadPlan plan = move(Example.VAULT_1_20, uses, true);
+        ScriptedCluster cluster = cluster(plan);
+        cluster.token(() -> new Part.Unreadable<>(Example.refused()));
+
+        stage.run(cluster, plan);
+
+        assertEquals(sent, cluster.sends().size());
+    }
+
+    @Test
+    void noRehearsalBeginsIfALimitedTokenCannotBeRead() {
+        ReloadPlan plan = move(Example.VAULT_1_20, 60, true);
+        ScriptedCluster cluster = cluster(plan);
+        cluster.programs((_, _) -> Example.known(Example.program("docs", List.of(), NEW.sha256())));
+        cluster.token(() -> new Part.Unreadable<>(Example.refused()));
+
+        new Rehearsal(
+                        cluster,
+                        Example.address("bao-0"),
+                        stage.clock,
+                        new MemoryTemporaryMounts(),
+                        stage.journal::begin)
+                .run(plan, _ -> false, _ -> {});
+
+        assertEquals(List.of(), cluster.sends());
     }
 }
