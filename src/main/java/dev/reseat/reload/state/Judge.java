@@ -168,7 +168,7 @@ public final class Judge {
         CellState state = afterDone(planned, cell, false);
         boolean failedBefore =
                 rules.keepsErrorAfterFailover()
-                        && facts.formerError(step.number(), planned, answer).isPresent();
+                        && facts.formerError(plan, step.number(), planned, answer).isPresent();
         PluginBuild seen = cell.seen();
         return failedBefore && seen != null && state.settled() && !state.bad()
                 ? looksAlike(seen)

@@ -343,11 +343,11 @@ public final class ReloadRun {
     }
 
     /// Returns the error with which a former active node has answered, if it may be about this mount. No later reading refutes it.
-    public Optional<String> errorBeforeFailover(CellRef place) {
+    public Optional<StepFacts.FormerError> errorBeforeFailover(CellRef place) {
         int step = stepOf(place);
         PlannedMount mount = plan.mounts().get(place.mount());
         return activeChanged()
-                ? answer(step).flatMap(answer -> facts.formerError(step, mount, answer))
+                ? answer(step).flatMap(answer -> facts.formerError(plan, step, mount, answer))
                 : Optional.empty();
     }
 

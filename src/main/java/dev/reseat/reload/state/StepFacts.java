@@ -1,6 +1,7 @@
 package dev.reseat.reload.state;
 
 import dev.reseat.reload.PlannedMount;
+import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.Step;
@@ -21,14 +22,14 @@ import java.util.Optional;
 /// @param slowest the longest time that a reload took for one mount
 /// @param failures by step
 /// @param lagging the newest event for each step that a standby hasn't received
-/// @param wasDown the errors of reloaded mounts that were down when their node lost its lead
+/// @param former the first error of each reloaded mount that didn't work when a node lost its lead
 public record StepFacts(
         Optional<Instant> sent,
         Duration took,
         Duration slowest,
         Map<Integer, NamedFailures> failures,
         Map<AtNode, ReloadEvent.RaftChecked> lagging,
-        Map<MountPath, String> wasDown) {
+        Map<MountPath, FormerError> former) {
     static final StepFacts NONE =
             new StepFacts(
                     Optional.empty(), Duration.ZERO, Duration.ZERO, Map.of(), Map.of(), Map.of());
@@ -37,11 +38,16 @@ public record StepFacts(
 
     public record AtNode(int step, int node) {}
 
+    /// An error that a node gave for a mount while it was active.
+    ///
+    /// @param down true if only a probe showed it
+    public record FormerError(PlannedNode node, String words, boolean down) {}
+
     StepFacts after(ReloadEvent event, ReloadRun run) {
         ReloadPlan plan = run.plan();
         return switch (event) {
             case ReloadEvent.Sent e ->
-                    new StepFacts(Optional.of(e.at()), took, slowest, failures, lagging, wasDown);
+                    new StepFacts(Optional.of(e.at()), took, slowest, failures, lagging, former);
             case ReloadEvent.Answered e
                     when plan.steps().get(e.step()) instanceof Step.Reload step -> {
                 Map<Integer, NamedFailures> named = new HashMap<>(failures);
@@ -56,40 +62,42 @@ public record StepFacts(
                         Collections.max(List.of(slowest, each)),
                         Map.copyOf(named),
                         lagging,
-                        wasDown);
+                        former);
             }
             case ReloadEvent.RaftChecked e -> {
                 Map<AtNode, ReloadEvent.RaftChecked> now = new HashMap<>(lagging);
                 now.compute(new AtNode(e.step(), e.node()), (_, _) -> e.reached() ? null : e);
-                yield new StepFacts(sent, took, slowest, failures, Map.copyOf(now), wasDown);
+                yield new StepFacts(sent, took, slowest, failures, Map.copyOf(now), former);
             }
             case ReloadEvent.TakenOver _
-                    when run.rules().keepsErrorAfterFailover()
-                            && run.takenOver().isEmpty()
-                            && run.verdict().isEmpty() ->
-                    new StepFacts(sent, took, slowest, failures, lagging, down(run));
+                    when run.rules().keepsErrorAfterFailover() && run.verdict().isEmpty() ->
+                    new StepFacts(sent, took, slowest, failures, lagging, withErrorsOf(run));
             default -> this;
         };
     }
 
-    private static Map<MountPath, String> down(ReloadRun run) {
-        Map<MountPath, String> down = new HashMap<>();
+    private Map<MountPath, FormerError> withErrorsOf(ReloadRun run) {
+        Map<MountPath, FormerError> errors = new HashMap<>(former);
         for (ReloadRun.Placed at : run.placedCells().toList()) {
-            if (run.touched(at.place())
-                    && at.cell().state() instanceof CellState.Down(String words)) {
-                down.put(at.mount().path(), words);
+            CellState state = at.cell().state();
+            boolean down = state instanceof CellState.Down;
+            if (run.touched(at.place()) && (down || run.failsTest(at.place()))) {
+                errors.putIfAbsent(
+                        at.mount().path(), new FormerError(at.node(), state.detail(), down));
             }
         }
-        return Map.copyOf(down);
+        return Map.copyOf(errors);
     }
 
-    /// Returns the error that a former active node has given for a mount: in its answer, or else to a probe.
-    Optional<String> formerError(int step, PlannedMount mount, Answer answer) {
+    /// Returns the error that a former active node has given for a mount: in its answer, or else to a probe or a test read.
+    Optional<FormerError> formerError(
+            ReloadPlan plan, int step, PlannedMount mount, Answer answer) {
         Optional<String> answered =
                 answer instanceof Answer.Failed failed
                         ? failures(step).about(mount, failed)
                         : Optional.empty();
-        return answered.or(() -> Optional.ofNullable(wasDown.get(mount.path())));
+        return answered.map(words -> new FormerError(plan.nodes().getFirst(), words, false))
+                .or(() -> Optional.ofNullable(former.get(mount.path())));
     }
 
     /// Stays within the server's own time limit, because the computer's clock can be set meanwhile.

@@ -16,6 +16,7 @@ import dev.reseat.reload.state.Cells;
 import dev.reseat.reload.state.ConnectionResults;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.reload.state.ReloadRun.Placed;
+import dev.reseat.reload.state.StepFacts.FormerError;
 import dev.reseat.text.OneLine;
 import dev.reseat.vault.PluginErrorGuide;
 import dev.reseat.vault.address.NodeAddress;
@@ -103,6 +104,7 @@ public record ReloadResults(
                                 everywhere(run, p.place().mount()),
                                 ReloadPlan.starts(run.plan().choice(), p.mount())));
             } else if (!p.cell().state().bad()
+                    && run.errorBeforeFailover(p.place()).isEmpty()
                     && run.steps().get(run.stepOf(p.place())).unanswered()) {
                 if (asked(run, p)) {
                     failed.add(unanswered(run, p));
@@ -292,15 +294,21 @@ public record ReloadResults(
         if (p.cell().state() instanceof CellState.Failed(String words)) {
             return Optional.of(failure(run, p, Sign.NAMED, words));
         }
-        Sign sign = run.answer(step).orElse(null) instanceof Answer.Done ? Sign.DOWN : Sign.NAMED;
-        return run.errorBeforeFailover(p.place()).map(words -> failure(run, p, sign, words));
+        return run.errorBeforeFailover(p.place())
+                .map(e -> failure(run, p, e.down() ? Sign.DOWN : Sign.NAMED, e.words()));
     }
 
     private static FailedReload failure(ReloadRun run, Placed p, Sign sign, String words) {
         ReloadPlan plan = run.plan();
         PluginBuild tried = ReloadPlan.starts(plan.choice(), p.mount());
         PluginBuild seen = p.cell().seen();
-        boolean byFormer = run.activeChanged() && !p.cell().state().bad();
+        PlannedNode node = p.node();
+        if (run.activeChanged() && !p.cell().state().bad()) {
+            node =
+                    run.errorBeforeFailover(p.place())
+                            .map(FormerError::node)
+                            .orElse(plan.nodes().getFirst());
+        }
         Set<PluginBuild> showed = new HashSet<>();
         if (seen != null && !plan.traits().failed(seen)) {
             showed.add(seen);
@@ -314,7 +322,7 @@ public record ReloadResults(
                 "",
                 p.mount().accessor(),
                 p.mount().plugin(),
-                at(run, byFormer ? plan.nodes().getFirst() : p.node()),
+                at(run, node),
                 tried,
                 showed,
                 sign,

@@ -58,12 +58,13 @@ record TakeoverVerdict(ReloadRun run, List<CellRef> touched, VerdictSentences se
                     Verdict.Word.PARTIAL,
                     node + " has become the active node, and other mounts are down there.");
         }
-        if (sentences.errorBeforeFailover().isEmpty()) {
+        Optional<String> former = sentences.errorBeforeFailover().map(e -> e.node().name());
+        if (former.isEmpty()) {
             return Optional.empty();
         }
         String sentence =
                 "The reload failed on %s. Then %s became the active node, where a failed initialization can’t be seen."
-                        .formatted(run.plan().nodes().getFirst().name(), node);
+                        .formatted(former.get(), node);
         return run.finished()
                 ? Optional.of(
                         new Verdict(

@@ -15,6 +15,7 @@ import dev.reseat.reload.state.CellState;
 import dev.reseat.reload.state.Damage;
 import dev.reseat.reload.state.PendingVersions;
 import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.reload.state.StepFacts.FormerError;
 import dev.reseat.reload.state.StepState;
 import dev.reseat.reload.state.UnconfirmedNodes;
 import dev.reseat.text.Plurals;
@@ -254,16 +255,9 @@ final class VerdictSentences {
                 .orElse("");
     }
 
-    /// Quotes the error of a node that is no longer active, because no cell has it any more. Empty without one.
-    Optional<String> errorBeforeFailover() {
-        for (CellRef place : touched) {
-            Optional<String> error = run.errorBeforeFailover(place);
-            if (error.isPresent()) {
-                String former = plan.nodes().getFirst().name();
-                return Optional.of(former + " answered: " + ReloadResults.sentence(error.get()));
-            }
-        }
-        return Optional.empty();
+    /// Finds the first error of a node that is no longer active. No cell has it any more.
+    Optional<FormerError> errorBeforeFailover() {
+        return touched.stream().flatMap(p -> run.errorBeforeFailover(p).stream()).findFirst();
     }
 
     /// Says first what wasn't seen.
@@ -430,7 +424,9 @@ final class VerdictSentences {
     List<Remark> beside(Verdict.Word word, Verdict.Detail detail) {
         List<Remark> lines = new ArrayList<>();
         Consumer<String> other = text -> lines.add(Remark.other(text));
-        errorBeforeFailover().ifPresent(other);
+        errorBeforeFailover()
+                .map(e -> e.node().name() + " answered: " + ReloadResults.sentence(e.words()))
+                .ifPresent(other);
         NotReloadedSentences.of(run)
                 .forEach(text -> lines.add(new Remark(Topic.NOT_RELOADED, text)));
         lines.add(new Remark(Topic.LEFTOVERS, PendingVersions.of(run).sentences()));

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.Example;
+import dev.reseat.fakes.FakeRuns;
 import dev.reseat.fakes.Plans;
 import dev.reseat.fakes.RecordedCalls;
 import dev.reseat.fakes.ScriptedCluster;
@@ -40,7 +41,10 @@ class TestReadRunTest {
 
     /// A careful plan for every node whose first mount has a test read.
     private static ReloadPlan plan(int mounts) {
-        ReloadPlan p = Plans.changing(BAO_2_7, ReloadScope.GLOBAL, Pace.CAREFUL, mounts);
+        return withTestRead(Plans.changing(BAO_2_7, ReloadScope.GLOBAL, Pace.CAREFUL, mounts));
+    }
+
+    private static ReloadPlan withTestRead(ReloadPlan p) {
         List<PlannedMount> tested =
                 p.mounts().stream()
                         .map(m ->
@@ -103,6 +107,26 @@ class TestReadRunTest {
         assertTrue(
                 verdict.beside().contains("No longer works: docs-0/config on bao-1."),
                 verdict.beside());
+    }
+
+    @Test
+    void theErrorOfAReadStaysInTheVerdictAfterAFailover() {
+        ReloadEvent.CellRef cell = new ReloadEvent.CellRef(0, 0);
+        FakeRuns runs = FakeRuns.willing();
+        runs.start(
+                withTestRead(
+                        Plans.changing(Example.VAULT_1_20, ReloadScope.LOCAL, Pace.CAREFUL, 1)),
+                _ -> {});
+        runs.then(n -> new ReloadEvent.Tested(n, Example.START, cell, WORKS, 1));
+        runs.sent(0).done(0).seen(0, 0, Plans.NEW);
+        runs.then(n -> new ReloadEvent.Tested(n, Example.START, cell, FAILS, 1));
+        runs.then(n ->
+                new ReloadEvent.TakenOver(n, Example.START, "bao-1", Example.address("bao-1")));
+
+        Verdict verdict = runs.seen(0, 0, Plans.NEW).closed();
+
+        assertEquals("unconfirmed", verdict.shown());
+        assertTrue(verdict.beside().contains("no key"), verdict::toString);
     }
 
     static Stream<Arguments> results() {

@@ -41,6 +41,8 @@ import java.util.Random;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Less knowledge never cancels a failure. The seed is fixed, so each run of this test plays the same bad days.
 class BadNewsStaysTest {
@@ -271,5 +273,37 @@ class BadNewsStaysTest {
                     List.of("docs-0/"), paths(day.plan(next.of(Kind.RETRY).getFirst().step())));
             assertTrue(next.of(Kind.CONTINUE).stream().noneMatch(next::recommends));
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aMountThatWasDownOnlyAtTheSecondLeaderIsNotGreenAtTheThird(boolean lost) throws Exception {
+        Day day = new Day(Example.VAULT_1_20, 1);
+        day.cluster.with(Program.WORKS, "bao-0").with(Program.HANGS, "bao-1");
+        day.cluster.after(CANARY, () -> day.cluster.lead("bao-1"));
+        if (lost) {
+            day.cluster.lose(CANARY);
+        }
+
+        Verdict verdict =
+                day.run(
+                        day.cluster.move(),
+                        run -> {
+                            if (run.cells().counts().down() > 0) {
+                                day.cluster.lead("bao-2");
+                            }
+                        });
+
+        assertEquals(lost ? "unknown" : "unconfirmed", verdict.shown());
+        assertTrue(verdict.beside().contains("bao-1 answered: no answer"), verdict::toString);
+        assertEquals(
+                List.of("bao-1"),
+                day.session()
+                        .read()
+                        .failures()
+                        .open()
+                        .filter(f -> !f.unanswered())
+                        .map(f -> f.node().name())
+                        .toList());
     }
 }
