@@ -288,7 +288,11 @@ final class Trouble {
             }
             case SLOW_TO_START -> program.steer(directory, built);
             case EXITS_AT_START -> program.steer(directory, built.exits(7));
-            case FAILS_TO_SET_UP -> program.steer(directory, built.failsToSetUp(ERRORS.getFirst()));
+            case FAILS_TO_SET_UP -> {
+                // The server keeps this process after the unmount, and can hang once it is ended.
+                laboratory.wearsOut();
+                program.steer(directory, built.failsToSetUp(ERRORS.getFirst()));
+            }
             case FAILS_TO_INITIALISE ->
                     program.steer(directory, built.failsToInitialise(ERRORS.getLast()));
         }
