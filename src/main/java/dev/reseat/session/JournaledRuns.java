@@ -5,6 +5,7 @@ import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.RunId;
 import dev.reseat.reload.SecretValues;
+import dev.reseat.reload.advice.Ledger;
 import dev.reseat.reload.execute.CheckAgain;
 import dev.reseat.reload.execute.CrashRecovery;
 import dev.reseat.reload.execute.RunClock;

@@ -4,7 +4,6 @@ import dev.reseat.reload.ConnectionResult;
 import dev.reseat.reload.FailoverCandidates;
 import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.PlannedNode;
-import dev.reseat.reload.ReloadEvent.DownMount;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.advice.NextStep;
 import dev.reseat.reload.advice.RunFailures;
@@ -26,6 +25,7 @@ import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.ExternalMounts;
+import dev.reseat.vault.snapshot.FailedReload;
 import dev.reseat.vault.snapshot.NextStart;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -136,10 +136,9 @@ final class ManualSteps {
     }
 
     /// Names what has failed at the start of mounts that respond all the same.
-    ManualStep beforeRestartOf(List<DownMount> halfStarted) {
-        List<String> mounts =
-                halfStarted.stream().map(d -> d.mount().seenFrom(home)).distinct().toList();
-        List<String> nodes = halfStarted.stream().map(DownMount::node).distinct().toList();
+    ManualStep beforeRestartOf(List<FailedReload> halfStarted) {
+        List<String> mounts = halfStarted.stream().map(f -> f.subject(home)).distinct().toList();
+        List<String> nodes = halfStarted.stream().map(f -> f.node().name()).distinct().toList();
         String error = halfStarted.getFirst().words();
         return new ManualStep(
                 Kind.REMOVE_CAUSE,

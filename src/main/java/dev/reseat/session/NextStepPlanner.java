@@ -3,7 +3,6 @@ package dev.reseat.session;
 import dev.reseat.reload.Check;
 import dev.reseat.reload.LeftOut;
 import dev.reseat.reload.ReloadChoice;
-import dev.reseat.reload.ReloadEvent.DownMount;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.advice.ExposedNeighbors;
 import dev.reseat.reload.advice.FollowUp;
@@ -266,8 +265,8 @@ final class NextStepPlanner {
     }
 
     private List<ManualStep> beforeRepair(FollowUp step, ReloadPlan plan) {
-        List<DownMount> halfStarted =
-                series.halfStarted().stream().filter(d -> reloads(plan, d.mount())).toList();
+        List<FailedReload> halfStarted =
+                series.open(now).filter(f -> f.halfStarted() && reloads(plan, f.mount())).toList();
         if (!halfStarted.isEmpty() && Damage.of(run).none()) {
             return List.of(manualSteps.beforeRestartOf(halfStarted));
         }
@@ -286,7 +285,7 @@ final class NextStepPlanner {
 
     /// A lost answer has no cause that the user could remove.
     private boolean onlyUnanswered() {
-        List<FailedReload> open = now.failures().open().filter(series::caused).toList();
+        List<FailedReload> open = series.open(now).toList();
         return !open.isEmpty() && open.stream().allMatch(FailedReload::unanswered);
     }
 

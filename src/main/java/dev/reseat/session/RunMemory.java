@@ -2,6 +2,7 @@ package dev.reseat.session;
 
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.RunId;
+import dev.reseat.reload.advice.Ledger;
 import dev.reseat.reload.journal.Journal;
 import dev.reseat.reload.journal.Journal.Outline;
 import dev.reseat.reload.journal.JournalException;

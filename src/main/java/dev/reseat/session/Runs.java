@@ -4,6 +4,7 @@ import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.RunId;
 import dev.reseat.reload.SecretValues;
+import dev.reseat.reload.advice.Ledger;
 import dev.reseat.reload.journal.JournalException;
 import dev.reseat.reload.plan.PluginChange;
 import dev.reseat.reload.rehearsal.RehearsalResult;

@@ -7,6 +7,7 @@ import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.RunId;
 import dev.reseat.reload.SecretValues;
+import dev.reseat.reload.advice.Ledger;
 import dev.reseat.reload.advice.Repair;
 import dev.reseat.reload.advice.RunSeries;
 import dev.reseat.reload.advice.SharedFiles;
@@ -168,8 +169,11 @@ public final class Session {
         List<MountPath> paths = DueReloads.mounts(now);
         List<HistoryCheck> checks = List.of();
         if (!paths.isEmpty()) {
-            LeftSet leftSet = shared.runs().memory(connection.site(now.snapshot())).leftSet();
-            checks = leftSet.checks(DueReloads.due(now).toList(), now.snapshot());
+            Ledger memory = shared.runs().memory(connection.site(now.snapshot()));
+            checks =
+                    memory.leftSet(DueReloads.due(now).toList(), now.snapshot()).stream()
+                            .map(text -> new HistoryCheck(HistoryCheck.Code.LEFT_SET, text))
+                            .toList();
         }
         due = new DueMounts(Set.copyOf(paths), checks);
         return paths;

@@ -1,5 +1,6 @@
 package dev.reseat.session;
 
+import dev.reseat.reload.advice.Ledger;
 import dev.reseat.reload.execute.NodeRestarts;
 import dev.reseat.reload.journal.JournalException;
 import dev.reseat.vault.Cluster;

@@ -15,24 +15,19 @@ import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadEvent.CellRef;
-import dev.reseat.reload.ReloadEvent.DownMount;
 import dev.reseat.reload.ReloadEvent.Probed;
-import dev.reseat.reload.ReloadEvent.Surveyed;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
-import dev.reseat.reload.advice.NextStep;
 import dev.reseat.reload.advice.NextStep.Kind;
 import dev.reseat.reload.advice.RunSeries;
 import dev.reseat.reload.plan.PluginChange;
 import dev.reseat.reload.rehearsal.RehearsalResult;
 import dev.reseat.reload.state.ReloadRun;
-import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.answer.Probe;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.plugins.Catalog;
-import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.plugins.PluginType;
@@ -360,32 +355,6 @@ class NextStepsTest {
         NextSteps next = besideNeighbor(new PluginBuild("", ""), moved("docs-2", 2));
 
         assertEquals(Kind.HEAL, next.recommended().orElseThrow().kind());
-    }
-
-    @Test
-    void aNeighborWhoseStartFailedIsRepairedAlsoAfterAGreenVerdict() {
-        MountLocation near = new MountLocation(Namespace.ROOT, new MountPath("near/"));
-        FakeRuns runs = FakeRuns.willing();
-        runs.start(move("docs-2"), _ -> {});
-        runs.sent(0).done(0).sent(1).done(1).seen(0, 0, NEW).seen(0, 1, NEW).seen(0, 2, NEW);
-        List<DownMount> half = List.of(new DownMount(near, "bao-0", "no migration"));
-        runs.then(n -> new Surveyed(n, Example.START, 1, List.of(), List.of(), List.of(), half));
-        runs.closed();
-        ClusterSnapshot now =
-                Example.snapshot(
-                        Example.BAO_2_7,
-                        List.of(
-                                Example.mount("docs/", "docs", NEW),
-                                Example.mount("near/", "docs", OLD)),
-                        Plans.ROWS);
-
-        NextSteps.Offer best =
-                Plans.after(RunSeries.of(runs.run()), now).recommended().orElseThrow();
-
-        assertEquals(List.of(near.path()), ((NextStep) best.step()).mounts());
-        assertEquals(
-                "Fix what made the start of near/ fail on bao-0: no migration",
-                best.before().getFirst().text());
     }
 
     @Test

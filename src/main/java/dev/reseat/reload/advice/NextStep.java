@@ -5,7 +5,6 @@ import dev.reseat.reload.FailoverCandidates;
 import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadChoice.Pinning;
-import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadEvent.CellRef;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
@@ -222,8 +221,10 @@ public record NextStep(
             }
         }
         healOthers(steps, run, now);
-        healEarlier(steps, series, now);
-        healFollowers(steps, series, now);
+        List<FailedReload> open = series.open(now).filter(f -> series.isHere(f.mount())).toList();
+        // A repair looks only at its own nodes and mounts, so earlier runs may have left more.
+        healNext(steps, now, open.stream().filter(f -> isStillDown(f, now)));
+        healNext(steps, now, followers(series, now));
         // The plan's own mounts come first, then other mounts that went down.
         Set<MountPath> planned =
                 run.plan().mounts().stream().map(PlannedMount::path).collect(Collectors.toSet());
@@ -241,7 +242,8 @@ public record NextStep(
                             null));
         }
         retry(steps, series, now);
-        healHalfStarted(steps, series, now);
+        // Other repairs come first, because they restart the same process.
+        healNext(steps, now, open.stream().filter(FailedReload::halfStarted));
         goBack(steps, series, now);
         continueRest(steps, series, now);
         List<PlannedMount> moved = steps.isEmpty() ? List.of() : WayBack.moved(series);
@@ -284,23 +286,16 @@ public record NextStep(
         steps.forEach(s -> repaired.addAll(s.mounts()));
         int before = steps.size();
         for (ReloadRun run : series.current().reversed()) {
-            List<BitSet> needed = worthReloading(stillFailed(series, run, now), run, series, now);
+            // The user may retry the run that they name, whatever has happened since.
+            List<BitSet> named = failed(run, p -> series.isLast(run) && !run.cannotSave(p));
+            List<BitSet> needed = worthReloading(named, run, series, now);
             String id = run.plan().id().value();
+            Predicate<FailedReload> left =
+                    f -> f.run().equals(id) && !repaired.contains(f.mount().path());
             for (int n = 0; n < needed.size(); n++) {
                 PlannedNode node = run.plan().nodes().get(n);
-                needed.get(n)
-                        .or(
-                                unsettled(
-                                        run.plan(),
-                                        now,
-                                        f ->
-                                                f.run().equals(id)
-                                                        && !repaired.contains(f.mount().path())
-                                                        && (!f.node().alone()
-                                                                || f.node()
-                                                                        .is(
-                                                                                node.name(),
-                                                                                node.asked()))));
+                Predicate<FailedReload> here = f -> f.node().covers(node.name(), node.asked());
+                needed.get(n).or(unsettled(run.plan(), now, left.and(here)));
             }
             addAll(steps, Kind.RETRY, run, needed);
             if (steps.size() > before) {
@@ -382,88 +377,46 @@ public record NextStep(
                         .contains(mount.configuredVersion());
     }
 
-    /// Leaves out the mounts of an earlier run that were reloaded since, or that are in order again.
-    private static List<BitSet> stillFailed(RunSeries series, ReloadRun run, Assessment now) {
-        Set<MountPath> reloaded = series.reloadedSince(run);
-        boolean last = series.isLast(run);
-        return failed(
-                run,
-                place -> {
-                    MountPath path = run.plan().mounts().get(place.mount()).path();
-                    boolean well =
-                            now.mount(path)
-                                    .filter(a -> a.state() instanceof MountState.InOrder)
-                                    .isPresent();
-                    return !run.cannotSave(place) && (last || !(well || reloaded.contains(path)));
-                });
-    }
-
-    /// Heals what an earlier run has left down, because a repair looks only at its own nodes and mounts.
-    private static void healEarlier(List<NextStep> steps, RunSeries series, Assessment now) {
+    /// Heals remembered failures at their nodes, unless a more urgent step is listed.
+    private static void healNext(
+            List<NextStep> steps, Assessment now, Stream<FailedReload> failures) {
         if (!steps.isEmpty()) {
             return;
         }
-        boolean anyNode = series.last().plan().followsActive();
-        List<Damage.Place> places =
-                series.earlier().stream().flatMap(r -> series.stillDown(r).stream()).toList();
+        List<FailedReload> curable =
+                failures.filter(f -> isReloadable(f.mount().path(), now)).toList();
+        boolean standbysRun = now.snapshot().traits().othersRunPlugins();
         for (Node node : now.snapshot().nodes().known().orElse(List.of())) {
-            List<MountPath> down =
-                    places.stream()
-                            .filter(p -> anyNode ? node.active() : p.node().equals(node.name()))
-                            .map(p -> p.mount().path())
+            List<MountPath> mounts =
+                    curable.stream()
+                            .filter(f -> standbysRun ? f.node().is(node) : node.active())
+                            .map(f -> f.mount().path())
                             .distinct()
-                            .filter(path -> downAndReloadable(now, path))
+                            .sorted()
                             .toList();
-            heal(steps, PlannedNode.of(node), down);
+            heal(steps, PlannedNode.of(node), mounts);
         }
     }
 
-    private static boolean downAndReloadable(Assessment now, MountPath path) {
-        return now.mount(path).filter(a -> a.down() && !a.tainted()).isPresent();
+    private static boolean isReloadable(MountPath path, Assessment now) {
+        return now.mount(path).filter(a -> !a.tainted()).isPresent();
     }
 
-    /// Extends a repair that has worked to the nodes where the same mount's failure still stands, such as standbys that followed a
-    /// failed initialization. Waits for that repair, because a failure would take the mount down there.
-    private static void healFollowers(List<NextStep> steps, RunSeries series, Assessment now) {
+    private static boolean isStillDown(FailedReload failure, Assessment now) {
+        return failure.sign() == FailedReload.Sign.DOWN
+                && now.mount(failure.mount().path()).filter(Assessed::down).isPresent();
+    }
+
+    /// Finds the failures of a repaired mount that still stand at other nodes, such as standbys that followed a failed
+    /// initialization. Waits for that repair, because a failure would take the mount down there.
+    private static Stream<FailedReload> followers(RunSeries series, Assessment now) {
         ReloadRun run = series.last();
-        if (!steps.isEmpty() || series.earlier().isEmpty() || AttentionNeeded.after(run)) {
-            return;
+        if (series.earlier().isEmpty() || AttentionNeeded.after(run)) {
+            return Stream.empty();
         }
-        for (Node node : now.snapshot().nodes().known().orElse(List.of())) {
-            List<MountPath> failed =
-                    run.plan().mounts().stream()
-                            .filter(m -> failedAloneAt(node, now, run.plan().locate(m)))
-                            .map(PlannedMount::path)
-                            .toList();
-            heal(steps, PlannedNode.of(node), failed);
-        }
-    }
-
-    private static boolean failedAloneAt(Node node, Assessment now, MountLocation mount) {
-        return now.failuresOf(mount).stream().anyMatch(f -> f.node().alone() && f.node().is(node));
-    }
-
-    /// Reloads neighbors whose start failed. Waits for other repairs, because these restart the same process.
-    private static void healHalfStarted(List<NextStep> steps, RunSeries series, Assessment now) {
-        if (!steps.isEmpty()) {
-            return;
-        }
-        ReloadPlan plan = series.last().plan();
-        List<ReloadEvent.DownMount> open = series.halfStarted();
-        boolean standbysRun = plan.traits().othersRunPlugins();
-        for (Node node : now.snapshot().nodes().known().orElse(List.of())) {
-            heal(
-                    steps,
-                    PlannedNode.of(node),
-                    open.stream()
-                            // Another active node has started them anew.
-                            .filter(d ->
-                                    d.node().equals(node.name()) && (standbysRun || node.active()))
-                            .filter(d -> d.mount().namespace().equals(plan.origin().namespace()))
-                            .map(d -> d.mount().path())
-                            .filter(path -> now.mount(path).isPresent())
-                            .toList());
-        }
+        return run.plan().mounts().stream()
+                .flatMap(m -> now.failuresOf(run.plan().locate(m)).stream())
+                .filter(f -> f.node().alone());
     }
 
     /// The node that is active by the cluster's own list. Empty if the run has seen a newer change.

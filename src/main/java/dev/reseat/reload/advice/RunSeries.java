@@ -4,7 +4,6 @@ import dev.reseat.reload.Pace;
 import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadEvent.CellRef;
-import dev.reseat.reload.ReloadEvent.DownMount;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.RunId;
@@ -27,7 +26,6 @@ import java.util.BitSet;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -150,8 +148,8 @@ public record RunSeries(List<ReloadRun> runs) {
     }
 
     private boolean leftWork() {
-        return earlier().stream().anyMatch(r -> !stillDown(r).isEmpty())
-                || !halfStarted().isEmpty()
+        Ledger alone = Ledger.of(runs.toArray(ReloadRun[]::new));
+        return alone.open().stream().anyMatch(f -> isHere(f.mount()))
                 || runs.stream()
                         .anyMatch(r -> stillPending(r).stream().anyMatch(m -> !m.isEmpty()));
     }
@@ -259,29 +257,13 @@ public record RunSeries(List<ReloadRun> runs) {
         return lost;
     }
 
-    /// Returns what a run has left down in its namespace, and no later one has reloaded.
-    List<Damage.Place> stillDown(ReloadRun run) {
-        List<Reach> later = after(run).map(Reach::reloaded).toList();
-        return Damage.of(run).places().stream()
-                .filter(p -> p.mount().namespace().equals(run.plan().origin().namespace()))
-                .filter(p -> later.stream().noneMatch(r -> r.has(p.mount().path(), p.node())))
-                .toList();
+    /// Returns the failures of these runs that the memory still holds.
+    public Stream<FailedReload> open(Assessment now) {
+        return now.failures().open().filter(this::caused);
     }
 
-    /// Returns the mounts that a run has restarted as neighbors, whose start failed, and that no request has named since.
-    public List<DownMount> halfStarted() {
-        Map<DownMount.Key, DownMount> open = new LinkedHashMap<>();
-        for (ReloadRun run : runs) {
-            run.otherMounts().halfStarted().forEach(d -> open.put(d.key(), d));
-            if (!open.isEmpty()) {
-                Reach reloaded = Reach.reloaded(run);
-                open.values()
-                        .removeIf(d ->
-                                d.mount().namespace().equals(run.plan().origin().namespace())
-                                        && reloaded.has(d.mount().path(), d.node()));
-            }
-        }
-        return List.copyOf(open.values());
+    boolean isHere(MountLocation mount) {
+        return mount.namespace().equals(last().plan().origin().namespace());
     }
 
     /// Returns the mounts of other namespaces that the series has left down, and that a reload may repair.
@@ -294,23 +276,22 @@ public record RunSeries(List<ReloadRun> runs) {
                         .map(ExternalMounts.Row::mount)
                         .collect(Collectors.toSet());
         Stream<MountLocation> damaged =
-                Stream.concat(
-                                Damage.of(last()).places().stream(),
-                                earlier().stream()
-                                        .flatMap(r -> Damage.of(r).places().stream())
-                                        .filter(p -> down.contains(p.mount())))
+                Damage.of(last()).places().stream()
                         .filter(p -> !Probe.Down.tainted(p.words()))
                         .map(Damage.Place::mount);
-        return Stream.concat(damaged, halfStarted().stream().map(DownMount::mount))
-                .filter(m -> !m.namespace().equals(last().plan().origin().namespace()))
-                .distinct()
-                .toList();
+        // The failures in namespaces that aren't below this one are listed as past.
+        Stream<MountLocation> remembered =
+                Stream.concat(open(now), now.failures().past().stream().filter(this::caused))
+                        .filter(f -> f.halfStarted() || down.contains(f.mount()))
+                        .map(FailedReload::mount);
+        return Stream.concat(damaged, remembered).filter(m -> !isHere(m)).distinct().toList();
     }
 
-    /// Returns the mounts of a run that a later one has reloaded.
+    /// Returns the mounts that the runs after this one have reloaded.
     Set<MountPath> reloadedSince(ReloadRun run) {
         return after(run)
-                .flatMap(r -> Reach.reloaded(r).mounts().stream())
+                .flatMap(r -> r.placedCells().filter(p -> r.touched(p.place())))
+                .map(p -> p.mount().path())
                 .collect(Collectors.toSet());
     }
 
@@ -326,16 +307,6 @@ public record RunSeries(List<ReloadRun> runs) {
                             .map(PlannedMount::path)
                             .collect(Collectors.toSet()),
                     run.plan());
-        }
-
-        static Reach reloaded(ReloadRun run) {
-            Set<MountPath> mounts = new HashSet<>();
-            for (int m = 0; m < run.plan().mounts().size(); m++) {
-                if (run.touched(m)) {
-                    mounts.add(run.plan().mounts().get(m).path());
-                }
-            }
-            return new Reach(mounts, run.plan());
         }
 
         boolean has(MountPath mount, String node) {

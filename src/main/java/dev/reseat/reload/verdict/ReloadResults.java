@@ -62,9 +62,7 @@ public record ReloadResults(
         /// Returns true if this reload has replaced the process of an earlier one of the same mount.
         public boolean reaches(FailedReload earlier) {
             return connection.equals(earlier.connection())
-                    && (everywhere
-                            || !earlier.node().alone()
-                            || earlier.node().is(node.name(), node.asked()));
+                    && (everywhere || earlier.node().covers(node.name(), node.asked()));
         }
     }
 

@@ -75,6 +75,11 @@ public record FailedReload(
             return is(node.name(), node.asked());
         }
 
+        /// Returns true if a reload at that node replaces the result at this one.
+        public boolean covers(String otherName, NodeAddress otherAsked) {
+            return !alone || is(otherName, otherAsked);
+        }
+
         /// Finds the node that shows how the mount is now.
         public Optional<Node> in(ClusterSnapshot snapshot) {
             return alone
@@ -113,6 +118,11 @@ public record FailedReload(
 
     public boolean ofNeighbor() {
         return plugin.isEmpty();
+    }
+
+    /// Returns true for a neighbor that responds, although its start has failed.
+    public boolean halfStarted() {
+        return ofNeighbor() && sign == Sign.NAMED && !ofConnection();
     }
 
     public boolean ofConnection() {

@@ -11,7 +11,7 @@ import dev.reseat.fakes.Example;
 import dev.reseat.fakes.Plans;
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.reload.ReloadPlan;
-import dev.reseat.session.Ledger;
+import dev.reseat.reload.advice.Ledger;
 import dev.reseat.ui.reload.plan.ConfirmView;
 import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.vault.address.Namespace;

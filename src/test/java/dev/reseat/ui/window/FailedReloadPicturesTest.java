@@ -9,7 +9,7 @@ import dev.reseat.fakes.Plans;
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadScope;
-import dev.reseat.session.Ledger;
+import dev.reseat.reload.advice.Ledger;
 import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.plugins.Mount;

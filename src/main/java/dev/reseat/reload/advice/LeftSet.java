@@ -1,4 +1,4 @@
-package dev.reseat.session;
+package dev.reseat.reload.advice;
 
 import dev.reseat.reload.PlannedConnection;
 import dev.reseat.reload.PlannedMount;
@@ -27,24 +27,25 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Remembers the versions that bad runs have left set, so that nobody starts them only because they are due. The newest run about a
 /// mount or a database connection decides. Neither age nor a restart changes that.
 final class LeftSet {
-    private final Map<Subject, Decision> decisions = new HashMap<>();
+    private final Map<Item, Decision> items = new HashMap<>();
+    private final Map<Pin, Decision> pins = new HashMap<>();
+
+    /// A run that can't be read may have set anything in its namespace.
+    private final Map<Namespace, Decision> unreadable = new HashMap<>();
+
     private int runs;
 
-    private sealed interface Subject {}
-
     /// @param connection empty for the mount itself
-    private record Item(MountLocation mount, String connection) implements Subject {}
+    private record Item(MountLocation mount, String connection) {}
 
-    private record Pin(Namespace namespace, PluginType type, String plugin) implements Subject {}
-
-    /// Stands for the mounts of a run that can't be read.
-    private record Anything(Namespace namespace) implements Subject {}
+    private record Pin(Namespace namespace, PluginType type, String plugin) {}
 
     /// @param order counts the runs
     /// @param run names a bad run in a sentence; empty for a good one
@@ -68,20 +69,20 @@ final class LeftSet {
         for (PlannedMount m : plan.mounts()) {
             Decision decision =
                     new Decision(order, m.external() ? name : "", m.accessor(), m.expected());
-            decisions.put(new Item(plan.locate(m), ""), decision);
+            items.put(new Item(plan.locate(m), ""), decision);
             if (choice.changesPin(m.pinned())) {
-                decisions.put(
+                pins.put(
                         new Pin(here, m.path().type(), m.plugin()),
                         new Decision(order, name, "", m.expected()));
             }
         }
         for (PlannedConnection c : plan.connections()) {
             Decision decision = new Decision(order, name, "", Optional.ofNullable(c.starts()));
-            decisions.put(
+            items.put(
                     new Item(new MountLocation(here, c.config().engine()), c.config().name()),
                     decision);
             if (plan.steps().getFirst() instanceof Step.PinConnections) {
-                decisions.put(new Pin(here, PluginType.DATABASE, c.plugin()), decision);
+                pins.put(new Pin(here, PluginType.DATABASE, c.plugin()), decision);
             }
         }
     }
@@ -89,26 +90,27 @@ final class LeftSet {
     void addUnreadable(Outline run) {
         String name =
                 "The reload %s can’t be read from the history. It may have".formatted(run.run());
-        decisions.put(
-                new Anything(run.namespace()), new Decision(runs++, name, "", Optional.empty()));
+        unreadable.put(run.namespace(), new Decision(runs++, name, "", Optional.empty()));
     }
 
     /// Returns true if a good run could end a warning.
     boolean waitsFor(Outline run) {
-        return decisions.entrySet().stream()
-                .filter(e -> !e.getValue().run().isEmpty())
-                .anyMatch(e ->
-                        switch (e.getKey()) {
-                            case Item(MountLocation mount, _) ->
-                                    mount.namespace().equals(run.namespace())
-                                            && run.mounts().containsKey(mount.path());
-                            case Pin pin -> pin.namespace().equals(run.namespace());
-                            case Anything(Namespace namespace) -> namespace.equals(run.namespace());
-                        });
+        Namespace here = run.namespace();
+        return unreadable.containsKey(here)
+                || warned(pins).anyMatch(pin -> pin.namespace().equals(here))
+                || warned(items)
+                        .map(Item::mount)
+                        .anyMatch(m ->
+                                m.namespace().equals(here) && run.mounts().containsKey(m.path()));
     }
 
-    /// Returns a check for each run that has left some of these mounts due.
-    List<HistoryCheck> checks(List<Assessed> due, ClusterSnapshot now) {
+    private static <T> Stream<T> warned(Map<T, Decision> all) {
+        return all.entrySet().stream()
+                .filter(e -> !e.getValue().run().isEmpty())
+                .map(Map.Entry::getKey);
+    }
+
+    List<String> sentences(List<Assessed> due, ClusterSnapshot now) {
         Map<String, List<String>> byRun = new LinkedHashMap<>();
         Databases databases = now.databases().known().orElse(Databases.NONE);
         for (Assessed a : due) {
@@ -127,19 +129,15 @@ final class LeftSet {
                 }
             }
         }
-        List<HistoryCheck> checks = new ArrayList<>();
-        byRun.forEach((run, names) -> {
-            String text =
-                    "%s left %s set to a version that may not start."
-                            .formatted(run, Plurals.some(names));
-            checks.add(new HistoryCheck(HistoryCheck.Code.LEFT_SET, text));
-        });
-        return checks;
+        String text = "%s left %s set to a version that may not start.";
+        return byRun.entrySet().stream()
+                .map(e -> text.formatted(e.getKey(), Plurals.some(e.getValue())))
+                .toList();
     }
 
     private Optional<String> leftBy(Item item, Pin pin, String accessor, NextStart next) {
-        return Stream.of(item, pin, new Anything(pin.namespace()))
-                .flatMap(subject -> Stream.ofNullable(decisions.get(subject)))
+        return Stream.of(items.get(item), pins.get(pin), unreadable.get(pin.namespace()))
+                .filter(Objects::nonNull)
                 .filter(d -> d.accessor().isEmpty() || d.accessor().equals(accessor))
                 .max(Comparator.comparingInt(Decision::order))
                 .filter(d ->

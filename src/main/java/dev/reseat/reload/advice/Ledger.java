@@ -1,10 +1,12 @@
-package dev.reseat.session;
+package dev.reseat.reload.advice;
 
 import dev.reseat.reload.journal.Journal.Outline;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.reload.verdict.ReloadResults;
 import dev.reseat.reload.verdict.ReloadResults.Success;
 import dev.reseat.vault.plugins.MountLocation;
+import dev.reseat.vault.snapshot.Assessment.Assessed;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.FailedReload;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -14,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 
 /// The memory of one cluster: adds up its runs, oldest first, to what no later success has made up for. Knows nothing of how the
-/// cluster is now. Doesn't change once [RunMemory] has returned it.
+/// cluster is now. Not thread-safe while runs are added.
 public final class Ledger {
     private static final Comparator<FailedReload> NEWEST_FIRST =
             Comparator.comparing(FailedReload::at)
@@ -39,7 +41,7 @@ public final class Ledger {
         return ledger;
     }
 
-    void add(ReloadRun run) {
+    public void add(ReloadRun run) {
         ReloadResults results = ReloadResults.of(run);
         results.succeeded().forEach(this::replaceBy);
         for (FailedReload later : results.failed()) {
@@ -60,7 +62,7 @@ public final class Ledger {
         runs.add(run);
     }
 
-    void addUnreadable(Outline run) {
+    public void addUnreadable(Outline run) {
         unreadable.add(run);
         leftSet.addUnreadable(run);
     }
@@ -82,7 +84,7 @@ public final class Ledger {
     }
 
     /// Returns true if a good run could change anything here.
-    boolean waitsFor(Outline run) {
+    public boolean waitsFor(Outline run) {
         return run.mounts().entrySet().stream()
                         .anyMatch(m ->
                                 waitsFor(
@@ -98,11 +100,11 @@ public final class Ledger {
     }
 
     /// Returns the last reload of each mount at each node, if that was no success. The newest comes first.
-    List<FailedReload> open() {
+    public List<FailedReload> open() {
         return sorted(open);
     }
 
-    List<FailedReload> past() {
+    public List<FailedReload> past() {
         return sorted(past);
     }
 
@@ -111,7 +113,7 @@ public final class Ledger {
     }
 
     /// Names the newest bad run that can't be read, in a sentence. Empty if none has begun after this time.
-    String unreadSince(Instant since) {
+    public String unreadSince(Instant since) {
         return unreadable.reversed().stream()
                 .filter(run -> run.begunAt().isAfter(since))
                 .map(run ->
@@ -121,12 +123,13 @@ public final class Ledger {
                 .orElse("");
     }
 
-    LeftSet leftSet() {
-        return leftSet;
+    /// Returns a sentence for each run that has left some of these mounts due.
+    public List<String> leftSet(List<Assessed> due, ClusterSnapshot now) {
+        return leftSet.sentences(due, now);
     }
 
     /// Returns the runs that were read: those with trouble, and some good ones.
-    List<ReloadRun> runs() {
+    public List<ReloadRun> runs() {
         return runs;
     }
 }

@@ -1,0 +1,102 @@
+package dev.reseat.session;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.reseat.fakes.Example;
+import dev.reseat.fakes.Plans;
+import dev.reseat.reload.PlannedNode;
+import dev.reseat.reload.ReloadEvent;
+import dev.reseat.reload.ReloadEvent.DownMount;
+import dev.reseat.reload.ReloadEvent.Surveyed;
+import dev.reseat.reload.advice.NextStep;
+import dev.reseat.reload.journal.JournalException;
+import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.plugins.MountLocation;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.snapshot.NodeRole;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.LongFunction;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The next steps and `status` agree about what is left to repair.
+class AdviceFromMemoryTest {
+    private FailureRig rig;
+
+    @BeforeEach
+    void open(@TempDir Path folder) throws JournalException {
+        rig = new FailureRig(folder, Example.VAULT_1_20);
+    }
+
+    @AfterEach
+    void close() {
+        rig.close();
+    }
+
+    private static DownMount neighbor(String path) {
+        return new DownMount(
+                new MountLocation(Namespace.ROOT, new MountPath(path)), "bao-0", FailureRig.CAUSE);
+    }
+
+    private NextSteps next(ReloadRun run) {
+        Session session = rig.session();
+        return session.nextSteps(session.series(run), session.read());
+    }
+
+    private NextStep recommended(ReloadRun run) {
+        NextSteps next = next(run);
+        return (NextStep) next.recommended().orElseThrow(() -> new AssertionError(next)).step();
+    }
+
+    private ReloadRun succeeds(String path, DownMount... halfStarted) throws JournalException {
+        List<DownMount> half = List.of(halfStarted);
+        List<String> untold = half.stream().map(DownMount::words).toList();
+        LongFunction<ReloadEvent> survey =
+                n -> new Surveyed(n, Example.START, 1, List.of(), untold, List.of(), half);
+        ReloadRun run =
+                rig.record(
+                        rig.plan(path),
+                        r -> r.sent(0).done(0).seen(0, 0, Plans.NEW).then(survey).closed());
+        rig.runs(path, Plans.NEW);
+        return run;
+    }
+
+    @Test
+    void aNeighborWhoseStartFailedIsRepairedAtTheNextLeader() throws JournalException {
+        ReloadRun run = succeeds("billing/", neighbor("crm/"));
+        rig.nodes(
+                List.of(
+                        Example.node("bao-0", NodeRole.STANDBY),
+                        Example.node("bao-1", NodeRole.ACTIVE)));
+
+        assertEquals(List.of("crm/ on bao-0"), rig.standing());
+        NextStep repair = recommended(run);
+        assertEquals(List.of(new MountPath("crm/")), repair.mounts());
+        assertEquals(List.of("bao-1"), repair.nodes().stream().map(PlannedNode::name).toList());
+    }
+
+    @Test
+    void aNeighborWhoseStartFailedIsRepairedAlsoAfterAGreenVerdict() throws JournalException {
+        ReloadRun run = succeeds("billing/", neighbor("crm/"));
+
+        assertEquals(List.of(new MountPath("crm/")), recommended(run).mounts());
+        assertEquals(
+                "Fix what made the start of crm/ fail on bao-0: " + FailureRig.CAUSE + ".",
+                next(run).recommended().orElseThrow().before().getFirst().text());
+    }
+
+    @Test
+    void theAdviceEndsOnceTwoNeighborsAreRepairedOneAfterTheOther() throws JournalException {
+        succeeds("billing/", neighbor("crm/"), neighbor("payroll/"));
+        assertEquals(List.of(new MountPath("payroll/")), recommended(succeeds("crm/")).mounts());
+
+        ReloadRun second = succeeds("payroll/");
+
+        assertEquals(List.of(), rig.standing());
+        assertEquals(new Recommendation.Nothing(), next(second).best());
+    }
+}
