@@ -12,6 +12,7 @@ import dev.reseat.reload.state.StepState;
 import dev.reseat.reload.verdict.AttentionNeeded;
 import dev.reseat.text.Plurals;
 import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.PluginBuild;
@@ -29,16 +30,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Remembers the versions that bad runs have left set, so that nobody starts them only because they are due. The newest run about a
-/// mount or a database connection decides. Neither age nor a restart changes that.
+/// Remembers the versions that bad runs have left set, so that nobody starts them only because they are due. Only a good run about a
+/// mount or a database connection ends that. Age, a restart and a bad run with another version don't.
 final class LeftSet {
-    private final Map<Item, Decision> items = new HashMap<>();
-    private final Map<Pin, Decision> pins = new HashMap<>();
+    private final Map<Item, List<Decision>> items = new HashMap<>();
+    private final Map<Pin, List<Decision>> pins = new HashMap<>();
 
     /// A run that can't be read may have set anything in its namespace.
-    private final Map<Namespace, Decision> unreadable = new HashMap<>();
+    private final Map<Namespace, List<Decision>> unreadable = new HashMap<>();
 
     private int runs;
 
@@ -51,7 +54,12 @@ final class LeftSet {
     /// @param run names a bad run in a sentence; empty for a good one
     /// @param accessor empty unless it is about one mount
     /// @param build empty if that is unknown
-    private record Decision(int order, String run, String accessor, Optional<PluginBuild> build) {}
+    private record Decision(int order, String run, String accessor, Optional<PluginBuild> build) {
+        boolean isAbout(NextStart next) {
+            return !(next instanceof NextStart.Row(var row, _))
+                    || build.map(row.build()::equals).orElse(true);
+        }
+    }
 
     void add(ReloadRun run) {
         ReloadPlan plan = run.plan();
@@ -67,30 +75,39 @@ final class LeftSet {
         String name = bad ? "The reload %s (%s) has".formatted(plan.id(), verdict) : "";
         Namespace here = plan.origin().namespace();
         for (PlannedMount m : plan.mounts()) {
-            Decision decision =
-                    new Decision(order, m.external() ? name : "", m.accessor(), m.expected());
-            items.put(new Item(plan.locate(m), ""), decision);
+            if (m.external() || !bad) {
+                decide(
+                        items,
+                        new Item(plan.locate(m), ""),
+                        new Decision(order, name, m.accessor(), m.expected()));
+            }
             if (choice.changesPin(m.pinned())) {
-                pins.put(
+                decide(
+                        pins,
                         new Pin(here, m.path().type(), m.plugin()),
                         new Decision(order, name, "", m.expected()));
             }
         }
         for (PlannedConnection c : plan.connections()) {
             Decision decision = new Decision(order, name, "", Optional.ofNullable(c.starts()));
-            items.put(
+            decide(
+                    items,
                     new Item(new MountLocation(here, c.config().engine()), c.config().name()),
                     decision);
             if (plan.steps().getFirst() instanceof Step.PinConnections) {
-                pins.put(new Pin(here, PluginType.DATABASE, c.plugin()), decision);
+                decide(pins, new Pin(here, PluginType.DATABASE, c.plugin()), decision);
             }
         }
+    }
+
+    private static <T> void decide(Map<T, List<Decision>> all, T subject, Decision decision) {
+        all.computeIfAbsent(subject, _ -> new ArrayList<>()).add(decision);
     }
 
     void addUnreadable(Outline run) {
         String name =
                 "The reload %s can’t be read from the history. It may have".formatted(run.run());
-        unreadable.put(run.namespace(), new Decision(runs++, name, "", Optional.empty()));
+        decide(unreadable, run.namespace(), new Decision(runs++, name, "", Optional.empty()));
     }
 
     /// Returns true if a good run could end a warning.
@@ -104,19 +121,24 @@ final class LeftSet {
                                 m.namespace().equals(here) && run.mounts().containsKey(m.path()));
     }
 
-    private static <T> Stream<T> warned(Map<T, Decision> all) {
+    private static <T> Stream<T> warned(Map<T, List<Decision>> all) {
         return all.entrySet().stream()
-                .filter(e -> !e.getValue().run().isEmpty())
+                .filter(e -> !e.getValue().getLast().run().isEmpty())
                 .map(Map.Entry::getKey);
     }
 
     List<String> sentences(List<Assessed> due, ClusterSnapshot now) {
         Map<String, List<String>> byRun = new LinkedHashMap<>();
         Databases databases = now.databases().known().orElse(Databases.NONE);
+        Map<String, Item> remounted = withoutMount(now);
         for (Assessed a : due) {
             MountPath path = a.mount().path();
             Pin pin = new Pin(a.namespace(), path.type(), a.mount().plugin());
-            leftBy(new Item(a.location(), ""), pin, a.mount().accessor(), a.next())
+            String accessor = a.mount().accessor();
+            Item item = new Item(a.location(), "");
+            leftBy(item, pin, accessor, a.next())
+                    .or(() ->
+                            leftBy(remounted.getOrDefault(accessor, item), pin, accessor, a.next()))
                     .ifPresent(run ->
                             byRun.computeIfAbsent(run, _ -> new ArrayList<>()).add(path.value()));
             for (DatabaseConnection c : databases.of(path)) {
@@ -135,14 +157,28 @@ final class LeftSet {
                 .toList();
     }
 
+    /// Lists by accessor the warned mounts whose path is gone, because `sys/remount` keeps accessor and version.
+    private Map<String, Item> withoutMount(ClusterSnapshot now) {
+        Set<MountPath> paths = now.mounts().stream().map(Mount::path).collect(Collectors.toSet());
+        Map<String, Item> found = new HashMap<>();
+        items.forEach((item, all) -> {
+            Decision last = all.getLast();
+            if (!last.run().isEmpty()
+                    && !last.accessor().isEmpty()
+                    && !paths.contains(item.mount().path())) {
+                found.put(last.accessor(), item);
+            }
+        });
+        return found;
+    }
+
     private Optional<String> leftBy(Item item, Pin pin, String accessor, NextStart next) {
         return Stream.of(items.get(item), pins.get(pin), unreadable.get(pin.namespace()))
                 .filter(Objects::nonNull)
+                .flatMap(List::stream)
                 .filter(d -> d.accessor().isEmpty() || d.accessor().equals(accessor))
+                .filter(d -> d.run().isEmpty() || d.isAbout(next))
                 .max(Comparator.comparingInt(Decision::order))
-                .filter(d ->
-                        !(next instanceof NextStart.Row(var row, _))
-                                || d.build().map(row.build()::equals).orElse(true))
                 .map(Decision::run)
                 .filter(run -> !run.isEmpty());
     }
