@@ -148,6 +148,7 @@ public final class PlanOptions {
 
     /// Sets what to change instead of reloading mounts.
     void change(ReloadTarget target) {
+        recommended = Optional.empty();
         change = Optional.of(target);
     }
 

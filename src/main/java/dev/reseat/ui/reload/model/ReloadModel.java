@@ -386,6 +386,9 @@ public final class ReloadModel {
 
     /// Plans a step after a verdict, or a repair from the details. Sends nothing. Does nothing during a reload.
     public void follow(FollowUp step) {
+        if (state.get().underWay()) {
+            return;
+        }
         NextSteps listed = nextSteps.listedProperty().get();
         // The details offer only what they advise, unless the last verdict has passed that over.
         boolean recommended =
@@ -393,19 +396,20 @@ public final class ReloadModel {
                         .filter(o -> isSameStep(o.step(), step))
                         .allMatch(listed::recommends);
         ReloadChoice wanted = ChoiceBuilder.of(step, ChoiceBuilder.USUAL_PACE);
-        if (!(wanted.target() instanceof ReloadTarget.OfMounts(var mounts))) {
-            change(wanted.target());
-        } else if (!state.get().underWay()) {
-            state.set(new ReloadState.Nothing());
+        state.set(new ReloadState.Nothing());
+        if (wanted.target() instanceof ReloadTarget.OfMounts(var mounts)) {
             selection.set(mounts);
             options.follow(mounts, wanted);
-            if (recommended) {
-                assessmentProperty()
-                        .get()
-                        .ifPresent(now -> options.recommend(selection.mounts(), now.snapshot()));
-            }
-            plan();
+        } else {
+            selection.clear();
+            options.change(wanted.target());
         }
+        if (recommended) {
+            assessmentProperty()
+                    .get()
+                    .ifPresent(now -> options.recommend(selection.mounts(), now.snapshot()));
+        }
+        plan();
     }
 
     /// Ignores what a step knows about earlier runs, because the details know nothing about them.
