@@ -230,7 +230,7 @@ record NextCommands(
         }
         approval.repeatIn(command);
         String purpose =
-                switch (form) {
+                switch (kind) {
                     case HEAL -> "Remove the cause, then reload what is down";
                     case STEP_DOWN -> "Make another node active, so that the mounts can save again";
                     case RETRY ->

@@ -136,7 +136,7 @@ final class RunText {
         ConnectionResults.of(run)
                 .down()
                 .forEach(d ->
-                        with.apply(d.result().words())
+                        with.apply(d.result().reason())
                                 .add(d.result().connection() + " on " + d.node()));
         return places;
     }

@@ -46,6 +46,11 @@ public record ConnectionResult(
                 || state == State.UNKNOWN;
     }
 
+    /// Returns the server's words, or the state if there are none.
+    public String reason() {
+        return words.isBlank() ? state.shown() : words;
+    }
+
     /// Names its plugin with the version.
     public String program() {
         return (plugin + " " + version).strip();

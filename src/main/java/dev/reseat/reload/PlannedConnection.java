@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// @param pinned the version that its plugin was pinned to; empty if none
 /// @param verifies false if the server opens it without testing it
 /// @param starts the build with which it opens again; null if that is unknown or not in the catalog
-/// @param failed true if it went down with that build, and hasn't connected since
+/// @param failed true if it has failed or got no answer with that build, and hasn't connected since
 public record PlannedConnection(
         Config config,
         String plugin,

@@ -1,5 +1,6 @@
 package dev.reseat.session;
 
+import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.MountReading;
 import dev.reseat.vault.answer.Part;
@@ -41,11 +42,14 @@ final class FailureEvidence {
 
     /// Returns true for a mount of the snapshot's namespace, and for one below it that the token can see.
     boolean covers(FailedReload failure) {
-        String namespace = failure.mount().namespace().path();
-        boolean below =
-                snapshot.namespace().root()
-                        || namespace.startsWith(snapshot.namespace().path() + "/");
-        return here(failure) || (below && listed.contains(failure.mount()));
+        return here(failure) || (below(failure) && listed.contains(failure.mount()));
+    }
+
+    boolean below(FailedReload failure) {
+        Namespace from = snapshot.namespace();
+        return !here(failure)
+                && (from.root()
+                        || failure.mount().namespace().path().startsWith(from.path() + "/"));
     }
 
     boolean here(FailedReload failure) {

@@ -75,6 +75,8 @@ public sealed interface Recommendation {
             best =
                     best.or(() -> first(moves, Kind.GO_BACK))
                             .or(() -> reopening.filter(steps::contains));
+        } else if (!ConnectionResults.unanswered(run).isEmpty()) {
+            best = best.or(() -> first(steps, Kind.RETRY)).or(() -> first(steps, Kind.GO_BACK));
         } else if (down || !stopped.isEmpty()) {
             best = best.or(() -> back.filter(_ -> down || leftSet));
         } else {

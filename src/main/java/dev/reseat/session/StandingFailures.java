@@ -93,7 +93,10 @@ final class StandingFailures {
             FailureEvidence shown = new FailureEvidence(snapshot);
             findChanges(open.stream().filter(shown::covers).toList(), shown, snapshot);
             for (FailedReload f : open) {
-                if (change(f) == Change.ENDED || !shown.covers(f)) {
+                if (f.ofConnection() && shown.below(f) && stands(f)) {
+                    // No reading from here shows whether it has ended.
+                    old.add(f);
+                } else if (change(f) == Change.ENDED || !shown.covers(f)) {
                     past.add(f);
                 } else if (f.unanswered()) {
                     unanswered.add(f);

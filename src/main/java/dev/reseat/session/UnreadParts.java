@@ -6,6 +6,8 @@ import dev.reseat.session.Health.Open;
 import dev.reseat.text.Plurals;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.answer.VaultFailure;
+import dev.reseat.vault.plugins.Mount;
+import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.Databases;
@@ -15,6 +17,7 @@ import dev.reseat.vault.snapshot.MountState;
 import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.snapshot.Raft;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +45,7 @@ final class UnreadParts {
         otherLists();
         connections();
         lostAnswers();
+        remounted();
         if (!now.failures().unread().isEmpty()) {
             found.add(new Gap(Open.FAILED_RELOADS, now.failures().unread()));
         } else if (!now.failures().unreadNote().isEmpty()) {
@@ -131,11 +135,9 @@ final class UnreadParts {
                         .filter(f -> f.at().plus(FailedReload.RECENT).isAfter(snapshot.begunAt()))
                         .filter(f ->
                                 !f.mount().namespace().equals(snapshot.namespace())
-                                        || now.mount(f.mount().path())
-                                                .map(a -> a.mount().running())
-                                                .filter(f::tried)
-                                                .isPresent())
-                        .map(f -> f.mount().seenFrom(snapshot.namespace()))
+                                        || f.ofConnection()
+                                        || now.runsBuildOf(f))
+                        .map(f -> f.subject(snapshot.namespace()))
                         .distinct()
                         .toList();
         if (!mounts.isEmpty()) {
@@ -145,6 +147,32 @@ final class UnreadParts {
                             "The history has no answer to the reload of %s, so a failed initialization would be unseen. Reload again to be sure."
                                     .formatted(Plurals.some(mounts)),
                             true));
+        }
+    }
+
+    /// The memory knows mounts by their path, but `sys/remount` doesn't repair one.
+    private void remounted() {
+        Map<String, FailedReload> byAccessor = new HashMap<>();
+        now.failures().past().stream()
+                .filter(f -> !f.unanswered() && !f.accessor().isEmpty())
+                .filter(f -> f.at().plus(FailedReload.RECENT).isAfter(snapshot.begunAt()))
+                .filter(f ->
+                        now.mount(f.mount().path())
+                                .filter(a -> f.isAbout(a.mount().accessor()))
+                                .isEmpty())
+                .forEach(f -> byAccessor.putIfAbsent(f.accessor(), f));
+        for (Mount mount : snapshot.mounts()) {
+            FailedReload failure = byAccessor.get(mount.accessor());
+            PluginBuild running = mount.running();
+            if (failure != null && running != null && failure.tried(running)) {
+                String text =
+                        "A reload of %s failed while it was mounted at %s: %s"
+                                .formatted(
+                                        mount.path(),
+                                        failure.subject(snapshot.namespace()),
+                                        failure.words());
+                found.add(new Gap(Open.FAILED_RELOADS, text, true));
+            }
         }
     }
 

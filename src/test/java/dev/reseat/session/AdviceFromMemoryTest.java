@@ -1,13 +1,17 @@
 package dev.reseat.session;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.Plans;
+import dev.reseat.fakes.RecordedCalls;
+import dev.reseat.reload.Pace;
 import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadEvent.DownMount;
 import dev.reseat.reload.ReloadEvent.Surveyed;
+import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.advice.NextStep;
 import dev.reseat.reload.journal.JournalException;
 import dev.reseat.reload.state.ReloadRun;
@@ -98,5 +102,58 @@ class AdviceFromMemoryTest {
 
         assertEquals(List.of(), rig.standing());
         assertEquals(new Recommendation.Nothing(), next(second).best());
+    }
+
+    private List<HistoryCheck.Code> checksIfDue(String path) throws JournalException {
+        Session job = rig.session();
+        job.chooseDue();
+        return job.historyChecks(rig.plan(path)).stream().map(HistoryCheck::code).toList();
+    }
+
+    /// Leaves `crm/` set to the build that `billing/` can't initialize.
+    private void canaryFails() throws JournalException {
+        rig.remove("payroll/");
+        rig.record(
+                rig.plan("billing/", "crm/"),
+                r ->
+                        r.sent(0)
+                                .answered(0, FailureRig.failed("billing/"))
+                                .seen(0, 0, Plans.NEW)
+                                .closed());
+        rig.runs("billing/", Plans.NEW);
+    }
+
+    @Test
+    void aMountStaysLeftSetIfAMoveToAnotherVersionFailsBeforeItsTurn() throws JournalException {
+        canaryFails();
+        ReloadPlan back =
+                rig.plan(
+                        Plans.moving(
+                                rig.choice(Pace.CAREFUL, "billing/", "crm/"), Plans.OLD.version()));
+
+        rig.record(back, r -> r.sent(0).answered(0, RecordedCalls.LOST).closed());
+
+        assertEquals(List.of(HistoryCheck.Code.LEFT_SET), checksIfDue("crm/"));
+    }
+
+    @Test
+    void aMountStaysLeftSetAtAnotherPath() throws JournalException {
+        canaryFails();
+
+        rig.remove("crm/");
+        rig.runs("sales/", Plans.OLD);
+
+        assertEquals(List.of(HistoryCheck.Code.LEFT_SET), checksIfDue("sales/"));
+    }
+
+    @Test
+    void aFailedMountIsNamedAtAnotherPath() throws JournalException {
+        canaryFails();
+
+        rig.remove("billing/");
+        rig.runs("invoices/", Plans.NEW);
+
+        String notes = new UnreadParts(rig.session().read()).all().toString();
+        assertTrue(notes.contains("invoices/ failed while it was mounted at billing/"), notes);
     }
 }

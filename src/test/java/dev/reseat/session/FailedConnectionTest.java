@@ -3,10 +3,12 @@ package dev.reseat.session;
 import static dev.reseat.fakes.Plans.NEW;
 import static dev.reseat.fakes.Plans.OLD;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.FakeRuns;
+import dev.reseat.fakes.RecordedCalls;
 import dev.reseat.reload.ConnectionResult;
 import dev.reseat.reload.ConnectionResult.State;
 import dev.reseat.reload.Pace;
@@ -20,6 +22,7 @@ import dev.reseat.reload.advice.NextStep;
 import dev.reseat.reload.advice.RunSeries;
 import dev.reseat.reload.journal.JournalException;
 import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.plugins.Catalog;
 import dev.reseat.vault.plugins.MountPath;
@@ -33,6 +36,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -246,5 +250,112 @@ class FailedConnectionTest {
         assertEquals(List.of(), remembered());
         pinned(NEW, running("billing", OLD));
         assertEquals(List.of(), remembered());
+    }
+
+    private ReloadPlan move(Connections.Config... all) {
+        return rig.plan(ChoiceBuilder.of(new Connections("pg", NEW.version(), List.of(all))));
+    }
+
+    private NextSteps next(ReloadRun run) {
+        Session session = rig.session();
+        return session.nextSteps(RunSeries.of(run), session.read());
+    }
+
+    private String unread() {
+        return new UnreadParts(rig.session().read()).all().toString();
+    }
+
+    @Test
+    void afterTheWayBackTheSameMoveNamesTheFailureAndBeginsWithThatConnection() {
+        pinned(OLD, running("billing", OLD), running("payroll", OLD));
+
+        ReloadPlan again = move(BILLING, PAYROLL);
+
+        assertTrue(again.failedBefore().getFirst().text().contains(CAUSE));
+        assertEquals(
+                PAYROLL.toString(), ((Step.MoveConnection) again.steps().get(1)).subject(again));
+    }
+
+    @Test
+    void aLostAnswerIsNamedAndRetriedOnce() throws JournalException {
+        reloadFinds(State.CONNECTS);
+        Consumer<FakeRuns> loses =
+                r -> {
+                    r.sent(0).answered(0, RecordedCalls.LOST).closed();
+                    r.checkedAgain();
+                };
+
+        ReloadRun first = rig.record(move(BILLING), loses);
+        pinned(NEW, running("billing", NEW));
+
+        assertTrue(unread().contains("no answer to the reload of " + BILLING), this::unread);
+        assertEquals(NextStep.Kind.RETRY, next(first).recommended().orElseThrow().kind());
+        assertEquals(new Recommendation.Check(), next(rig.record(move(BILLING), loses)).best());
+    }
+
+    @Test
+    void continuingAfterALostAnswerSkipsNoConnection() throws JournalException {
+        rig.databases(
+                new Catalog(List.of(row(OLD), row(NEW)), List.of()),
+                running("billing", OLD),
+                running("payroll", OLD));
+
+        ReloadRun lost =
+                rig.record(
+                        move(PAYROLL, BILLING),
+                        r -> r.sent(0).answered(0, RecordedCalls.LOST).closed());
+
+        NextConnectionMove rest = NextConnectionMove.after(lost, Optional.empty()).getLast();
+        assertEquals(NextStep.Kind.CONTINUE, rest.kind());
+        assertEquals(List.of(PAYROLL, BILLING), rest.target().connections());
+    }
+
+    @Test
+    void aReloadThatIsCutOffBeforeItHasTriedANewVersionIsNamed() throws JournalException {
+        rig.record(rig.plan(ENGINE.value()), r -> r.sent(0).done(0).seen(0, 0, Example.builtin()));
+        pinned(NEW, running("billing", NEW));
+
+        assertTrue(unread().contains("no answer to the reload of " + BILLING), this::unread);
+    }
+
+    @Test
+    void theReloadOfAnotherEngineWouldSpreadTheFailure() {
+        MountPath other = new MountPath("reports/");
+        rig.put(Example.mount(other.value(), Databases.ENGINE, Example.builtin()));
+        pinned(
+                NEW,
+                running("payroll", NEW),
+                new DatabaseConnection(other, "sales", "pg", "", OLD.version()));
+        Session session = rig.session();
+        session.read();
+
+        assertTrue(session.alarming(rig.plan(other.value()), true));
+        assertFalse(session.alarming(rig.plan(ENGINE.value()), true));
+    }
+
+    @Test
+    void aGoodMoveEndsTheFailureOfAConnectionThatTheServerNeverTests() throws JournalException {
+        pinned(NEW, new DatabaseConnection(ENGINE, "payroll", "pg", "", NEW.version(), false));
+        assertEquals(1, remembered().size());
+
+        rig.record(move(PAYROLL), r -> checked(r.sent(0).done(0), State.UNTESTED, "").closed());
+
+        assertEquals(List.of(), remembered());
+    }
+
+    @Test
+    void aFailureInAChildNamespaceIsANoteInItsParentForADay() throws JournalException {
+        reloadFinds(State.CONNECTS);
+        Session root = rig.session();
+        Session team = root.next(root.connection().in(new Namespace("team")));
+        rig.record(
+                team.draft(team.read(), rig.choice(Pace.CAREFUL, ENGINE.value())),
+                r -> checked(r.sent(0).done(0), State.CANNOT_CONNECT, CAUSE).closed());
+
+        assertEquals(
+                "team/" + PAYROLL,
+                rig.session().read().failures().old().getFirst().subject(Namespace.ROOT));
+        rig.pass(Duration.ofDays(1));
+        assertEquals(List.of(), rig.session().read().failures().old());
     }
 }

@@ -86,10 +86,10 @@ public record NextConnectionMove(Kind kind, Connections target, Optional<Config>
                                     move.back()),
                             Optional.empty()));
         }
-        // Beside a pin, a connection that can't open the new version goes down. So the rest follows
-        // only that one's success.
+        // Only a connection that the server has left as it was can be skipped.
         boolean pinned = plan.connections().stream().anyMatch(c -> !c.pinned().isEmpty());
-        List<Config> skipped = pinned ? List.of() : stoppedAt;
+        boolean skips = !pinned && run.steps().stream().noneMatch(StepState::unanswered);
+        List<Config> skipped = skips ? stoppedAt : List.of();
         if (!rest.isEmpty()) {
             moves.add(
                     new NextConnectionMove(
@@ -97,7 +97,7 @@ public record NextConnectionMove(Kind kind, Connections target, Optional<Config>
                             new Connections(
                                     move.plugin(),
                                     move.version(),
-                                    pinned ? joined(stoppedAt, rest) : rest,
+                                    skips ? rest : joined(stoppedAt, rest),
                                     joined(move.leftOut(), skipped),
                                     earlier,
                                     move.back()),

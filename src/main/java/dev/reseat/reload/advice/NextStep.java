@@ -251,7 +251,7 @@ public record NextStep(
         return steps.stream().map(s -> s.following(moved, down)).toList();
     }
 
-    /// Returns the reload that opens the database connections again which a reload of their engines has left down.
+    /// Returns the reload that opens the database connections again which a reload of their engines has left down or unanswered.
     public static Optional<NextStep> reopening(ReloadRun run) {
         return reopening(run, List.of());
     }
@@ -260,15 +260,17 @@ public record NextStep(
     /// doesn't end their failure.
     public static Optional<NextStep> reopening(ReloadRun run, List<FailedReload> remembered) {
         ReloadPlan plan = run.plan();
+        Stream<MountPath> down =
+                ConnectionResults.of(run).down().stream()
+                        .map(d -> d.result().connection().engine());
+        Stream<MountPath> lost =
+                ConnectionResults.unanswered(run).stream().map(c -> c.config().engine());
+        Stream<MountPath> known =
+                remembered.stream()
+                        .filter(f -> f.run().equals(plan.id().value()))
+                        .map(f -> f.mount().path());
         List<MountPath> engines =
-                Stream.concat(
-                                ConnectionResults.of(run).down().stream()
-                                        .map(d -> d.result().connection().engine()),
-                                remembered.stream()
-                                        .filter(f -> f.run().equals(plan.id().value()))
-                                        .map(f -> f.mount().path()))
-                        .distinct()
-                        .toList();
+                Stream.concat(Stream.concat(down, lost), known).distinct().toList();
         return engines.isEmpty() || plan.changesSettings()
                 ? Optional.empty()
                 : Optional.of(
@@ -289,13 +291,15 @@ public record NextStep(
             // The user may retry the run that they name, whatever has happened since.
             List<BitSet> named = failed(run, p -> series.isLast(run) && !run.cannotSave(p));
             List<BitSet> needed = worthReloading(named, run, series, now);
-            String id = run.plan().id().value();
-            Predicate<FailedReload> left =
-                    f -> f.run().equals(id) && !repaired.contains(f.mount().path());
+            List<FailedReload> left =
+                    series.leftBy(run, now)
+                            .filter(f -> !repaired.contains(f.mount().path()))
+                            .toList();
             for (int n = 0; n < needed.size(); n++) {
                 PlannedNode node = run.plan().nodes().get(n);
-                Predicate<FailedReload> here = f -> f.node().covers(node.name(), node.asked());
-                needed.get(n).or(unsettled(run.plan(), now, left.and(here)));
+                Stream<FailedReload> here =
+                        left.stream().filter(f -> f.node().covers(node.name(), node.asked()));
+                needed.get(n).or(unsettled(run.plan(), now, here));
             }
             addAll(steps, Kind.RETRY, run, needed);
             if (steps.size() > before) {
@@ -309,7 +313,13 @@ public record NextStep(
         for (ReloadRun run : series.runs().reversed()) {
             List<BitSet> needed = worthReloading(series.stillPending(run), run, series, now);
             if (needed.stream().anyMatch(mounts -> !mounts.isEmpty())) {
-                BitSet first = unsettled(run.plan(), now, series::caused);
+                // After a way back, the mount that failed is still the canary.
+                BitSet first =
+                        unsettled(
+                                run.plan(),
+                                now,
+                                Stream.concat(now.failures().open(), undone(now))
+                                        .filter(series::causedOrLater));
                 needed.stream()
                         .filter(mounts -> !mounts.isEmpty())
                         .forEach(mounts -> mounts.or(first));
@@ -319,14 +329,15 @@ public record NextStep(
         }
     }
 
-    /// Finds the mounts of a plan whose build has failed or got no answer, by the memory, and hasn't succeeded since.
+    private static Stream<FailedReload> undone(Assessment now) {
+        return now.failures().past().stream().filter(f -> !now.runsBuildOf(f));
+    }
+
+    /// Finds the mounts of a plan whose build has one of these failures.
     private static BitSet unsettled(
-            ReloadPlan plan, Assessment now, Predicate<FailedReload> which) {
+            ReloadPlan plan, Assessment now, Stream<FailedReload> failures) {
         Map<MountLocation, List<FailedReload>> open =
-                now.failures()
-                        .open()
-                        .filter(which)
-                        .collect(Collectors.groupingBy(FailedReload::mount));
+                failures.collect(Collectors.groupingBy(FailedReload::mount));
         BitSet found = new BitSet();
         for (int m = 0; m < plan.mounts().size() && !open.isEmpty(); m++) {
             PlannedMount then = plan.mounts().get(m);

@@ -1,5 +1,6 @@
 package dev.reseat.reload.advice;
 
+import dev.reseat.reload.PlannedConnection;
 import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.vault.plugins.MountLocation;
@@ -10,6 +11,7 @@ import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Assessment.Assessed;
 import dev.reseat.vault.snapshot.FailedReload;
 import dev.reseat.vault.snapshot.FailedReloads;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -48,7 +50,19 @@ public final class Repair {
                                         m.path().type(),
                                         m.plugin(),
                                         ReloadPlan.starts(plan.choice(), m)))
-                        .collect(Collectors.toSet());
+                        .collect(Collectors.toCollection(HashSet::new));
+        // A move stops at the first connection that fails, but a reload closes all of an engine.
+        for (PlannedConnection c : plan.connections()) {
+            PluginBuild starts = c.starts();
+            MountLocation engine =
+                    new MountLocation(plan.origin().namespace(), c.config().engine());
+            if (starts != null
+                    && c.changes()
+                    && !plan.changesSettings()
+                    && !failed.contains(engine)) {
+                onWorking.add(new Start(PluginType.DATABASE, c.plugin(), starts));
+            }
+        }
         return open.stream()
                 .filter(f -> onWorking.stream().anyMatch(start -> start.isOf(f)))
                 .findFirst();

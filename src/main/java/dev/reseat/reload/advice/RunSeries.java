@@ -1,6 +1,7 @@
 package dev.reseat.reload.advice;
 
 import dev.reseat.reload.Pace;
+import dev.reseat.reload.PlannedConnection;
 import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadEvent.CellRef;
@@ -9,6 +10,7 @@ import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.RunId;
 import dev.reseat.reload.Verdict;
 import dev.reseat.reload.state.CellState;
+import dev.reseat.reload.state.ConnectionResults;
 import dev.reseat.reload.state.Damage;
 import dev.reseat.reload.state.PendingVersions;
 import dev.reseat.reload.state.ReloadRun;
@@ -321,8 +323,26 @@ public record RunSeries(List<ReloadRun> runs) {
         return runs.stream().anyMatch(r -> r.plan().id().value().equals(failure.run()));
     }
 
+    /// A later failure of a mount replaces the earlier one in the memory, and the user may still follow the earlier run.
+    boolean causedOrLater(FailedReload failure) {
+        return caused(failure) || last().endedAt().filter(failure.at()::isAfter).isPresent();
+    }
+
+    /// Returns the open failures of one of these runs, and those that have replaced them since the last one.
+    Stream<FailedReload> leftBy(ReloadRun run, Assessment now) {
+        boolean bad = AttentionNeeded.after(run);
+        return now.failures()
+                .open()
+                .filter(this::causedOrLater)
+                .filter(f -> caused(f) ? f.run().equals(run.plan().id().value()) : bad);
+    }
+
     /// Returns true if the last run has reloaded a mount without success, and an earlier one had none there either.
     public boolean failedAgain() {
+        // A move of connections has no series, so its plan remembers the first attempt.
+        if (ConnectionResults.unanswered(last()).stream().anyMatch(PlannedConnection::failed)) {
+            return true;
+        }
         Set<Spot> now = spots(last(), f -> !f.ofNeighbor());
         // The retry of a way back is a way back itself, so the first one isn't among the current
         // runs.

@@ -19,6 +19,7 @@ import dev.reseat.vault.snapshot.Capabilities;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.DatabaseConnection;
 import dev.reseat.vault.snapshot.Databases;
+import dev.reseat.vault.snapshot.FailedReloads;
 import dev.reseat.vault.snapshot.NextStart;
 import dev.reseat.vault.snapshot.Node;
 import java.util.ArrayList;
@@ -117,7 +118,7 @@ record ConnectionChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList fou
 
     /// Checks a move of connections to another version.
     void move(Connections move) {
-        ConnectionPlanner planner = new ConnectionPlanner(snapshot, List.of());
+        ConnectionPlanner planner = new ConnectionPlanner(snapshot, FailedReloads.NONE);
         if (snapshot.catalog().known().isPresent() && planner.row(move).isEmpty()) {
             found.stop(
                     Code.NOT_IN_CATALOG,

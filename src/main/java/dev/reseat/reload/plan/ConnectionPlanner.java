@@ -12,11 +12,13 @@ import dev.reseat.vault.answer.PlannedRequest;
 import dev.reseat.vault.plugins.Catalog;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.Plugin;
+import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.DatabaseConnection;
 import dev.reseat.vault.snapshot.Databases;
 import dev.reseat.vault.snapshot.FailedReload;
+import dev.reseat.vault.snapshot.FailedReloads;
 import dev.reseat.vault.snapshot.NextStart;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -29,11 +31,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// Finds the database connections that a plan closes, and the requests that move them.
-///
-/// @param failed as `Assessment.failedConnections`
-record ConnectionPlanner(ClusterSnapshot snapshot, List<FailedReload> failed) {
+record ConnectionPlanner(ClusterSnapshot snapshot, FailedReloads failures) {
     List<PlannedConnection> connections(ReloadTarget target, List<PlannedMount> mounts) {
         List<DatabaseConnection> all =
                 snapshot.databases().known().orElse(Databases.NONE).connections();
@@ -82,8 +83,18 @@ record ConnectionPlanner(ClusterSnapshot snapshot, List<FailedReload> failed) {
                 pinned(c.plugin()),
                 c.verifies(),
                 starts.map(Plugin::build).orElse(null),
-                starts.filter(row -> failed.stream().anyMatch(f -> f.tried(c, row.build())))
-                        .isPresent());
+                starts.filter(row -> failed(c, row.build())).isPresent());
+    }
+
+    /// A past failure counts only if the connection returns to that build.
+    private boolean failed(DatabaseConnection c, PluginBuild build) {
+        Optional<String> pin = Optional.of(pinned(c.plugin())).filter(v -> !v.isEmpty());
+        Stream<FailedReload> known = failures.open();
+        if (!c.runs(pin).equals(build.version())) {
+            known = Stream.concat(known, failures.past().stream());
+        }
+        return known.anyMatch(
+                f -> f.mount().namespace().equals(snapshot.namespace()) && f.tried(c, build));
     }
 
     /// The version that a database plugin is pinned to; empty if none.

@@ -66,6 +66,7 @@ final class PlanChecks {
                 new StandbyFiles(snapshot, found).forRegistration(plan, entry);
             }
             case ReloadTarget.Connections c -> {
+                failures.addTo(found, now);
                 token();
                 evidence.checks().forEach(found::add);
                 new ConnectionChecks(snapshot, plan, found).move(c);

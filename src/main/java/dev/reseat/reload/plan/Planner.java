@@ -103,8 +103,7 @@ public final class Planner {
         if (!choice.nodes().isEmpty() && mounts.stream().anyMatch(PlannedMount::changes)) {
             nodes.replaceAll(n -> ExpectedNodes.forChange(n, traits));
         }
-        ConnectionPlanner databases =
-                new ConnectionPlanner(snapshot, assessment.failedConnections());
+        ConnectionPlanner databases = new ConnectionPlanner(snapshot, assessment.failures());
         List<PlannedConnection> connections = databases.connections(choice.target(), mounts);
         FailureChecks failures = new FailureChecks(assessment, choice, mounts, connections);
         List<MountPath> canaries = failures.canaries();

@@ -2,11 +2,13 @@ package dev.reseat.reload.state;
 
 import dev.reseat.reload.ConnectionResult;
 import dev.reseat.reload.ConnectionResult.State;
+import dev.reseat.reload.PlannedConnection;
 import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadEvent.ConnectionsChecked;
 import dev.reseat.reload.ReloadTarget.Connections.Config;
 import dev.reseat.reload.Remark;
+import dev.reseat.reload.Step;
 import dev.reseat.reload.Verdict;
 import dev.reseat.text.Plurals;
 import dev.reseat.vault.plugins.MountPath;
@@ -20,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /// The newest results of the database connections that a run has closed. Pure.
 ///
@@ -63,6 +66,35 @@ public record ConnectionResults(List<AtNode> all, List<String> untold) {
                         .thenComparing(r -> r.result().connection(), Config.ORDER);
         return new ConnectionResults(
                 worst.values().stream().sorted(worstFirst).toList(), List.copyOf(untold));
+    }
+
+    /// Finds the connections that a run may have given a version without hearing whether they connect.
+    public static List<PlannedConnection> unanswered(ReloadRun run) {
+        if (!run.missesAnswer()) {
+            return List.of();
+        }
+        List<PlannedConnection> planned = run.plan().connections();
+        List<PlannedConnection> found = new ArrayList<>();
+        for (Step step : run.plan().steps()) {
+            // Older plans didn't keep their connections.
+            if (step instanceof Step.MoveConnection move
+                    && !planned.isEmpty()
+                    && run.steps().get(step.number()).unanswered()) {
+                found.add(planned.get(move.connection()));
+            }
+        }
+        Set<MountPath> engines = engines(run);
+        Set<Config> known =
+                of(run).all().stream()
+                        .map(AtNode::result)
+                        .filter(r -> r.state() != State.UNKNOWN)
+                        .map(ConnectionResult::connection)
+                        .collect(Collectors.toSet());
+        planned.stream()
+                .filter(c -> engines.contains(c.config().engine()) && !known.contains(c.config()))
+                .filter(c -> !c.builtin() && (c.changes() || c.failed()))
+                .forEach(found::add);
+        return found;
     }
 
     /// The engines that a request may have reloaded.

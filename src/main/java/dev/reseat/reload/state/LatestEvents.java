@@ -2,6 +2,7 @@ package dev.reseat.reload.state;
 
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
+import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.answer.ReloadStatus;
 import java.util.List;
 import java.util.stream.Stream;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// @param inspected the newest reading of what the mounts are set to
 /// @param connections each check of database connections, oldest first
 /// @param logs the warnings and errors of the nodes' logs, and the gaps in them, oldest first
+/// @param unanswered counts the requests outside the steps that have no answer
 /// @param newest the newest event of any kind
 record LatestEvents(
         OtherMounts otherMounts,
@@ -29,6 +31,7 @@ record LatestEvents(
         ReloadEvent.@Nullable Inspected inspected,
         List<ReloadEvent.ConnectionsChecked> connections,
         List<ReloadEvent> logs,
+        int unanswered,
         @Nullable ReloadEvent newest) {
     static LatestEvents none(ReloadPlan plan) {
         OtherMounts otherMounts = new OtherMounts(null, null, plan.followsActive());
@@ -43,6 +46,7 @@ record LatestEvents(
                 null,
                 List.of(),
                 List.of(),
+                0,
                 null);
     }
 
@@ -65,6 +69,12 @@ record LatestEvents(
                 NodeLogs.notable(event)
                         ? Stream.concat(logs.stream(), Stream.of(event)).toList()
                         : logs,
+                switch (event) {
+                    case ReloadEvent.Requesting _ -> unanswered + 1;
+                    case ReloadEvent.Requested e when !(e.answer() instanceof Answer.Lost) ->
+                            unanswered - 1;
+                    default -> unanswered;
+                },
                 event);
     }
 }

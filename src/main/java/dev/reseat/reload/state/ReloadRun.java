@@ -357,6 +357,13 @@ public final class ReloadRun {
         return steps.get(stepOf(place)).unanswered() || errorBeforeFailover(place).isPresent();
     }
 
+    /// Returns true if an answer may be missing: it was lost, or the run hasn't reached its final check.
+    boolean missesAnswer() {
+        return latest.unanswered() > 0
+                || inspected().isEmpty()
+                || steps.stream().anyMatch(StepState::unanswered);
+    }
+
     /// Number of mounts whose step was never sent, or was refused, at every node.
     public int mountsNotTouched() {
         return plan.mounts().size() - mountsTouched(plan.steps()).cardinality();

@@ -32,6 +32,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -156,16 +157,18 @@ public record ReloadResults(
 
     private void addConnections(ReloadRun run) {
         ReloadPlan plan = run.plan();
+        Set<PlannedConnection> lost = new LinkedHashSet<>(ConnectionResults.unanswered(run));
         Set<Config> untested =
                 plan.connections().stream()
-                        .filter(c -> !c.verifies())
+                        .filter(c -> !c.verifies() && !lost.contains(c))
                         .map(PlannedConnection::config)
                         .collect(Collectors.toSet());
         for (ConnectionResults.AtNode at : ConnectionResults.of(run).all()) {
             ConnectionResult result = at.result();
             // A server that doesn't test a connection can only show that its plugin starts.
             boolean starts =
-                    result.state() == State.STARTS && untested.contains(result.connection());
+                    (result.state() == State.STARTS || result.state() == State.UNTESTED)
+                            && untested.contains(result.connection());
             FailedReload about = ofConnection(run, result, at.node());
             if (result.down()) {
                 failed.add(about);
@@ -178,6 +181,12 @@ public record ReloadResults(
                                 true,
                                 about.tried()));
             }
+        }
+        for (PlannedConnection c : lost) {
+            ConnectionResult result =
+                    new ConnectionResult(
+                            c.config(), c.plugin(), c.after().orElse(""), State.UNKNOWN, "");
+            failed.add(ofConnection(run, result, plan.nodes().getFirst().name()));
         }
         for (Step step : plan.steps()) {
             if (step instanceof Step.MoveConnection move
@@ -207,9 +216,9 @@ public record ReloadResults(
                 new FailedReload.At(node, run.plan().nodes().getFirst().asked(), false),
                 new PluginBuild(result.version(), ""),
                 Set.of(),
-                Sign.NAMED,
+                result.down() ? Sign.NAMED : Sign.UNANSWERED,
                 end(run),
-                sentence(result.words().isBlank() ? result.state().shown() : result.words()),
+                sentence(result.reason()),
                 run.plan().id().value());
     }
 

@@ -323,7 +323,15 @@ public final class Assessment {
         return failuresByMount.getOrDefault(mount, List.of());
     }
 
-    /// The failures of this namespace's database connections that haven't connected since. Includes the notes.
+    /// Returns true if the mount at a failure's path in this namespace runs the build that failed.
+    public boolean runsBuildOf(FailedReload failure) {
+        return mount(failure.mount().path())
+                .map(a -> a.mount().running())
+                .filter(failure::tried)
+                .isPresent();
+    }
+
+    /// The failures of this namespace's database connections that haven't connected since. Includes notes and lost answers.
     public List<FailedReload> failedConnections() {
         return failures.open()
                 .filter(f -> f.ofConnection() && f.mount().namespace().equals(snapshot.namespace()))

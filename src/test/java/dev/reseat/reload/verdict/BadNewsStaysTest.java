@@ -26,6 +26,7 @@ import dev.reseat.reload.execute.RunExecution;
 import dev.reseat.reload.execute.Runner;
 import dev.reseat.reload.state.CellState;
 import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.session.CheckedRun;
 import dev.reseat.session.ChoiceBuilder;
 import dev.reseat.session.NextSteps;
 import dev.reseat.session.Recommendation;
@@ -42,6 +43,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Less knowledge never cancels a failure. The seed is fixed, so each run of this test plays the same bad days.
@@ -305,5 +307,32 @@ class BadNewsStaysTest {
                         .filter(f -> !f.unanswered())
                         .map(f -> f.node().name())
                         .toList());
+    }
+
+    private static List<String> explicit(Day day, Kind kind) {
+        CheckedRun first =
+                new CheckedRun(RunSeries.of(day.runs.getFirst()), List.of(), day.session().read());
+        return paths(day.session().plan(first.choices(kind, Pace.CAREFUL).getFirst()));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"RETRY", "CONTINUE", "GO_BACK"})
+    void continuingTheFirstRunStillBeginsWithItsCanaryAfterAnotherStep(Kind step) throws Exception {
+        Day day = failsBeforeAFailover(2);
+
+        day.run(day.plan(day.next().of(step).getFirst().step()));
+
+        assertEquals(List.of("docs-0/", "docs-1/"), explicit(day, Kind.CONTINUE));
+    }
+
+    @Test
+    void theFirstRunCanBeRetriedAgainAfterItsRetryHasFailed() throws Exception {
+        Day day = new Day(Example.VAULT_1_20, 2);
+        day.cluster.lose(CANARY);
+        day.run(day.cluster.move());
+
+        day.run(day.recommended(Kind.RETRY));
+
+        assertEquals(List.of("docs-0/"), explicit(day, Kind.RETRY));
     }
 }

@@ -8,20 +8,32 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.Example;
+import dev.reseat.fakes.FakeRuns;
 import dev.reseat.fakes.Plans;
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.ReloadTarget.Connections;
 import dev.reseat.reload.advice.Ledger;
+import dev.reseat.reload.advice.NextConnectionMove;
+import dev.reseat.reload.advice.NextStep;
+import dev.reseat.session.ChoiceBuilder;
 import dev.reseat.ui.reload.plan.ConfirmView;
 import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.Plugin;
 import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.DatabaseConnection;
+import dev.reseat.vault.snapshot.Databases;
 import dev.reseat.vault.snapshot.ExternalMounts.Row;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import org.junit.jupiter.api.Test;
@@ -31,6 +43,14 @@ import org.junit.jupiter.api.Test;
 class BlueStaysBlueTest {
     private static final MountPath DOCS = new MountPath("docs/");
     private static final String REPAIR = "#reload-next-heal-bao-2";
+    private static final MountPath ENGINE = new MountPath("db/");
+    static final Connections MOVE =
+            new Connections(
+                    "pg",
+                    NEW.version(),
+                    List.of(
+                            new Connections.Config(ENGINE, "billing"),
+                            new Connections.Config(ENGINE, "payroll")));
 
     private static ClusterSnapshot cluster(PluginBuild running) {
         Mount mount = Example.mount("docs/", "docs", NEW.version(), running);
@@ -125,6 +145,50 @@ class BlueStaysBlueTest {
             window.press("#reload-clear").choose(List.of(DOCS)).press("#reload-scope-local");
             window.parts.reload().options().nodesProperty().set(repair.choice().nodes());
             assertEquals(repair.choice(), window.plan().choice());
+            assertRed(window);
+        });
+    }
+
+    /// The server has rejected the first of two database connections.
+    static SampleWindow rejected() {
+        List<Plugin> rows =
+                Stream.of(OLD, NEW)
+                        .map(b -> new Plugin(PluginType.DATABASE, "pg", b, false, ""))
+                        .toList();
+        List<DatabaseConnection> all =
+                MOVE.connections().stream()
+                        .map(c ->
+                                new DatabaseConnection(
+                                        c.engine(), c.name(), "pg", OLD.version(), OLD.version()))
+                        .toList();
+        Mount engine = Example.mount("db/", Databases.ENGINE, Example.builtin());
+        ClusterSnapshot now =
+                Example.snapshot(Example.VAULT_1_20, List.of(engine), rows)
+                        .withDatabases(Example.known(new Databases(all, List.of(), false)));
+        FakeRuns past = FakeRuns.willing().at(SampleCluster.READ.minusSeconds(60));
+        past.start(Plans.of(now, ChoiceBuilder.of(MOVE)), _ -> {});
+        past.sent(0)
+                .answered(0, new Answer.Failed(400, "password authentication failed", List.of()))
+                .closed();
+        SampleWindow window = SampleWindow.staging(now);
+        window.runs.remembering(Ledger.of(past.run()));
+        window.shown(1280, 800);
+        window.show(now).arrange();
+        return window;
+    }
+
+    @Test
+    void aMoveOfConnectionsThatHasFailedIsBlueOnlyAsARecommendedStep() {
+        Toolkit.run(() -> {
+            SampleWindow window = rejected();
+            window.parts
+                    .reload()
+                    .follow(new NextConnectionMove(NextStep.Kind.RETRY, MOVE, Optional.empty()));
+            window.arrange();
+            assertTrue(node(window, "#reload-review").getStyleClass().contains("primary"));
+
+            window.parts.reload().change(MOVE);
+            window.arrange();
             assertRed(window);
         });
     }

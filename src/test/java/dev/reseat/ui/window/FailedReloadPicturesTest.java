@@ -81,6 +81,16 @@ class FailedReloadPicturesTest {
                         FailedReloadPicturesTest::failed,
                         w -> w.choose(BOTH),
                         "This version has failed before"),
+                picture(
+                        "failed-connections",
+                        BlueStaysBlueTest::rejected,
+                        w -> w.parts.reload().change(BlueStaysBlueTest.MOVE),
+                        "This version has failed before"),
+                small(
+                        "failed-connections",
+                        BlueStaysBlueTest::rejected,
+                        w -> w.parts.reload().change(BlueStaysBlueTest.MOVE),
+                        "This version has failed before"),
                 small(
                         "failed-confirm",
                         FailedReloadPicturesTest::failed,
