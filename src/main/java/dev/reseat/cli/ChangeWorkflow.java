@@ -11,6 +11,7 @@ import dev.reseat.reload.SecretValues;
 import dev.reseat.reload.journal.Journal;
 import dev.reseat.reload.journal.JournalException;
 import dev.reseat.reload.plan.PluginChange;
+import dev.reseat.reload.rehearsal.RehearsalResult.Trial;
 import dev.reseat.reload.state.EventText;
 import dev.reseat.reload.state.Progress;
 import dev.reseat.reload.state.ReloadRun;
@@ -172,7 +173,8 @@ final class ChangeWorkflow {
             throws CommandFailure {
         ReloadPlan plan = session.plan(choice);
         PlanText.print(plan, options.dryRun, out);
-        if (plan.fails() && !options.accepted.contains(Check.Code.FAILS_ON_NODE.name())) {
+        boolean causeStays = plan.fails() && session.trials(plan).stream().anyMatch(Trial::fails);
+        if (causeStays && !options.accepted.contains(Check.Code.FAILS_ON_NODE.name())) {
             offerWayBack(plan);
         }
         review(plan);

@@ -123,7 +123,7 @@ final class StandingFailures {
     private boolean stands(FailedReload failure) {
         return change(failure) == Change.NONE
                 && !failure.unanswered()
-                && failure.at().plus(FailedReload.RECENT).isAfter(clock.instant());
+                && failure.recentAt(clock.instant());
     }
 
     private void note(FailedReload failure, Change seen) {

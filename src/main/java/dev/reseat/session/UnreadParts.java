@@ -132,7 +132,7 @@ final class UnreadParts {
     private void lostAnswers() {
         List<String> mounts =
                 now.failures().unanswered().stream()
-                        .filter(f -> f.at().plus(FailedReload.RECENT).isAfter(snapshot.begunAt()))
+                        .filter(f -> f.recentAt(snapshot.begunAt()))
                         .filter(f ->
                                 !f.mount().namespace().equals(snapshot.namespace())
                                         || f.ofConnection()
@@ -155,7 +155,7 @@ final class UnreadParts {
         Map<String, FailedReload> byAccessor = new HashMap<>();
         now.failures().past().stream()
                 .filter(f -> !f.unanswered() && !f.accessor().isEmpty())
-                .filter(f -> f.at().plus(FailedReload.RECENT).isAfter(snapshot.begunAt()))
+                .filter(f -> f.recentAt(snapshot.begunAt()))
                 .filter(f ->
                         now.mount(f.mount().path())
                                 .filter(a -> f.isAbout(a.mount().accessor()))

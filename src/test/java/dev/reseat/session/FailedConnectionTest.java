@@ -291,10 +291,15 @@ class FailedConnectionTest {
         assertTrue(unread().contains("no answer to the reload of " + BILLING), this::unread);
         assertEquals(NextStep.Kind.RETRY, next(first).recommended().orElseThrow().kind());
         assertEquals(new Recommendation.Check(), next(rig.record(move(BILLING), loses)).best());
+        rig.pass(Duration.ofDays(1));
+        assertFalse(
+                rig.plan(ENGINE.value()).connections().getFirst().failed(),
+                "no reset is demanded any more");
     }
 
     @Test
-    void continuingAfterALostAnswerSkipsNoConnection() throws JournalException {
+    void continuingSkipsAConnectionOnlyAfterItsSecondLostAnswer() throws JournalException {
+        reloadFinds(State.CONNECTS);
         rig.databases(
                 new Catalog(List.of(row(OLD), row(NEW)), List.of()),
                 running("billing", OLD),
@@ -308,6 +313,14 @@ class FailedConnectionTest {
         NextConnectionMove rest = NextConnectionMove.after(lost, Optional.empty()).getLast();
         assertEquals(NextStep.Kind.CONTINUE, rest.kind());
         assertEquals(List.of(PAYROLL, BILLING), rest.target().connections());
+
+        ReloadRun twice =
+                rig.record(
+                        move(PAYROLL, BILLING),
+                        r -> r.sent(0).answered(0, RecordedCalls.LOST).closed());
+        assertEquals(
+                Optional.of(PAYROLL),
+                NextConnectionMove.after(twice, Optional.empty()).getLast().without());
     }
 
     @Test

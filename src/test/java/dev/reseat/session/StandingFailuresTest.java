@@ -433,6 +433,30 @@ class StandingFailuresTest {
         assertEquals(List.of(), rig.standing());
     }
 
+    @Test
+    void aClusterWideReloadNeitherEndsNorSpreadsWhatAStandbyHasAnsweredItself()
+            throws JournalException {
+        on(Example.BAO_2_7);
+        rig.record(
+                at("bao-2"),
+                r ->
+                        r.sent(0)
+                                .answered(0, FailureRig.failed(BILLING))
+                                .seen(0, 0, NEW)
+                                .down(0, 0)
+                                .closed());
+        rig.runs(BILLING, NEW);
+        assertFalse(rig.plan(BILLING).fails(), "it alone may be reloaded");
+
+        rig.succeeds(rig.plan(BILLING), NEW);
+
+        assertEquals(1, rig.session().read().failures().old().size());
+        assertTrue(rig.plan(BILLING, "crm/").fails());
+        rig.succeeds(at("bao-2"), NEW);
+        assertEquals(0, rig.session().read().failures().open().count());
+        assertFalse(rig.plan(BILLING, "crm/").fails());
+    }
+
     /// Records that a cluster-wide reload leaves `billing/` down at the active node, and that the standbys follow.
     private void failsAtTheActiveNode(Answer answer, PluginBuild shown) throws JournalException {
         rig.record(

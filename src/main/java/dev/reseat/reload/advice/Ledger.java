@@ -53,6 +53,7 @@ public final class Ledger {
                                 later.connection(),
                                 later.node(),
                                 false,
+                                later.hides(),
                                 later.tried()));
             }
         }

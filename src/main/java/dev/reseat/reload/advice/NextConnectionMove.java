@@ -86,9 +86,13 @@ public record NextConnectionMove(Kind kind, Connections target, Optional<Config>
                                     move.back()),
                             Optional.empty()));
         }
-        // Only a connection that the server has left as it was can be skipped.
+        // Without a pin, a connection that can't open keeps its version. A lost answer gets one
+        // retry.
         boolean pinned = plan.connections().stream().anyMatch(c -> !c.pinned().isEmpty());
-        boolean skips = !pinned && run.steps().stream().noneMatch(StepState::unanswered);
+        boolean skips =
+                !pinned
+                        && ConnectionResults.unanswered(run).stream()
+                                .allMatch(PlannedConnection::failed);
         List<Config> skipped = skips ? stoppedAt : List.of();
         if (!rest.isEmpty()) {
             moves.add(

@@ -164,7 +164,9 @@ public record NextStep(
                         .distinct()
                         .sorted()
                         .toList();
-        boolean everywhere = names.size() == snapshot.nodes().known().orElse(List.of()).size();
+        boolean everywhere =
+                failures.stream().noneMatch(FailedReload::hides)
+                        && names.size() == snapshot.nodes().known().orElse(List.of()).size();
         return !snapshot.traits().offersNodeByNode()
                         || (everywhere && snapshot.traits().offersGlobal())
                 ? List.of()
@@ -318,7 +320,7 @@ public record NextStep(
                         unsettled(
                                 run.plan(),
                                 now,
-                                Stream.concat(now.failures().open(), undone(now))
+                                Stream.concat(now.failures().open(), undone(run, now))
                                         .filter(series::causedOrLater));
                 needed.stream()
                         .filter(mounts -> !mounts.isEmpty())
@@ -329,7 +331,11 @@ public record NextStep(
         }
     }
 
-    private static Stream<FailedReload> undone(Assessment now) {
+    /// Finds the failures that a way back has ended. Only a move would set their build again.
+    private static Stream<FailedReload> undone(ReloadRun run, Assessment now) {
+        if (!run.plan().choice().changesVersions()) {
+            return Stream.empty();
+        }
         return now.failures().past().stream().filter(f -> !now.runsBuildOf(f));
     }
 

@@ -86,10 +86,11 @@ record ConnectionPlanner(ClusterSnapshot snapshot, FailedReloads failures) {
                 starts.filter(row -> failed(c, row.build())).isPresent());
     }
 
-    /// A past failure counts only if the connection returns to that build.
+    /// A lost answer counts for a day, because not every token may reset. A past failure counts only if the connection returns to that build.
     private boolean failed(DatabaseConnection c, PluginBuild build) {
         Optional<String> pin = Optional.of(pinned(c.plugin())).filter(v -> !v.isEmpty());
-        Stream<FailedReload> known = failures.open();
+        Stream<FailedReload> known =
+                failures.open().filter(f -> !f.unanswered() || f.recentAt(snapshot.begunAt()));
         if (!c.runs(pin).equals(build.version())) {
             known = Stream.concat(known, failures.past().stream());
         }

@@ -6,9 +6,11 @@ import dev.reseat.reload.PlannedConnection;
 import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.RiskKind;
 import dev.reseat.text.Plurals;
 import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.plugins.PluginType;
@@ -19,6 +21,7 @@ import dev.reseat.vault.snapshot.Databases;
 import dev.reseat.vault.snapshot.FailedReload;
 import dev.reseat.vault.snapshot.FailedReloads;
 import dev.reseat.vault.snapshot.MountState;
+import dev.reseat.vault.snapshot.Node;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -29,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Finds the earlier failures of the builds that a plan starts. The plan names them, and begins with a mount that failed.
@@ -57,17 +61,8 @@ final class FailureChecks {
             return;
         }
         Map<MountPath, PlannedMount> planned = new HashMap<>();
-        Map<PluginKey, Set<PluginBuild>> started = new HashMap<>();
-        for (PlannedMount m : mounts) {
-            planned.put(m.path(), m);
-            // A builtin is no version of its own, so its failure says nothing about other mounts.
-            if (m.external()) {
-                add(
-                        started,
-                        new PluginKey(m.path().type(), m.plugin()),
-                        ReloadPlan.starts(choice, m));
-            }
-        }
+        mounts.forEach(m -> planned.put(m.path(), m));
+        Map<PluginKey, Set<PluginBuild>> started = started(choice, mounts);
         for (PlannedConnection c : connections) {
             PluginBuild starts = c.starts();
             if (starts != null) {
@@ -99,6 +94,21 @@ final class FailureChecks {
                 }
             }
         }
+    }
+
+    private static Map<PluginKey, Set<PluginBuild>> started(
+            ReloadChoice choice, List<PlannedMount> mounts) {
+        Map<PluginKey, Set<PluginBuild>> builds = new HashMap<>();
+        for (PlannedMount m : mounts) {
+            // A builtin is no version of its own, so its failure says nothing about other mounts.
+            if (m.external()) {
+                add(
+                        builds,
+                        new PluginKey(m.path().type(), m.plugin()),
+                        ReloadPlan.starts(choice, m));
+            }
+        }
+        return builds;
     }
 
     /// Collects the builds that a mount or a database connection runs without a known fault.
@@ -160,6 +170,40 @@ final class FailureChecks {
                 .ifPresent(why -> found.warn(RiskKind.UNSEEN, Code.HISTORY_UNREAD, why));
     }
 
+    /// Stops a cluster-wide reload of further mounts, because its canary would pass although a standby fails again.
+    void addHidden(ReloadPlan plan, CheckList found, Instant time) {
+        if (plan.choice().scope() != ReloadScope.GLOBAL) {
+            return;
+        }
+        List<FailedReload> hidden =
+                now.failures()
+                        .open()
+                        .filter(f -> f.hides() && f.recentAt(time))
+                        .filter(f -> f.node().in(now.snapshot()).filter(Node::active).isEmpty())
+                        .toList();
+        Set<MountLocation> failed =
+                hidden.stream().map(FailedReload::mount).collect(Collectors.toSet());
+        Map<PluginKey, Set<PluginBuild>> further =
+                started(
+                        plan.choice(),
+                        plan.mounts().stream()
+                                .filter(m -> !failed.contains(plan.locate(m)))
+                                .toList());
+        for (FailedReload f : hidden) {
+            if (has(further, f)) {
+                String node = f.node().name();
+                String text =
+                        "%s has failed on %s, and a cluster-wide reload wouldn’t show that. Reload %s on that node first."
+                                .formatted(
+                                        f.plugin() + " " + f.tried().label(),
+                                        node,
+                                        f.subject(here));
+                found.warn(RiskKind.FAILS, Code.FAILS_ON_NODE, List.of(node), text);
+                return;
+            }
+        }
+    }
+
     /// Tells the newest failure of one build.
     private Check check(List<FailedReload> all, Instant time) {
         FailedReload newest = all.getFirst();
@@ -183,11 +227,7 @@ final class FailureChecks {
                                 Plurals.some(nodes),
                                 newest.words());
         Set<FailedReload> notes = Set.copyOf(now.failures().old());
-        boolean recent =
-                all.stream()
-                        .anyMatch(f ->
-                                f.at().plus(FailedReload.RECENT).isAfter(time)
-                                        && !notes.contains(f));
+        boolean recent = all.stream().anyMatch(f -> f.recentAt(time) && !notes.contains(f));
         return new Check(
                 recent ? Check.Level.WARNING : Check.Level.NOTE,
                 Code.FAILED_BEFORE,

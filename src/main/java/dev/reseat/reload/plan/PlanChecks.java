@@ -83,6 +83,7 @@ final class PlanChecks {
 
     private void reload() {
         failures.addTo(found, now);
+        failures.addHidden(plan, found, now);
         evidence.checks().forEach(found::add);
         rights();
         token();

@@ -54,14 +54,19 @@ public record ReloadResults(
     ///
     /// @param connection empty for a mount
     /// @param everywhere true if the mount was reloaded well on every node of the cluster
+    /// @param heard true if the node's own answer or log would have told of a failure
     public record Success(
             MountLocation mount,
             String connection,
             FailedReload.At node,
             boolean everywhere,
+            boolean heard,
             PluginBuild build) {
         /// Returns true if this reload has replaced the process of an earlier one of the same mount.
         public boolean reaches(FailedReload earlier) {
+            if (earlier.hides() && earlier.tried(build)) {
+                return heard && earlier.node().is(node.name(), node.asked());
+            }
             return connection.equals(earlier.connection())
                     && (everywhere || earlier.node().covers(node.name(), node.asked()));
         }
@@ -101,6 +106,7 @@ public record ReloadResults(
                                 "",
                                 at(run, p.node()),
                                 everywhere(run, p.place().mount()),
+                                asked(run, p) || p.cell().log().proves(),
                                 ReloadPlan.starts(run.plan().choice(), p.mount())));
             } else if (!p.cell().state().bad()
                     && run.errorBeforeFailover(p.place()).isEmpty()
@@ -152,7 +158,8 @@ public record ReloadResults(
                 sign,
                 end(run),
                 sentence(down.words()),
-                run.plan().id().value());
+                run.plan().id().value(),
+                false);
     }
 
     private void addConnections(ReloadRun run) {
@@ -178,6 +185,7 @@ public record ReloadResults(
                                 about.mount(),
                                 about.connection(),
                                 about.node(),
+                                true,
                                 true,
                                 about.tried()));
             }
@@ -219,7 +227,8 @@ public record ReloadResults(
                 result.down() ? Sign.NAMED : Sign.UNANSWERED,
                 end(run),
                 sentence(result.reason()),
-                run.plan().id().value());
+                run.plan().id().value(),
+                false);
     }
 
     /// Finds the mounts whose new build may have started at the asked node, and failed afterwards. Standbys follow such a reload.
@@ -316,6 +325,13 @@ public record ReloadResults(
                             .map(FormerError::node)
                             .orElse(plan.nodes().getFirst());
         }
+        boolean hides =
+                plan.traits().hazards().failureRestartsNode()
+                        && node.role() == NodeRole.STANDBY
+                        && asked(run, p)
+                        && run.answer(run.stepOf(p.place())).orElse(null)
+                                instanceof Answer.Failed error
+                        && PluginErrorGuide.mayBePluginsOwn(error.words());
         Set<PluginBuild> showed = new HashSet<>();
         if (seen != null && !plan.traits().failed(seen)) {
             showed.add(seen);
@@ -335,7 +351,8 @@ public record ReloadResults(
                 sign,
                 end(run),
                 sentence(words),
-                plan.id().value());
+                plan.id().value(),
+                hides);
     }
 
     /// A failure counts from the end of its run, because a standby can restart its plugins as a part of it.

@@ -26,6 +26,7 @@ import java.util.Set;
 /// @param showed the builds that the mount may report while it is failed
 /// @param words the server's error text, on one line
 /// @param run the ID of the run
+/// @param hides true if a standby has answered with an error that it would hide in a cluster-wide reload
 public record FailedReload(
         MountLocation mount,
         String connection,
@@ -37,7 +38,8 @@ public record FailedReload(
         Sign sign,
         Instant at,
         String words,
-        String run) {
+        String run,
+        boolean hides) {
     /// After this time somebody else may have repaired the mount unseen.
     public static final Duration RECENT = Duration.ofHours(24);
 
@@ -105,7 +107,12 @@ public record FailedReload(
                 Sign.SUSPECTED,
                 at,
                 words,
-                run);
+                run,
+                false);
+    }
+
+    public boolean recentAt(Instant time) {
+        return at.plus(RECENT).isAfter(time);
     }
 
     public boolean suspected() {

@@ -172,15 +172,14 @@ class BlueStaysBlueTest {
                 .closed();
         SampleWindow window = SampleWindow.staging(now);
         window.runs.remembering(Ledger.of(past.run()));
-        window.shown(1280, 800);
-        window.show(now).arrange();
-        return window;
+        return window.show(now);
     }
 
     @Test
     void aMoveOfConnectionsThatHasFailedIsBlueOnlyAsARecommendedStep() {
         Toolkit.run(() -> {
             SampleWindow window = rejected();
+            window.shown(1280, 800);
             window.parts
                     .reload()
                     .follow(new NextConnectionMove(NextStep.Kind.RETRY, MOVE, Optional.empty()));

@@ -52,7 +52,7 @@ record RehearsalCards(
                                         ? Messages.text("reload.rehearse.start", what)
                                         : Messages.text("reload.rehearse.start.active", what);
         Action button =
-                plan.fails()
+                plan.fails() && !failedNodes().isEmpty()
                         ? Action.recommended("reload-rehearse", text, check)
                         : Action.plain("reload-rehearse", text, check);
         return Optional.of(
