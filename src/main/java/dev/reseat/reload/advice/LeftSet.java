@@ -151,9 +151,10 @@ final class LeftSet {
                 }
             }
         }
-        String text = "%s left %s set to a version that may not start.";
         return byRun.entrySet().stream()
-                .map(e -> text.formatted(e.getKey(), Plurals.some(e.getValue())))
+                .map(e ->
+                        "%s left %s set to a version that may not start."
+                                .formatted(e.getKey(), Plurals.some(e.getValue())))
                 .toList();
     }
 

@@ -84,12 +84,12 @@ class FailedReloadPicturesTest {
                 picture(
                         "failed-connections",
                         BlueStaysBlueTest::rejected,
-                        w -> w.parts.reload().change(BlueStaysBlueTest.MOVE),
+                        w -> w.choose(List.of()).parts.reload().change(BlueStaysBlueTest.MOVE),
                         "This version has failed before"),
                 small(
                         "failed-connections",
                         BlueStaysBlueTest::rejected,
-                        w -> w.parts.reload().change(BlueStaysBlueTest.MOVE),
+                        w -> w.choose(List.of()).parts.reload().change(BlueStaysBlueTest.MOVE),
                         "This version has failed before"),
                 small(
                         "failed-confirm",
