@@ -156,4 +156,17 @@ class AdviceFromMemoryTest {
         String notes = new UnreadParts(rig.session().read()).all().toString();
         assertTrue(notes.contains("invoices/ failed while it was mounted at billing/"), notes);
     }
+
+    @Test
+    void aNeighborIsRepairedAlsoIfTheHistoryCannotBeRead() throws JournalException {
+        ReloadRun run = succeeds("billing/", neighbor("crm/"));
+        Session session =
+                rig.session(() -> {
+                    throw new JournalException("The disk is gone.", new IllegalStateException());
+                });
+
+        NextSteps next = session.nextSteps(session.series(run), session.read());
+
+        assertEquals(NextStep.Kind.HEAL, next.recommended().orElseThrow().kind());
+    }
 }

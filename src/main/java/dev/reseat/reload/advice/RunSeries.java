@@ -259,9 +259,13 @@ public record RunSeries(List<ReloadRun> runs) {
         return lost;
     }
 
-    /// Returns the failures of these runs that the memory still holds.
+    /// Returns the failures of these runs that the memory still holds. Adds the last run's own if the history can't be read.
     public Stream<FailedReload> open(Assessment now) {
-        return now.failures().open().filter(this::caused);
+        Stream<FailedReload> held = now.failures().open().filter(this::caused);
+        if (now.failures().unread().isEmpty()) {
+            return held;
+        }
+        return Stream.concat(held, ReloadResults.of(last()).failed().stream());
     }
 
     boolean isHere(MountLocation mount) {
