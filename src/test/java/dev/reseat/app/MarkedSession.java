@@ -71,7 +71,6 @@ final class MarkedSession {
         refused(AuthMethod.APPROLE, "role", SECRET_ID);
         refused(AuthMethod.JWT, "role", JWT);
         enter(AuthMethod.USERPASS, "kim", PASSWORD);
-        stage.await("a code is asked for", () -> window.scene().lookup("#connect-answer") != null);
         type("connect-answer", CODE);
         stage.press("connect-answer-send");
         problem();
@@ -85,12 +84,10 @@ final class MarkedSession {
         awaitSnapshot();
     }
 
+    /// Waits for the field, because the content of a scroll pane joins the scene only with the next frame.
     private void type(String id, String text) throws ModelThread.Stuck {
-        stage.run(() -> {
-            if (window.scene().lookup("#" + id) instanceof TextInputControl field) {
-                field.setText(text);
-            }
-        });
+        stage.await("#" + id + " is shown", () -> window.scene().lookup("#" + id) != null);
+        stage.run(() -> ((TextInputControl) window.scene().lookup("#" + id)).setText(text));
     }
 
     private void enter(AuthMethod method, String user, String secret) throws ModelThread.Stuck {
