@@ -4,6 +4,7 @@ import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.advice.NextStep;
+import dev.reseat.session.CheckedRun;
 import dev.reseat.session.ChoiceBuilder;
 import dev.reseat.session.Connection;
 import dev.reseat.session.DueReloads;
@@ -164,7 +165,7 @@ final class ReloadCommand extends Subcommand {
         }
         String earlier = continued == null ? retried : continued;
         if (earlier != null) {
-            return change.make(following(change, earlier, speed));
+            return change.make(following(call, change, earlier, speed));
         }
         NameLookup names = new NameLookup(change.now());
         if (plugin != null) {
@@ -237,23 +238,24 @@ final class ReloadCommand extends Subcommand {
         return scope != null || pace != null || !nodes.isEmpty();
     }
 
-    private ReloadChoice following(ChangeWorkflow change, String run, Pace speed)
+    private ReloadChoice following(Invocation call, ChangeWorkflow change, String run, Pace speed)
             throws CommandFailure {
-        List<ReloadChoice> steps =
-                change.following(run)
-                        .choices(
-                                continued == null ? NextStep.Kind.RETRY : NextStep.Kind.CONTINUE,
-                                speed);
+        CheckedRun after = change.following(run);
+        NextStep.Kind kind = continued == null ? NextStep.Kind.RETRY : NextStep.Kind.CONTINUE;
         List<NodeAddress> at = new NameLookup(change.now()).nodes(nodes);
-        return steps.stream()
-                .filter(step -> step.nodes().containsAll(at))
-                .findFirst()
-                .orElseThrow(() ->
-                        new CommandFailure(
-                                CommandFailure.Code.NO_SUCH_STEP,
-                                "This run has nothing to "
-                                        + (continued == null ? "retry" : "continue")
-                                        + (at.isEmpty() ? "." : " on these nodes.")));
+        for (ReloadChoice step : after.choices(kind, speed)) {
+            if (step.nodes().containsAll(at)) {
+                return step;
+            }
+        }
+        String why =
+                "This run has nothing to "
+                        + (continued == null ? "retry" : "continue")
+                        + (at.isEmpty() ? "." : " on these nodes.");
+        if (!after.choices(NextStep.Kind.HEAL, speed).isEmpty()) {
+            why += " A mount needs a reload at its node. See: " + call.statusCheck().text();
+        }
+        throw new CommandFailure(CommandFailure.Code.NO_SUCH_STEP, why);
     }
 
     private int reloadDue(

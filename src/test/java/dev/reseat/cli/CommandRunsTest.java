@@ -138,6 +138,9 @@ class CommandRunsTest {
                         .toList());
 
         user.run("status").says(warning).says("Read the server’s log there for the cause.");
+        user.json("reload --retry " + failed.text("/plan/id") + " --yes")
+                .refused(3, "NO_SUCH_STEP")
+                .says("A mount needs a reload at its node.");
     }
 
     @Test
